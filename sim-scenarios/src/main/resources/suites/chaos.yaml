@@ -13,7 +13,7 @@ keyspaces:
     tables:
       orders: { rows: 60, row: 100B }
 model:
-  ring_delay: 5s
+  ring_delay: 8s # with 5s, gossip is slower than that in about one run of 2,000
   stream_throughput_outbound: 512B/s
   commitlog_sync: batch
   streaming_socket_timeout: 15s

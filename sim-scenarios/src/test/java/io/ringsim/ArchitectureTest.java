@@ -211,7 +211,7 @@ class ArchitectureTest {
         embedded: Membership$EndpointRemoved Membership$LookedAround
         gossip.cassandra: GossipMessage$Echo GossipMessage$EchoReply
         gossip.simulated: ClusterMessage$Heartbeat ClusterMessage$HeartbeatReply
-        node: Membership$EndpointRemoved Operation$Step Operation$Streaming
+        node: Operation$Step Operation$Streaming
         operation: RangeStreamer$Prepared RangeStreamer$Progress
         scenario.run: Membership$EndpointRemoved Membership$LookedAround
         scenario.run: Operation$Ended Operation$Remember RangeStreamer$Finished

@@ -25,7 +25,7 @@ final class ClientRequests {
         this.setup = setup;
         this.clock = Clock.of(context.getSystem());
         this.chance = Randomness.of(context.getSystem(), "read-repair-" + setup.self() + "-" + setup.generation());
-        this.plans = new Plans(setup.self(), setup.schema());
+        this.plans = new Plans(setup.self(), setup.schema(), setup.settings().acknowledgements());
         this.next = (long) setup.generation() << Integer.SIZE;
     }
 
@@ -39,7 +39,7 @@ final class ClientRequests {
     }
 
     void serve(Schema schema) {
-        plans = new Plans(setup.self(), schema);
+        plans = new Plans(setup.self(), schema, plans.acknowledgements());
     }
 
     /** The time in seconds since 1970. */

@@ -96,12 +96,11 @@ final class ClientWrites {
             client.tell(new WriteOutcome.Written(List.of()));
             return;
         }
-        var refusal = requests.plans().whyNot(write, ring);
-        if (refusal.isPresent()) {
-            client.tell(refusal.get());
-            return;
-        }
-        write(write, requests.plans().write(write, ConsistencyLevel.ALL, ring).toLive(), WriteType.BATCH, client);
+        requests.plans()
+                .replay(write, ring)
+                .ifPresentOrElse(
+                        plan -> write(write, plan, WriteType.BATCH, client),
+                        () -> client.tell(new NotCoordinated(setup.self() + " knows no live replica")));
     }
 
     private void write(Mutation mutation, WritePlan plan, WriteType type, WaitingClient<WriteOutcome> client) {

@@ -12,6 +12,9 @@ import java.time.Duration;
  * @param kept at most; the oldest go first
  */
 public record HintSettings(Duration window, long bytesPerSecond, Duration period, int kept) {
+    /** Longer than any node is down: Cassandra 0.6 keeps hints without a limit. */
+    public static final Duration NO_WINDOW = Duration.ofDays(3_650);
+
     public static HintSettings defaults() {
         return new HintSettings(Duration.ofHours(3), 1024L << 10, Duration.ofSeconds(10), 1_000_000);
     }

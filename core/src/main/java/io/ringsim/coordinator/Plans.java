@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  *
  * @param schema that the node serves
  */
-record Plans(NodeId self, Schema schema) {
+record Plans(NodeId self, Schema schema, AcknowledgementRule acknowledgements) {
     private static final int KEEPERS = 2;
 
     /**
@@ -95,7 +95,30 @@ record Plans(NodeId self, Schema schema) {
 
     private WritePlan write(String keyspace, Token token, ConsistencyLevel level, Coordinator.Believed ring) {
         return WritePlan.of(
-                ring.view(), keyspace(keyspace), token, level, ring.view().location(self), alive(ring));
+                        ring.view(),
+                        keyspace(keyspace),
+                        token,
+                        level,
+                        ring.view().location(self),
+                        alive(ring))
+                .under(acknowledgements);
+    }
+
+    /** All live replicas of a write that is left of a batch; nothing if there is none. A node that has left the ring writes it too. */
+    Optional<WritePlan> replay(Mutation write, Coordinator.Believed ring) {
+        var members = ring.view().ring();
+        return members.nodes().stream()
+                .findFirst()
+                .filter(any -> schema.keyspace(write.keyspace()).isPresent())
+                .map(any -> WritePlan.of(
+                        ring.view(),
+                        keyspace(write.keyspace()),
+                        write.key().token(),
+                        ConsistencyLevel.ALL,
+                        members.location(any),
+                        alive(ring)))
+                .filter(plan -> !plan.alive().isEmpty())
+                .map(WritePlan::toLive);
     }
 
     /** Every member. */

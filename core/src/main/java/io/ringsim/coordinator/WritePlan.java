@@ -78,6 +78,30 @@ record WritePlan(
                 ConsistencyLevel.ONE, one, List.of(), one, new Requirement(List.of(new Requirement.Part(1, one))));
     }
 
+    /** The same, with the acknowledgements that this rule requires. */
+    WritePlan under(AcknowledgementRule rule) {
+        if (rule == AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING) {
+            return this;
+        }
+        int targets = natural.size() + pending.size();
+        return switch (level) {
+            case ONE -> requiring(1);
+            case QUORUM -> requiring(targets / 2 + 1);
+            case ALL -> requiring(targets);
+            default -> this;
+        };
+    }
+
+    private WritePlan requiring(int count) {
+        var targets = Stream.concat(natural.stream(), pending.stream()).toList();
+        return new WritePlan(
+                level,
+                natural,
+                pending,
+                alive,
+                new Requirement(List.of(new Requirement.Part(Math.max(1, count), targets))));
+    }
+
     /** The same, done when all live nodes acknowledge it, however few they are. */
     WritePlan toLive() {
         var all = new Requirement(List.of(new Requirement.Part(alive.size(), alive)));

@@ -15,7 +15,7 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.Removals;
 import io.ringsim.operation.Repairs;
 import io.ringsim.operation.Request;
-import io.ringsim.operation.Surroundings;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -28,8 +28,6 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.NodeRecord.Stage;
 import io.ringsim.spi.RangeStreamer;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +98,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     record RemovalNews(Removals.Streamed streamed) implements Command {}
 
     /** The state of the node at one moment, with its view of the ring. */
-    public record State(NodeId node, Mode mode, Surroundings surroundings, NodeRecord record, Schema schema) {}
+    public record State(NodeId node, Mode mode, RingKnowledge knowledge, NodeRecord record, Schema schema) {}
 
     /** An event for watchers of the node. */
     public sealed interface Event {}
@@ -123,9 +121,6 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private final NodeSettings settings;
     private final NodeParts parts;
-    /** What others reported before this node was a member: a joining node may choose its place by it. */
-    private final SortedMap<NodeId, Long> loads = new TreeMap<>();
-
     private final ActorRef<? super Event> watcher;
     private final OperationSlot operations;
 
@@ -256,7 +251,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private Behavior<Command> onChangeSchema(ChangeSchema change) {
         schema.tell(new SchemaKeeper.Change(
-                change.from(), change.to(), standing.surroundings().up(), change.replyTo()));
+                change.from(), change.to(), standing.knowledge().up(), change.replyTo()));
         return this;
     }
 
@@ -269,8 +264,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         }
         plans++;
         var context = parts.operation(
-                standing, plans, () -> loads, getContext().messageAdapter(Operation.Event.class, OperationNews::new));
-        operations.begin(request, plans, request.steps(context, standing.surroundings()), command.replyTo());
+                standing, plans, getContext().messageAdapter(Operation.Event.class, OperationNews::new));
+        operations.begin(request, plans, request.steps(context, standing.knowledge()), command.replyTo());
         return this;
     }
 
@@ -306,21 +301,21 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private Coordinator.Believed believed() {
         return new Coordinator.Believed(
-                standing.surroundings().view(), standing.surroundings().up());
+                standing.knowledge().view(), standing.knowledge().up());
     }
 
     private Behavior<Command> onMembership(Membership.Event event) {
-        var before = standing.surroundings().view();
-        standing.believe(standing.surroundings().after(event, schema.version()));
-        schema.hear(event, standing.surroundings());
+        var before = standing.knowledge().view();
+        standing.believe(standing.knowledge().after(event, schema.version()));
+        schema.hear(event, standing.knowledge());
         var news = event instanceof Membership.EndpointsChanged changed ? changed.endpoints() : List.<Endpoint>of();
-        standing.surroundings()
+        standing.knowledge()
                 .view()
                 .ousted(before, news)
                 .forEach(ousted -> parts.membership().tell(new Membership.Forget(ousted)));
         news.forEach(this::onNews);
         if (parts.halving().isPresent() && !standing.record().isMember()) {
-            news.forEach(endpoint -> loads.put(endpoint.node(), endpoint.load()));
+            standing.believe(standing.knowledge().withLoads(news));
         }
         standing.rememberMembers(before);
         if (event instanceof Membership.LookedAround && standing.record().isMember()) {
@@ -328,7 +323,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     .tell(new Membership.Announce(
                             Status.NORMAL, standing.record().tokens(), List.of()));
         }
-        operations.tell(new Operation.RingChanged(standing.surroundings()));
+        operations.tell(new Operation.RingChanged(standing.knowledge()));
         standing.tellWatchers();
         if (event instanceof Membership.PeersUp
                 || event instanceof Membership.PeersDown
@@ -336,7 +331,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             parts.coordinator().tell(new Coordinator.RingChanged(believed()));
         }
         if (parts.hasRemovals() || news.stream().anyMatch(endpoint -> endpoint.status() == Status.REMOVING)) {
-            parts.removals().tell(new Removals.RingChanged(standing.surroundings(), schema.keyspaces(), news));
+            parts.removals().tell(new Removals.RingChanged(standing.knowledge(), news));
         }
         return this;
     }
@@ -355,7 +350,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private void drain() {
         become(Mode.DRAINED);
         standing.believe(
-                standing.surroundings().withView(standing.surroundings().view().without(settings.node())));
+                standing.knowledge().withView(standing.knowledge().view().without(settings.node())));
         parts.membership().tell(Membership.Stop.INSTANCE);
     }
 

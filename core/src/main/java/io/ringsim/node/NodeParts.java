@@ -9,15 +9,12 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationContext;
 import io.ringsim.operation.Removals;
 import io.ringsim.operation.Repairs;
-import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The actors that a node consists of. It is nothing without one of them, and watches all. */
@@ -108,23 +105,18 @@ final class NodeParts {
      *
      * @param number of the operations of this node in this life
      */
-    OperationContext operation(
-            Standing node,
-            int number,
-            Supplier<SortedMap<NodeId, Long>> loads,
-            ActorRef<? super Operation.Event> owner) {
+    OperationContext operation(Standing node, int number, ActorRef<? super Operation.Event> owner) {
+
         return new OperationContext(
                 settings.node(),
                 node.mode() == Mode.JOINING,
                 settings.node() + "-" + generation + "-" + number,
-                schema::keyspaces,
                 settings.operations(),
                 node.record(),
                 membership,
                 streamer,
                 store,
                 repairs,
-                loads,
                 halving,
                 this::removals,
                 context.messageAdapter(Operation.Redefine.class, this::redefined),

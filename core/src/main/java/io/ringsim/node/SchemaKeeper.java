@@ -27,9 +27,7 @@ import java.util.TreeSet;
  * <p>The node begins it with the first change it hears of.
  */
 final class SchemaKeeper {
-    /** A peer is asked so often for its schema, for question and answer may be lost while a node starts. */
-    private static final int QUESTIONS = 5;
-
+    /** A peer is asked for its schema until it answers or is down, with this pause: question and answer may be lost. */
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
     /** For that many changes at once the node is too slow anyway. */
@@ -48,6 +46,9 @@ final class SchemaKeeper {
     /** A live peer knows a schema of that version. */
     record Heard(NodeId peer, String version) implements Command {}
 
+    /** These peers are down or gone; they are asked no more. */
+    record Lost(List<NodeId> peers) implements Command {}
+
     record FromPeer(Coordinator.SchemaNews news) implements Command {}
 
     /** The store has the tables of the next schema, or does not. */
@@ -56,7 +57,7 @@ final class SchemaKeeper {
     private record Late(long change) implements Command {}
 
     /** A peer that was asked for its schema may not have heard that, or its answer was lost. */
-    private record StillDiffers(Heard heard, int questions) implements Command {}
+    private record AskAgain(NodeId peer, long question) implements Command {}
 
     /** A task for the node. */
     sealed interface Task {
@@ -103,6 +104,10 @@ final class SchemaKeeper {
     private final StashBuffer<Command> stash;
     private final Setup setup;
     private final SortedMap<Long, Spreading> spreading = new TreeMap<>();
+
+    /** The number of the question that each peer has yet to answer. */
+    private final SortedMap<NodeId, Long> unanswered = new TreeMap<>();
+
     private Schema schema;
     private long nextChange;
 
@@ -123,8 +128,9 @@ final class SchemaKeeper {
     private Behavior<Command> serving() {
         return Behaviors.receive(Command.class)
                 .onMessage(Change.class, this::onChange)
-                .onMessage(Heard.class, heard -> onDifference(heard, QUESTIONS))
-                .onMessage(StillDiffers.class, still -> onDifference(still.heard(), still.questions()))
+                .onMessage(Heard.class, this::onHeard)
+                .onMessage(AskAgain.class, this::ask)
+                .onMessage(Lost.class, this::onLost)
                 .onMessage(FromPeer.class, from -> onPeer(from.news()))
                 .onMessage(Late.class, late -> end(late.change()))
                 .build();
@@ -180,11 +186,25 @@ final class SchemaKeeper {
         ended.peers().forEach(peer -> send(peer, agreed));
     }
 
-    private Behavior<Command> onDifference(Heard heard, int questions) {
-        if (!heard.version().equals(schema.version()) && questions > 0) {
-            send(heard.peer(), new StorageMessage.AskSchema(nextChange++));
-            context.scheduleOnce(AGAIN, context.getSelf(), new StillDiffers(heard, questions - 1));
+    private Behavior<Command> onHeard(Heard heard) {
+        if (heard.version().equals(schema.version())) {
+            return Behaviors.same();
         }
+        long question = nextChange++;
+        unanswered.put(heard.peer(), question);
+        return ask(new AskAgain(heard.peer(), question));
+    }
+
+    private Behavior<Command> ask(AskAgain open) {
+        if (unanswered.getOrDefault(open.peer(), 0L) == open.question()) {
+            send(open.peer(), new StorageMessage.AskSchema(open.question()));
+            context.scheduleOnce(AGAIN, context.getSelf(), open);
+        }
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onLost(Lost lost) {
+        lost.peers().forEach(unanswered::remove);
         return Behaviors.same();
     }
 
@@ -205,6 +225,7 @@ final class SchemaKeeper {
             return follow(schema.with(shared.changes()), new Then() {
                 @Override
                 public void served() {
+                    unanswered.remove(peer, shared.id());
                     send(peer, new StorageMessage.SchemaServed(shared.id()));
                 }
 

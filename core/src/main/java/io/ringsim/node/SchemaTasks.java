@@ -2,7 +2,7 @@ package io.ringsim.node;
 
 import io.ringsim.coordinator.Coordinator;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.Surroundings;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 
@@ -16,7 +16,7 @@ record SchemaTasks(ServedSchema schema, Standing standing, NodeParts parts, Oper
     }
 
     void agree(SchemaKeeper.Agree peers) {
-        believe(standing.surroundings().agreeing(peers.nodes()));
+        believe(standing.knowledge().agreeing(peers.nodes()));
     }
 
     void serve(SchemaKeeper.Serve serve) {
@@ -28,11 +28,11 @@ record SchemaTasks(ServedSchema schema, Standing standing, NodeParts parts, Oper
         }
         parts.coordinator().tell(new Coordinator.Serve(next));
         parts.membership().tell(new Membership.Know(next.version()));
-        believe(after);
+        believe(after.withKeyspaces(schema.keyspaces()));
     }
 
     /** An operation may have waited for just that. */
-    private void believe(Surroundings now) {
+    private void believe(RingKnowledge now) {
         standing.believe(now);
         operations.tell(new Operation.RingChanged(now));
         standing.tellWatchers();

@@ -3,7 +3,7 @@ package io.ringsim.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.network.Network;
-import io.ringsim.operation.Surroundings;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -20,7 +20,7 @@ final class ServedSchema {
     private final NodeSettings settings;
     private final int generation;
     private final Network network;
-    private volatile Schema schema; // the steps of an operation ask for it from their own actor
+    private Schema schema;
     private @Nullable ActorRef<SchemaKeeper.Command> keeper;
 
     ServedSchema(ActorContext<Node.Command> context, NodeSettings settings, NodeRecord record, Network network) {
@@ -64,7 +64,12 @@ final class ServedSchema {
     }
 
     /** Has live peers asked for their schema that know a later one. */
-    void hear(Membership.Event event, Surroundings now) {
+    void hear(Membership.Event event, RingKnowledge now) {
+        if (keeper != null && event instanceof Membership.PeersDown down) {
+            keeper.tell(new SchemaKeeper.Lost(down.peers()));
+        } else if (keeper != null && event instanceof Membership.EndpointRemoved removed) {
+            keeper.tell(new SchemaKeeper.Lost(List.of(removed.node())));
+        }
         for (var peer : concerned(event)) {
             var theirs = now.otherSchema().get(peer);
             if (theirs != null && Schema.isChanged(theirs) && now.up().contains(peer)) {

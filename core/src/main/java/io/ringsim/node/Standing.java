@@ -1,7 +1,7 @@
 package io.ringsim.node;
 
 import akka.actor.typed.ActorRef;
-import io.ringsim.operation.Surroundings;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -22,7 +22,7 @@ final class Standing {
     private final ActorRef<? super Node.Event> watcher;
     private final List<ActorRef<? super Node.State>> watchers = new ArrayList<>();
     private NodeRecord record;
-    private Surroundings surroundings;
+    private RingKnowledge knowledge;
     private Mode mode = Mode.STARTING;
 
     Standing(
@@ -33,7 +33,8 @@ final class Standing {
             ActorRef<? super Node.Event> watcher) {
         this.node = settings.node();
         this.record = record;
-        this.surroundings = Surroundings.alone(settings.nobody().withAll(record.peers()));
+        this.knowledge =
+                RingKnowledge.alone(settings.nobody().withAll(record.peers())).withKeyspaces(schema.keyspaces());
         this.store = store;
         this.schema = schema;
         this.watcher = watcher;
@@ -47,12 +48,12 @@ final class Standing {
         return record;
     }
 
-    Surroundings surroundings() {
-        return surroundings;
+    RingKnowledge knowledge() {
+        return knowledge;
     }
 
     Node.State state() {
-        return new Node.State(node, mode, surroundings, record, schema.now());
+        return new Node.State(node, mode, knowledge, record, schema.now());
     }
 
     void watch(ActorRef<? super Node.State> newcomer) {
@@ -86,19 +87,19 @@ final class Standing {
 
     /** Whoever starts again must count the members that are not there yet, or it would take part of the ring for all of it. */
     void rememberMembers(RingView before) {
-        var view = surroundings.view();
+        var view = knowledge.view();
         if (!view.ring().equals(before.ring()) && !mode.hasLeft()) {
             remember(record.withPeers(view.members()));
         }
     }
 
     /** What it believes once it serves a schema of that version. */
-    Surroundings afterOwnSchema(String version) {
-        return surroundings.afterOwnSchema(node, schema.version(), version);
+    RingKnowledge afterOwnSchema(String version) {
+        return knowledge.afterOwnSchema(node, schema.version(), version);
     }
 
-    void believe(Surroundings next) {
-        surroundings = next;
+    void believe(RingKnowledge next) {
+        knowledge = next;
     }
 
     /**

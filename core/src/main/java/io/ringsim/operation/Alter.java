@@ -119,9 +119,9 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return Steps.begin(operation, steps -> {
-            var plan = movement(now.view(), operation.keyspaces(), steps.sources(false, now.alive(node)));
+            var plan = movement(now.view(), now.keyspaces(), steps.sources(false, now.alive(node)));
             if (plan instanceof Refusal refusal) {
                 return steps.refused(refusal.reason());
             }

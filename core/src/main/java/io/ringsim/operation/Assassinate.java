@@ -85,7 +85,7 @@ public record Assassinate(NodeId node) implements Request {
     }
 
     @Override
-    public Behavior<Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Command> steps(OperationContext operation, RingKnowledge now) {
         return AssassinateSteps.create(operation, this, now);
     }
 }

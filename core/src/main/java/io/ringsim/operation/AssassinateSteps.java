@@ -28,11 +28,11 @@ final class AssassinateSteps {
         this.request = request;
     }
 
-    static Behavior<Command> create(OperationContext operation, Assassinate request, Surroundings now) {
+    static Behavior<Command> create(OperationContext operation, Assassinate request, RingKnowledge now) {
         return Steps.begin(operation, steps -> new AssassinateSteps(operation, steps, request).begin(now));
     }
 
-    private Behavior<Command> begin(Surroundings now) {
+    private Behavior<Command> begin(RingKnowledge now) {
         if (plan(now) instanceof Refusal refusal) {
             return steps.refused(refusal.reason());
         }
@@ -42,7 +42,7 @@ final class AssassinateSteps {
         return steps.sleep(delay, now, later -> assassinate(later, generation));
     }
 
-    private Behavior<Command> assassinate(Surroundings now, int generation) {
+    private Behavior<Command> assassinate(RingKnowledge now, int generation) {
         var plan = plan(now);
         if (plan instanceof Refusal refusal) {
             return steps.failed(refusal.reason());
@@ -57,8 +57,8 @@ final class AssassinateSteps {
         return steps.completedAfter(SPREADING, outcome, "Finished assassinating " + request.node());
     }
 
-    private MovementPlan plan(Surroundings now) {
+    private MovementPlan plan(RingKnowledge now) {
         var sources = steps.sources(false, now.alive(operation.node()));
-        return request.movement(now.view(), operation.keyspaces(), sources);
+        return request.movement(now.view(), now.keyspaces(), sources);
     }
 }

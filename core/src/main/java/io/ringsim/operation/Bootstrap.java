@@ -62,7 +62,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens) impl
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         var chosen = operation.record().tokens();
         return BootstrapSteps.create(operation, chosen.isEmpty() ? this : new Bootstrap(node, location, chosen), now);
     }

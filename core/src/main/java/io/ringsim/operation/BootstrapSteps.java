@@ -29,20 +29,20 @@ final class BootstrapSteps {
     }
 
     /** From the first step, or with a node that is JOINING already from the one that streams. */
-    static Behavior<Command> create(OperationContext operation, Bootstrap request, Surroundings now) {
+    static Behavior<Command> create(OperationContext operation, Bootstrap request, RingKnowledge now) {
         return Steps.begin(operation, steps -> {
             var bootstrap = new BootstrapSteps(operation, steps, request);
             return operation.isJoining() ? bootstrap.stream(now) : steps.lookAround(now, bootstrap::meet);
         });
     }
 
-    private Behavior<Command> meet(Surroundings now) {
+    private Behavior<Command> meet(RingKnowledge now) {
         return steps.meet(
                 now, free -> steps.awaitRing(free, request.tokens().isEmpty() ? this::awaitLoads : this::announce));
     }
 
     /** Waits until every member has told its load. Next: asking the most loaded one. */
-    private Behavior<Command> awaitLoads(Surroundings now) {
+    private Behavior<Command> awaitLoads(RingKnowledge now) {
         var old = operation.settings().old();
         if (old.isEmpty()) {
             return steps.refused("bootstrap needs tokens: only Cassandra 0.6 chooses them by load");
@@ -53,8 +53,8 @@ final class BootstrapSteps {
     }
 
     /** Asks a member for the token that halves its keys. Next: announcing that, or failed after the ring delay. */
-    private Behavior<Command> askForHalf(Surroundings now) {
-        var loaded = LoadedMember.of(now, operation.loads().get());
+    private Behavior<Command> askForHalf(RingKnowledge now) {
+        var loaded = LoadedMember.of(now);
         if (loaded.isEmpty()) {
             return steps.failed("No other nodes seen! Unable to bootstrap");
         }
@@ -68,7 +68,7 @@ final class BootstrapSteps {
         });
     }
 
-    private Behavior<Command> announce(Surroundings now) {
+    private Behavior<Command> announce(RingKnowledge now) {
         // Asked for with everybody alive: only what makes the operation wrong as such is a refusal, a dead source is
         // not.
         if (movement(now, node -> true) instanceof Refusal refusal) {
@@ -79,8 +79,13 @@ final class BootstrapSteps {
         return steps.awaitPendingRanges(now, this::stream);
     }
 
-    private Behavior<Command> stream(Surroundings now) {
+    private Behavior<Command> stream(RingKnowledge now) {
+        return steps.awaitSchema(now, this::fetch);
+    }
+
+    private Behavior<Command> fetch(RingKnowledge now) {
         return steps.fetch(
+                request,
                 now,
                 movement(now, peer -> now.up().contains(peer)),
                 request.tokens(),
@@ -88,8 +93,8 @@ final class BootstrapSteps {
                 "NORMAL: bootstrap completed");
     }
 
-    private MovementPlan movement(Surroundings now, Predicate<NodeId> alive) {
+    private MovementPlan movement(RingKnowledge now, Predicate<NodeId> alive) {
         var sources = steps.sources(operation.settings().consistentRangeMovement(), alive);
-        return request.movement(now.view(), operation.keyspaces(), sources);
+        return request.movement(now.view(), now.keyspaces(), sources);
     }
 }

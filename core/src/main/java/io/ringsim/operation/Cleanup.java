@@ -49,13 +49,13 @@ public record Cleanup(NodeId node) implements Request {
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return Steps.begin(operation, steps -> {
-            var plan = movement(now.view(), operation.keyspaces(), steps.sources(false, now.alive(node)));
+            var plan = movement(now.view(), now.keyspaces(), steps.sources(false, now.alive(node)));
             if (plan instanceof Refusal refusal) {
                 return steps.refused(refusal.reason());
             }
-            var owned = KeyspaceRanges.owned(operation.keyspaces(), now.view().ring(), node);
+            var owned = KeyspaceRanges.owned(now.keyspaces(), now.view().ring(), node);
             return steps.keep(
                     replyTo -> new Housekeeping.Cleanup(owned, replyTo),
                     freed -> steps.completed(new Completed(List.of()), "cleanup freed " + freed + " bytes"));

@@ -58,7 +58,7 @@ public record Decommission(NodeId node, boolean force) implements Request {
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return DecommissionSteps.create(operation, this, now);
     }
 }

@@ -12,7 +12,6 @@ import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Housekeeping;
 import io.ringsim.spi.Membership.Announce;
 import io.ringsim.spi.NodeRecord.Stage;
-import io.ringsim.spi.RangeStreamer.SessionResult;
 import java.util.List;
 
 /**
@@ -32,11 +31,11 @@ final class DecommissionSteps {
         this.request = request;
     }
 
-    static Behavior<Command> create(OperationContext operation, Decommission request, Surroundings now) {
+    static Behavior<Command> create(OperationContext operation, Decommission request, RingKnowledge now) {
         return Steps.begin(operation, steps -> new DecommissionSteps(operation, steps, request).announce(now));
     }
 
-    private Behavior<Command> announce(Surroundings now) {
+    private Behavior<Command> announce(RingKnowledge now) {
         var plan = movement(now);
         if (plan instanceof Refusal refusal) {
             return steps.refused(refusal.reason());
@@ -48,7 +47,7 @@ final class DecommissionSteps {
         return steps.sleep(delay, now, this::stream);
     }
 
-    private Behavior<Command> stream(Surroundings now) {
+    private Behavior<Command> stream(RingKnowledge now) {
         var plan = movement(now);
         if (plan instanceof Refusal refusal) {
             return steps.failed(refusal.reason());
@@ -56,7 +55,7 @@ final class DecommissionSteps {
         steps.say("LEAVING: streaming data to other nodes");
         return steps.stream(
                 "Unbootstrap",
-                ((RangeMovement) plan).transfers(),
+                new PlannedChange(request, (RangeMovement) plan, now),
                 Stage.COMPLETED,
                 tokens(),
                 "The node stays LEAVING; decommission it" + Steps.AGAIN,
@@ -64,21 +63,21 @@ final class DecommissionSteps {
     }
 
     /** Others must not hear that it left before it is on disk: started again, the node would take itself for a member. */
-    private Behavior<Command> resign(List<SessionResult> sessions) {
+    private Behavior<Command> resign(Completed outcome) {
         var record = operation.record().with(Stage.DECOMMISSIONED).withDone(List.of());
-        return steps.keep(replyTo -> new Housekeeping.Note(record, replyTo), written -> leave(sessions));
+        return steps.keep(replyTo -> new Housekeeping.Note(record, replyTo), written -> leave(outcome));
     }
 
-    private Behavior<Command> leave(List<SessionResult> sessions) {
+    private Behavior<Command> leave(Completed outcome) {
         operation.owner().tell(new Remember(Stage.DECOMMISSIONED, tokens(), List.of()));
         operation.membership().tell(new Announce(Status.LEFT, tokens(), List.of()));
         var delay = operation.settings().leftDelay();
         steps.say("Announcing that I have left the ring for " + delay.toMillis() + " ms");
-        return steps.completedAfter(delay, new Completed(sessions), "DECOMMISSIONED");
+        return steps.completedAfter(delay, outcome, "DECOMMISSIONED");
     }
 
-    private MovementPlan movement(Surroundings now) {
-        return request.movement(now.view(), operation.keyspaces(), steps.sources(false, now.alive(operation.node())));
+    private MovementPlan movement(RingKnowledge now) {
+        return request.movement(now.view(), now.keyspaces(), steps.sources(false, now.alive(operation.node())));
     }
 
     private List<Token> tokens() {

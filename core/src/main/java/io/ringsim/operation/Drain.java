@@ -59,7 +59,7 @@ public record Drain(NodeId node) implements Request {
     }
 
     @Override
-    public Behavior<Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Command> steps(OperationContext operation, RingKnowledge now) {
         return Steps.begin(operation, steps -> {
             steps.say("DRAINING: starting drain process");
             var tokens = operation.record().tokens();

@@ -52,7 +52,7 @@ public record Join(NodeId node, Location location, List<Token> tokens) implement
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return Steps.begin(
                 operation, steps -> steps.lookAround(now, known -> steps.meet(known, free -> joined(steps))));
     }

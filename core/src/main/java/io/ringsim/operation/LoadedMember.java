@@ -5,7 +5,6 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRange;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * The member whose keys a joining node halves under Cassandra 0.6, with its primary range.
@@ -15,7 +14,8 @@ import java.util.SortedMap;
  */
 record LoadedMember(NodeId node, TokenRange range, long load, long joining) {
     /** The most loaded live member of those within whose ranges the fewest bootstrap; nothing when none is known. */
-    static Optional<LoadedMember> of(Surroundings now, SortedMap<NodeId, Long> loads) {
+    static Optional<LoadedMember> of(RingKnowledge now) {
+        var loads = now.loads();
         var view = now.view();
         return loads.keySet().stream()
                 .filter(node -> view.ring().isMember(node) && now.up().contains(node))

@@ -55,7 +55,7 @@ public record Move(NodeId node, Token token) implements Request {
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return MoveSteps.create(operation, this, now);
     }
 }

@@ -2,7 +2,6 @@ package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
 import io.ringsim.operation.Operation.Command;
-import io.ringsim.operation.Operation.Completed;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
@@ -31,11 +30,11 @@ final class MoveSteps {
         this.request = request;
     }
 
-    static Behavior<Command> create(OperationContext operation, Move request, Surroundings now) {
+    static Behavior<Command> create(OperationContext operation, Move request, RingKnowledge now) {
         return Steps.begin(operation, steps -> new MoveSteps(operation, steps, request).announce(now));
     }
 
-    private Behavior<Command> announce(Surroundings now) {
+    private Behavior<Command> announce(RingKnowledge now) {
         // A dead source is no reason not to begin; only what makes the move wrong as such is.
         if (movement(now, node -> true) instanceof Refusal refusal) {
             return steps.refused(refusal.reason());
@@ -44,10 +43,10 @@ final class MoveSteps {
         steps.say("MOVING: from " + tokens() + " to " + request.token() + ", sleeping " + delay.toMillis()
                 + " ms before streaming");
         operation.membership().tell(new Announce(Status.MOVING, tokens(), List.of(request.token())));
-        return steps.sleep(delay, now, this::stream);
+        return steps.sleep(delay, now, later -> steps.awaitSchema(later, this::stream));
     }
 
-    private Behavior<Command> stream(Surroundings now) {
+    private Behavior<Command> stream(RingKnowledge now) {
         var plan = movement(now, now.alive(operation.node()));
         if (plan instanceof Refusal refusal) {
             return steps.failed(refusal.reason());
@@ -57,19 +56,16 @@ final class MoveSteps {
         steps.say("MOVING: fetching new ranges and streaming old ranges");
         return steps.stream(
                 "Relocation",
-                movement.transfers(),
+                new PlannedChange(request, movement, now),
                 Stage.COMPLETED,
                 tokens(),
                 "The node stays MOVING; restart it to have it back at its old token.",
-                sessions -> steps.joined(
-                        List.of(request.token()),
-                        new Completed(sessions, movement.missing()),
-                        "NORMAL: moved to " + request.token()));
+                outcome -> steps.joined(List.of(request.token()), outcome, "NORMAL: moved to " + request.token()));
     }
 
-    private MovementPlan movement(Surroundings now, Predicate<NodeId> alive) {
+    private MovementPlan movement(RingKnowledge now, Predicate<NodeId> alive) {
         var sources = steps.sources(operation.settings().consistentRangeMovement(), alive);
-        return request.movement(now.view(), operation.keyspaces(), sources);
+        return request.movement(now.view(), now.keyspaces(), sources);
     }
 
     private List<Token> tokens() {

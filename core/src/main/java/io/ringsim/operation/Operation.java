@@ -29,7 +29,7 @@ public interface Operation {
             permits RingChanged, Cancel, Force, Waited, Streamed, Kept, Confirmed, Halved, Redefined, RepairAnswered {}
 
     /** The node's view of the ring or of who is alive changed. */
-    record RingChanged(Surroundings now) implements Command {}
+    record RingChanged(RingKnowledge now) implements Command {}
 
     /** Ends the operation; the ring stays as it is announced now. */
     record Cancel(String reason) implements Command {}

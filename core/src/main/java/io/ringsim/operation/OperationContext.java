@@ -1,7 +1,6 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.ActorRef;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.LocalStore;
@@ -10,7 +9,6 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
@@ -18,9 +16,7 @@ import java.util.function.Supplier;
  *
  * @param isJoining whether the node is already JOINING, so that the operation continues an earlier attempt
  * @param plan a name for the stream plan, unique per node and generation
- * @param served the keyspaces that the node serves when it is asked; a node that has just started hears of them during its operation
  * @param record the node's record when the operation begins
- * @param loads what each node reported to hold, as far as this node heard before it was a member
  * @param halving asks members for tokens that halve their keys; only where tokens are chosen by load
  * @param removals the node's part in removals of dead nodes; only {@link Request#steps} may ask for it, because that
  *     runs in the node's actor
@@ -31,23 +27,18 @@ public record OperationContext(
         NodeId node,
         boolean isJoining,
         String plan,
-        Supplier<List<Keyspace>> served,
+
         OperationSettings settings,
         NodeRecord record,
         ActorRef<Membership.Command> membership,
         ActorRef<RangeStreamer.Command> streamer,
         ActorRef<LocalStore.Command> store,
         ActorRef<Repairs.Command> repairs,
-        Supplier<SortedMap<NodeId, Long>> loads,
+
         Optional<ActorRef<HalvingTokens.Command>> halving,
         Supplier<ActorRef<Removals.Command>> removals,
         ActorRef<Operation.Redefine> schema,
         ActorRef<? super Operation.Event> owner) {
-    /** The keyspaces whose rows the operation moves, as the node knows them now. */
-    List<Keyspace> keyspaces() {
-        return served.get();
-    }
-
     /** The transfers that an earlier attempt did not finish. */
     List<Transfer> missing(List<Transfer> all) {
         return settings.resumable()

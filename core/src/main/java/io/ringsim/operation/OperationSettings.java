@@ -85,7 +85,7 @@ public record OperationSettings(
         return old.map(Old::left).orElse(ringDelay);
     }
 
-    /** Of Cassandra 0.6: a node that is given no token takes half of the keys of the most loaded member. */
+    /** Of Cassandra 0.6: a node that is given no token takes half of the keys of the most loaded member. Nothing is resumed. */
     public OperationSettings with(Old delays) {
         return new OperationSettings(
                 ringDelay,
@@ -93,7 +93,7 @@ public record OperationSettings(
                 batchlogTimeout,
                 consistentRangeMovement,
                 balancedSources,
-                resumable,
+                false,
                 Optional.of(delays));
     }
 }

@@ -53,7 +53,7 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return RebuildSteps.create(operation, this, now);
     }
 }

@@ -6,8 +6,6 @@ import io.ringsim.operation.Operation.Completed;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.NodeRecord.Stage;
-import io.ringsim.spi.RangeStreamer.SessionResult;
-import java.util.List;
 
 /**
  * The steps of Cassandra's {@code StorageService.rebuild}: stream each range from the nearest live replica. When a session
@@ -22,13 +20,15 @@ final class RebuildSteps {
         this.steps = steps;
     }
 
-    static Behavior<Command> create(OperationContext operation, Rebuild request, Surroundings now) {
-        return Steps.begin(operation, steps -> new RebuildSteps(operation, steps).stream(request, now));
+    static Behavior<Command> create(OperationContext operation, Rebuild request, RingKnowledge now) {
+        return Steps.begin(
+                operation,
+                steps -> steps.awaitSchema(now, agreed -> new RebuildSteps(operation, steps).stream(request, agreed)));
     }
 
-    private Behavior<Command> stream(Rebuild request, Surroundings now) {
+    private Behavior<Command> stream(Rebuild request, RingKnowledge now) {
         var sources = steps.sources(false, now.alive(operation.node()));
-        var plan = request.movement(now.view(), operation.keyspaces(), sources);
+        var plan = request.movement(now.view(), now.keyspaces(), sources);
         if (plan instanceof Refusal refusal) {
             return steps.refused(refusal.reason());
         }
@@ -38,15 +38,15 @@ final class RebuildSteps {
         movement.warnings().forEach(steps::say);
         return steps.stream(
                 "Rebuild",
-                movement.transfers(),
+                new PlannedChange(request, movement, now),
                 Stage.COMPLETED,
                 operation.record().tokens(),
                 "Rebuild" + Steps.AGAIN,
-                sessions -> completed(movement, sessions));
+                this::completed);
     }
 
-    private Behavior<Command> completed(RangeMovement movement, List<SessionResult> sessions) {
+    private Behavior<Command> completed(Completed outcome) {
         steps.settled();
-        return steps.completed(new Completed(sessions, movement.missing()), "rebuild completed");
+        return steps.completed(outcome, "rebuild completed");
     }
 }

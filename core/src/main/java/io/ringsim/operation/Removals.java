@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.Receive;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
 import io.ringsim.ring.Endpoint;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.spi.RangeStreamer;
@@ -44,12 +43,10 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
 
     /**
      * The node's view of the ring, or of who is alive, changed by this news of nodes.
-     *
-     * @param keyspaces as they are replicated now
      */
-    public record RingChanged(Surroundings now, List<Keyspace> keyspaces, List<Endpoint> news) implements Command {
+    public record RingChanged(RingKnowledge now, List<Endpoint> news) implements Command {
         public RingChanged {
-            keyspaces = List.copyOf(keyspaces);
+
             news = List.copyOf(news);
         }
     }
@@ -129,7 +126,6 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
                                     dead.node(),
                                     dead.generation(),
                                     dead.remover().get(0),
-                                    change.keyspaces(),
                                     setup.network(),
                                     setup.streamer(),
                                     setup.watcher()),

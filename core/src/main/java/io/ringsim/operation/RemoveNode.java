@@ -81,7 +81,7 @@ public record RemoveNode(NodeId node) implements Request {
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return RemoveNodeSteps.create(operation, operation.removals().get(), this, now);
     }
 }

@@ -51,16 +51,16 @@ final class RemoveNodeSteps {
      * @param removals the coordinator's own
      */
     static Behavior<Command> create(
-            OperationContext operation, ActorRef<Removals.Command> removals, RemoveNode request, Surroundings now) {
+            OperationContext operation, ActorRef<Removals.Command> removals, RemoveNode request, RingKnowledge now) {
         return Steps.begin(operation, steps -> new RemoveNodeSteps(operation, steps, removals, request).begin(now));
     }
 
-    private Behavior<Command> begin(Surroundings now) {
+    private Behavior<Command> begin(RingKnowledge now) {
         if (dead.equals(operation.node())) {
             return steps.refused("Cannot remove self");
         }
         var sources = steps.sources(false, now.alive(operation.node()));
-        var plan = request.movement(now.view(), operation.keyspaces(), sources);
+        var plan = request.movement(now.view(), now.keyspaces(), sources);
         if (plan instanceof Refusal impossible) {
             return steps.refused(impossible.reason());
         }
@@ -72,21 +72,21 @@ final class RemoveNodeSteps {
         var delay = operation.settings().ringDelay();
         steps.say("Sleeping for " + delay.toMillis() + " ms to ensure " + dead + " does not change");
         steps.wakeAfter(delay);
-        return looking(now, now.view().generation(dead), Restoring.of(movement));
+        return looking(now, now.view().generation(dead), Restoring.of(new PlannedChange(request, movement, now)));
     }
 
     /** Waiting whether it comes back. Next: removing. */
-    private Behavior<Command> looking(Surroundings now, int generation, Restoring restoring) {
+    private Behavior<Command> looking(RingKnowledge now, int generation, Restoring restoring) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> looking(change.now(), generation, restoring))
                 .onMessageEquals(Waited.INSTANCE, () -> remove(now, generation, restoring))
-                .onMessageEquals(Force.INSTANCE, () -> removed(generation, restoring))
+                .onMessageEquals(Force.INSTANCE, () -> removed(now, generation, restoring))
                 .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
                 .onAnyMessage(nobodyIsAskedYet -> Behaviors.unhandled())
                 .build();
     }
 
-    private Behavior<Command> remove(Surroundings now, int generation, Restoring restoring) {
+    private Behavior<Command> remove(RingKnowledge now, int generation, Restoring restoring) {
         if (now.view().generation(dead) != generation || now.up().contains(dead)) {
             return steps.failed("Endpoint " + dead + " generation changed while trying to remove it");
         }
@@ -94,49 +94,49 @@ final class RemoveNodeSteps {
         removals.tell(new Removals.Await(dead, next, steps.self()));
         operation.membership().tell(new SpeakFor(dead, next, Status.REMOVING));
         steps.say("Advertising removal for " + dead);
-        return waiting(next, restoring);
+        return waiting(now, next, restoring);
     }
 
-    private Behavior<Command> waiting(int generation, Restoring restoring) {
+    private Behavior<Command> waiting(RingKnowledge now, int generation, Restoring restoring) {
         if (restoring.unconfirmed().isEmpty()) {
-            return removed(generation, restoring);
+            return removed(now, generation, restoring);
         }
         steps.say("Removing node " + dead + ". Waiting for replication confirmation from "
                 + restoring.unconfirmed().keySet() + ".");
-        return waitingFor(generation, restoring);
+        return waitingFor(now, generation, restoring);
     }
 
     /** Waiting for replicas to confirm. Next: removed, or failed when somebody else decided about the node. */
-    private Behavior<Command> waitingFor(int generation, Restoring restoring) {
+    private Behavior<Command> waitingFor(RingKnowledge now, int generation, Restoring restoring) {
         return Behaviors.receive(Command.class)
                 .onMessage(
                         Confirmed.class,
                         confirmed -> restoring.unconfirmed().containsKey(confirmed.peer())
-                                ? waiting(generation, restoring.confirmed(confirmed.peer(), confirmed.missing()))
+                                ? waiting(now, generation, restoring.confirmed(confirmed.peer(), confirmed.missing()))
                                 : Behaviors.same())
                 .onMessage(RingChanged.class, change -> onRingChanged(change.now(), generation, restoring))
-                .onMessageEquals(Force.INSTANCE, () -> removed(generation, restoring))
+                .onMessageEquals(Force.INSTANCE, () -> removed(now, generation, restoring))
                 .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> onRingChanged(Surroundings now, int generation, Restoring restoring) {
+    private Behavior<Command> onRingChanged(RingKnowledge now, int generation, Restoring restoring) {
         if (!now.view().ring().isMember(dead)) {
             return steps.failed(dead + " is no member any more: another node removed it");
         }
         if (now.view().generation(dead) > generation) {
             return steps.failed(dead + " came back, or another node removes it");
         }
-        return waitingFor(generation, restoring);
+        return waitingFor(now, generation, restoring);
     }
 
     /** It is out, said in the generation after the last one in which anything was said of it. */
-    private Behavior<Command> removed(int generation, Restoring restoring) {
+    private Behavior<Command> removed(RingKnowledge now, int generation, Restoring restoring) {
         if (!restoring.unconfirmed().isEmpty()) {
             steps.say("Removal not confirmed for " + restoring.unconfirmed().keySet());
         }
-        var missing = restoring.missingNow();
+        var missing = restoring.missing(now);
         missing.forEach(data -> steps.say(data.toString()));
         operation.membership().tell(new SpeakFor(dead, generation + 1, Status.REMOVED));
         steps.say("Completing removal of " + dead);

@@ -92,7 +92,7 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return RepairSteps.create(operation, this, now);
     }
 }

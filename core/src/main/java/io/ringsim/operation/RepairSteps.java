@@ -46,23 +46,23 @@ final class RepairSteps {
         this.request = request;
     }
 
-    static Behavior<Command> create(OperationContext operation, Repair request, Surroundings now) {
+    static Behavior<Command> create(OperationContext operation, Repair request, RingKnowledge now) {
         return Steps.begin(operation, steps -> new RepairSteps(operation, steps, request).begin(now));
     }
 
-    private Behavior<Command> begin(Surroundings now) {
+    private Behavior<Command> begin(RingKnowledge now) {
         var sources = steps.sources(false, now.alive(operation.node()));
-        if (request.movement(now.view(), operation.keyspaces(), sources) instanceof Refusal refusal) {
+        if (request.movement(now.view(), now.keyspaces(), sources) instanceof Refusal refusal) {
             return steps.refused(refusal.reason());
         }
-        var sessions = RepairSession.of(request, now.view().ring(), operation.keyspaces());
+        var sessions = RepairSession.of(request, now.view().ring(), now.keyspaces());
         steps.say("Starting repair command, repairing "
                 + sessions.stream().mapToInt(session -> session.ranges().size()).sum() + " ranges with options "
                 + request.options());
         return next(now, sessions);
     }
 
-    private Behavior<Command> next(Surroundings now, List<RepairSession> sessions) {
+    private Behavior<Command> next(RingKnowledge now, List<RepairSession> sessions) {
         if (!sessions.isEmpty()) {
             var session = sessions.get(0);
             var rest = sessions.subList(1, sessions.size());
@@ -84,11 +84,11 @@ final class RepairSteps {
 
     /** Has the next group of replicas hash their data. Next: the group after it, or comparing. */
     private Behavior<Command> validate(
-            Surroundings now,
+            RingKnowledge now,
             RepairSession session,
             List<List<NodeId>> turns,
             SortedMap<NodeId, Trees> known,
-            Function<Surroundings, Behavior<Command>> next) {
+            Function<RingKnowledge, Behavior<Command>> next) {
         if (turns.isEmpty()) {
             return exchange(now, session, known, next);
         }
@@ -104,16 +104,16 @@ final class RepairSteps {
     }
 
     /** The answers of all replicas. */
-    private record Answers(Surroundings now, SortedMap<NodeId, Trees> trees) {}
+    private record Answers(RingKnowledge now, SortedMap<NodeId, Trees> trees) {}
 
     /**
      * Waiting for an answer of each of these replicas. Next: the given step; or what comes after the session, if one of its
      * replicas fails.
      */
     private Behavior<Command> awaiting(
-            Surroundings now,
+            RingKnowledge now,
             SortedSet<NodeId> asked,
-            Function<Surroundings, Behavior<Command>> after,
+            Function<RingKnowledge, Behavior<Command>> after,
             Function<Answers, Behavior<Command>> next) {
         return awaiting(new Answers(now, new TreeMap<>()), asked, after, next);
     }
@@ -121,7 +121,7 @@ final class RepairSteps {
     private Behavior<Command> awaiting(
             Answers answers,
             SortedSet<NodeId> asked,
-            Function<Surroundings, Behavior<Command>> after,
+            Function<RingKnowledge, Behavior<Command>> after,
             Function<Answers, Behavior<Command>> next) {
         if (asked.isEmpty()) {
             return next.apply(answers);
@@ -155,12 +155,12 @@ final class RepairSteps {
     }
 
     /** Whether the replica is down, or has started again and forgotten what it was asked. */
-    private boolean isGone(NodeId replica, Surroundings now) {
+    private boolean isGone(NodeId replica, RingKnowledge now) {
         return !now.alive(operation.node()).test(replica)
                 || !Integer.valueOf(now.view().generation(replica)).equals(generations.get(replica));
     }
 
-    private Behavior<Command> fail(Surroundings now, String why, Function<Surroundings, Behavior<Command>> after) {
+    private Behavior<Command> fail(RingKnowledge now, String why, Function<RingKnowledge, Behavior<Command>> after) {
         steps.say("Repair session failed: " + why);
         failures.add(why);
         return after.apply(now);
@@ -168,10 +168,10 @@ final class RepairSteps {
 
     /** Has each pair of replicas that differ exchange those ranges. Next: what comes after the session. */
     private Behavior<Command> exchange(
-            Surroundings now,
+            RingKnowledge now,
             RepairSession session,
             SortedMap<NodeId, Trees> known,
-            Function<Surroundings, Behavior<Command>> next) {
+            Function<RingKnowledge, Behavior<Command>> next) {
         var exchanges = new ArrayList<List<Transfer>>();
         var replicas = session.replicas();
         for (int i = 0; i < replicas.size(); i++) {
@@ -190,7 +190,7 @@ final class RepairSteps {
 
     /** One pair after the other: the second has what the first exchanged. */
     private Behavior<Command> exchange(
-            Surroundings now, List<List<Transfer>> exchanges, Function<Surroundings, Behavior<Command>> next) {
+            RingKnowledge now, List<List<Transfer>> exchanges, Function<RingKnowledge, Behavior<Command>> next) {
         if (exchanges.isEmpty()) {
             return next.apply(now);
         }

@@ -62,7 +62,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
     }
 
     @Override
-    public Behavior<Operation.Command> steps(OperationContext operation, Surroundings now) {
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return ReplaceSteps.create(operation, this, now);
     }
 }

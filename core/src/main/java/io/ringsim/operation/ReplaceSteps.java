@@ -38,7 +38,7 @@ final class ReplaceSteps {
     }
 
     /** From the first step, or with a node that is JOINING already from the one that streams. */
-    static Behavior<Command> create(OperationContext operation, Replace request, Surroundings now) {
+    static Behavior<Command> create(OperationContext operation, Replace request, RingKnowledge now) {
         return Steps.begin(operation, steps -> {
             var replace = new ReplaceSteps(operation, steps, request);
             if (operation.isJoining()) {
@@ -52,7 +52,7 @@ final class ReplaceSteps {
         return dead.equals(operation.node());
     }
 
-    private Behavior<Command> goOn(Surroundings now) {
+    private Behavior<Command> goOn(RingKnowledge now) {
         boolean isThis = isItself()
                 ? now.view().ring().isMember(dead)
                 : dead.equals(now.view().replacing().get(operation.node()));
@@ -62,7 +62,7 @@ final class ReplaceSteps {
     }
 
     /** Whom others know by its name is the dead one; as soon as it hibernates it is that node itself, with nothing yet. */
-    private Behavior<Command> hibernate(Surroundings now) {
+    private Behavior<Command> hibernate(RingKnowledge now) {
         if (!now.view().ring().isMember(dead)) {
             return steps.refused(unknown());
         }
@@ -72,22 +72,22 @@ final class ReplaceSteps {
         return steps.awaitRing(now, this::sleepBeforeStreaming);
     }
 
-    private Behavior<Command> sleepBeforeStreaming(Surroundings now) {
+    private Behavior<Command> sleepBeforeStreaming(RingKnowledge now) {
         var delay = operation.settings().ringDelay();
         steps.say("JOINING: sleeping " + delay.toMillis() + " ms before streaming");
         return steps.sleep(delay, now, this::streamToHibernating);
     }
 
-    private Behavior<Command> streamToHibernating(Surroundings now) {
+    private Behavior<Command> streamToHibernating(RingKnowledge now) {
         steps.say(replacing(tokens(now)));
         return stream(now);
     }
 
-    private Behavior<Command> meet(Surroundings now) {
+    private Behavior<Command> meet(RingKnowledge now) {
         return steps.meet(now, free -> steps.awaitRing(free, this::lookOut));
     }
 
-    private Behavior<Command> lookOut(Surroundings now) {
+    private Behavior<Command> lookOut(RingKnowledge now) {
         if (!now.view().ring().isMember(dead)) {
             return steps.refused(unknown());
         }
@@ -96,7 +96,7 @@ final class ReplaceSteps {
         return steps.sleep(delay, now, this::announce);
     }
 
-    private Behavior<Command> announce(Surroundings now) {
+    private Behavior<Command> announce(RingKnowledge now) {
         var refusal = refusal(now);
         if (refusal.isPresent()) {
             return steps.refused(refusal.get());
@@ -109,7 +109,7 @@ final class ReplaceSteps {
     }
 
     /** A dead source is no reason not to begin; only what makes the replacement wrong as such is. */
-    private Optional<String> refusal(Surroundings now) {
+    private Optional<String> refusal(RingKnowledge now) {
         var others = now.view().replacing().entrySet().stream()
                 .filter(other ->
                         other.getValue().equals(dead) && !other.getKey().equals(operation.node()))
@@ -122,8 +122,13 @@ final class ReplaceSteps {
         return plan instanceof Refusal refusal ? Optional.of(refusal.reason()) : Optional.empty();
     }
 
-    private Behavior<Command> stream(Surroundings now) {
+    private Behavior<Command> stream(RingKnowledge now) {
+        return steps.awaitSchema(now, this::fetch);
+    }
+
+    private Behavior<Command> fetch(RingKnowledge now) {
         return steps.fetch(
+                request,
                 now,
                 movement(now, false, peer -> now.up().contains(peer)),
                 tokens(now),
@@ -132,11 +137,11 @@ final class ReplaceSteps {
     }
 
     /** What is to be fetched; refused if it must be the only change, and is not. */
-    private MovementPlan movement(Surroundings now, boolean isAlone, Predicate<NodeId> alive) {
-        return request.movement(now.view(), operation.keyspaces(), steps.sources(isAlone, alive));
+    private MovementPlan movement(RingKnowledge now, boolean isAlone, Predicate<NodeId> alive) {
+        return request.movement(now.view(), now.keyspaces(), steps.sources(isAlone, alive));
     }
 
-    private List<Token> tokens(Surroundings now) {
+    private List<Token> tokens(RingKnowledge now) {
         return now.view().ring().tokensOf(dead);
     }
 

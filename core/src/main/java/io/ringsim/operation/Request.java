@@ -72,5 +72,5 @@ public interface Request {
      *
      * @param now the ring as the node knows it at this moment
      */
-    Behavior<Operation.Command> steps(OperationContext operation, Surroundings now);
+    Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now);
 }

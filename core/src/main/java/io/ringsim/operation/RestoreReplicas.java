@@ -6,7 +6,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.network.Network;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.MissingData;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
@@ -41,18 +40,14 @@ final class RestoreReplicas {
             NodeId dead,
             int generation,
             NodeId coordinator,
-            List<Keyspace> keyspaces,
+
             Network network,
             ActorRef<RangeStreamer.Command> streamer,
-            ActorRef<? super Removals.Streamed> watcher) {
-        Setup {
-            keyspaces = List.copyOf(keyspaces);
-        }
-    }
+            ActorRef<? super Removals.Streamed> watcher) {}
 
     sealed interface Command {}
 
-    record RingChanged(Surroundings now) implements Command {}
+    record RingChanged(RingKnowledge now) implements Command {}
 
     enum Acknowledged implements Command {
         INSTANCE
@@ -74,12 +69,12 @@ final class RestoreReplicas {
         this.setup = setup;
     }
 
-    static Behavior<Command> create(Setup setup, Surroundings now) {
+    static Behavior<Command> create(Setup setup, RingKnowledge now) {
         return Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new RestoreReplicas(context, timers, setup).begin(now)));
     }
 
-    private Behavior<Command> begin(Surroundings now) {
+    private Behavior<Command> begin(RingKnowledge now) {
         if (!isCoordinatorUp(now)) {
             return notBegun();
         }
@@ -110,20 +105,20 @@ final class RestoreReplicas {
                 .build();
     }
 
-    private boolean isCoordinatorUp(Surroundings now) {
+    private boolean isCoordinatorUp(RingKnowledge now) {
         return setup.coordinator().equals(setup.node()) || now.up().contains(setup.coordinator());
     }
 
-    private RangeMovement movement(Surroundings now) {
+    private RangeMovement movement(RingKnowledge now) {
         var sources = new SourceChoice(false, now.alive(setup.node()), Proximity.BY_LOCATION, false);
-        return RangeMovement.remove(now.view(), setup.keyspaces(), setup.dead(), sources)
+        return RangeMovement.remove(now.view(), now.keyspaces(), setup.dead(), sources)
                         instanceof RangeMovement movement
                 ? movement
                 : new RangeMovement(setup.dead(), List.of(), List.of(), List.of());
     }
 
     /** Waiting for the outcome of the plan. Next: confirming, whatever it is. */
-    private Behavior<Command> streaming(Surroundings now, List<Transfer> gained, List<MissingData> missing) {
+    private Behavior<Command> streaming(RingKnowledge now, List<Transfer> gained, List<MissingData> missing) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> streaming(change.now(), gained, missing))
                 .onMessage(Streamed.class, streamed -> {
@@ -149,7 +144,7 @@ final class RestoreReplicas {
         return all;
     }
 
-    private Behavior<Command> confirm(Surroundings now, List<MissingData> missing) {
+    private Behavior<Command> confirm(RingKnowledge now, List<MissingData> missing) {
         if (!isCoordinatorUp(now)) {
             return Behaviors.stopped();
         }
@@ -164,7 +159,7 @@ final class RestoreReplicas {
     }
 
     /** Waiting for the coordinator's answer. Next: the end, or the same again. */
-    private Behavior<Command> confirming(Surroundings now, List<MissingData> missing) {
+    private Behavior<Command> confirming(RingKnowledge now, List<MissingData> missing) {
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Acknowledged.INSTANCE, Behaviors::stopped)
                 .onMessage(RingChanged.class, change -> confirming(change.now(), missing))

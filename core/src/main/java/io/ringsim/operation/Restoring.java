@@ -2,7 +2,6 @@ package io.ringsim.operation;
 
 import io.ringsim.ring.MissingData;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.movement.RangeMovement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,8 +13,9 @@ import java.util.TreeMap;
  * @param unconfirmed the replicas waited for, each with the data it may lack
  * @param missing the data that other replicas lack
  */
-record Restoring(SortedMap<NodeId, List<MissingData>> unconfirmed, List<MissingData> missing) {
-    static Restoring of(RangeMovement movement) {
+record Restoring(PlannedChange change, SortedMap<NodeId, List<MissingData>> unconfirmed, List<MissingData> missing) {
+    static Restoring of(PlannedChange change) {
+        var movement = change.movement();
         var unconfirmed = new TreeMap<NodeId, List<MissingData>>();
         MissingData.of(movement.transfers(), "it did not confirm to have them")
                 .forEach(data -> unconfirmed
@@ -25,7 +25,7 @@ record Restoring(SortedMap<NodeId, List<MissingData>> unconfirmed, List<MissingD
         movement.missing()
                 .forEach(data ->
                         unconfirmed.getOrDefault(data.replica(), missing).add(data));
-        return new Restoring(unconfirmed, missing);
+        return new Restoring(change, unconfirmed, missing);
     }
 
     Restoring confirmed(NodeId replica, List<MissingData> itMisses) {
@@ -33,13 +33,13 @@ record Restoring(SortedMap<NodeId, List<MissingData>> unconfirmed, List<MissingD
         rest.remove(replica);
         var all = new ArrayList<>(missing);
         all.addAll(itMisses);
-        return new Restoring(rest, all);
+        return new Restoring(change, rest, all);
     }
 
     /** What is missing when nobody is waited for any longer. */
-    List<MissingData> missingNow() {
+    List<MissingData> missing(RingKnowledge now) {
         var all = new ArrayList<>(missing);
         unconfirmed.values().forEach(all::addAll);
-        return all;
+        return change.withUnplanned(all, now);
     }
 }

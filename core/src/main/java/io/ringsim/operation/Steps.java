@@ -29,7 +29,6 @@ import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
-import io.ringsim.ring.movement.Transfer;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Housekeeping;
@@ -83,8 +82,8 @@ final class Steps {
     /**
      * Waits until the node has learnt of the ring. Next: the given step, or failed after the ring delay, at least 10 s.
      */
-    Behavior<Command> lookAround(Surroundings now, Function<Surroundings, Behavior<Command>> next) {
-        return await(Surroundings::lookedAround, patience(), now, next);
+    Behavior<Command> lookAround(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        return await(RingKnowledge::lookedAround, patience(), now, next);
     }
 
     private Duration patience() {
@@ -93,7 +92,7 @@ final class Steps {
     }
 
     /** Refuses if the ring has a member of the node's name: another node, or an earlier run of this one. Else next. */
-    Behavior<Command> meet(Surroundings now, Function<Surroundings, Behavior<Command>> next) {
+    Behavior<Command> meet(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         return now.view().ring().isMember(operation.node())
                 ? refused("A node with address " + operation.node()
                         + " already exists, cancelling join. Use replace (cassandra.replace_address)"
@@ -104,16 +103,24 @@ final class Steps {
     /**
      * Waits for a live peer and for schema agreement. Next: the given step, or failed after the ring delay, at least 10 s.
      */
-    Behavior<Command> awaitRing(Surroundings now, Function<Surroundings, Behavior<Command>> next) {
+    Behavior<Command> awaitRing(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         say("JOINING: waiting for ring information");
         return await(known -> !known.up().isEmpty() && disagreeing(known).isEmpty(), patience(), now, next);
     }
 
+    /**
+     * Waits until the node has the schema of its live peers: it would not fetch the rows of a table that it does not know
+     * (CASSANDRA-10731). Next: the given step, or failed after the ring delay, at least 10 s.
+     */
+    Behavior<Command> awaitSchema(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        return await(known -> disagreeing(known).isEmpty(), patience(), now, next);
+    }
+
     private Behavior<Command> await(
-            Predicate<Surroundings> isKnown,
+            Predicate<RingKnowledge> isKnown,
             Duration patience,
-            Surroundings now,
-            Function<Surroundings, Behavior<Command>> next) {
+            RingKnowledge now,
+            Function<RingKnowledge, Behavior<Command>> next) {
         if (isKnown.test(now)) {
             return next.apply(now);
         }
@@ -122,7 +129,7 @@ final class Steps {
     }
 
     private Behavior<Command> awaiting(
-            Predicate<Surroundings> isKnown, Surroundings known, Function<Surroundings, Behavior<Command>> next) {
+            Predicate<RingKnowledge> isKnown, RingKnowledge known, Function<RingKnowledge, Behavior<Command>> next) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> {
                     if (!isKnown.test(change.now())) {
@@ -137,33 +144,33 @@ final class Steps {
                 .build();
     }
 
-    private String whyRingUnknown(Surroundings now) {
+    private String whyRingUnknown(RingKnowledge now) {
         return now.up().isEmpty() || !now.lookedAround()
                 ? "Unable to contact any seeds!"
                 : "no schema agreement with " + disagreeing(now) + " within "
                         + patience().toSeconds() + " s";
     }
 
-    private static List<NodeId> disagreeing(Surroundings now) {
+    private static List<NodeId> disagreeing(RingKnowledge now) {
         return now.otherSchema().keySet().stream()
                 .filter(peer -> now.up().contains(peer))
                 .toList();
     }
 
     /** Waits until every coordinator counts the joining node in. Next: what is given. */
-    Behavior<Command> awaitPendingRanges(Surroundings now, Function<Surroundings, Behavior<Command>> next) {
+    Behavior<Command> awaitPendingRanges(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         var delay = operation.settings().ringDelay();
         say("JOINING: sleeping " + delay.toMillis() + " ms for pending range setup");
         return sleep(delay, now, next);
     }
 
     /** Waits for so long. Next: what is given, with what is known then. */
-    Behavior<Command> sleep(Duration delay, Surroundings now, Function<Surroundings, Behavior<Command>> next) {
+    Behavior<Command> sleep(Duration delay, RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         wakeAfter(delay);
         return sleeping(now, next);
     }
 
-    private Behavior<Command> sleeping(Surroundings now, Function<Surroundings, Behavior<Command>> next) {
+    private Behavior<Command> sleeping(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> sleeping(change.now(), next))
                 .onMessageEquals(Waited.INSTANCE, () -> next.apply(now))
@@ -174,13 +181,13 @@ final class Steps {
 
     /** Waits for the token that a member was asked for. Next: the given step, or failed after the ring delay. */
     Behavior<Command> awaitHalf(
-            Surroundings now, NodeId member, BiFunction<Surroundings, Token, Behavior<Command>> next) {
+            RingKnowledge now, NodeId member, BiFunction<RingKnowledge, Token, Behavior<Command>> next) {
         wakeAfter(operation.settings().ringDelay());
         return awaitingHalf(now, member, next);
     }
 
     private Behavior<Command> awaitingHalf(
-            Surroundings now, NodeId member, BiFunction<Surroundings, Token, Behavior<Command>> next) {
+            RingKnowledge now, NodeId member, BiFunction<RingKnowledge, Token, Behavior<Command>> next) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> awaitingHalf(change.now(), member, next))
                 .onMessage(Halved.class, half -> {
@@ -232,7 +239,8 @@ final class Steps {
      * @param again how to go on when some of it fails: {@code bootstrap it}
      * @param done what is told when the node is a member
      */
-    Behavior<Command> fetch(Surroundings now, MovementPlan plan, List<Token> tokens, String again, String done) {
+    Behavior<Command> fetch(
+            Request request, RingKnowledge now, MovementPlan plan, List<Token> tokens, String again, String done) {
         if (now.up().isEmpty()) {
             return failed("Unable to contact any seeds! No peer of " + operation.node() + " is up");
         }
@@ -244,11 +252,11 @@ final class Steps {
         say("JOINING: Starting to bootstrap...");
         return stream(
                 "Bootstrap",
-                movement.transfers(),
+                new PlannedChange(request, movement, now),
                 Stage.IN_PROGRESS,
                 tokens,
                 "The node stays JOINING; " + again + AGAIN,
-                sessions -> joined(tokens, new Completed(sessions, movement.missing()), done));
+                outcome -> joined(tokens, outcome, done));
     }
 
     /**
@@ -260,22 +268,25 @@ final class Steps {
      */
     Behavior<Command> stream(
             String name,
-            List<Transfer> transfers,
+            PlannedChange change,
             Stage stage,
             List<Token> tokens,
             String remedy,
-            Function<List<SessionResult>, Behavior<Command>> next) {
-        var missing = operation.missing(transfers);
+            Function<Completed, Behavior<Command>> next) {
+        var movement = change.movement();
+        var missing = operation.missing(movement.transfers());
         if (missing.isEmpty()) {
-            return next.apply(List.of());
+            return next.apply(new Completed(List.of(), movement.missing()));
         }
-        return StreamingStep.begin(context, operation, name, missing, stage, tokens, finished -> {
-            if (finished.succeeded()) {
-                return next.apply(finished.sessions());
-            }
-            say("Some data streaming failed. " + remedy);
-            return ended(new Failed(whySessionsFailed(finished.sessions()), finished.sessions()));
-        });
+        return StreamingStep.begin(
+                context, operation, change.known(), name, missing, stage, tokens, (finished, later) -> {
+                    if (finished.succeeded()) {
+                        return next.apply(
+                                new Completed(finished.sessions(), change.withUnplanned(movement.missing(), later)));
+                    }
+                    say("Some data streaming failed. " + remedy);
+                    return ended(new Failed(whySessionsFailed(finished.sessions()), finished.sessions()));
+                });
     }
 
     static String whySessionsFailed(List<SessionResult> sessions) {

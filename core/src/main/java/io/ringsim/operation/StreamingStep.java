@@ -16,7 +16,7 @@ import io.ringsim.spi.RangeStreamer.Finished;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * The step in which an operation's ranges move. What is finished for good is remembered session by session, so that a
@@ -26,10 +26,13 @@ final class StreamingStep {
     private final OperationContext operation;
     private final Stage stage;
     private final List<Token> tokens;
-    private final Function<Finished, Behavior<Command>> next;
+    private final BiFunction<Finished, RingKnowledge, Behavior<Command>> next;
 
     private StreamingStep(
-            OperationContext operation, Stage stage, List<Token> tokens, Function<Finished, Behavior<Command>> next) {
+            OperationContext operation,
+            Stage stage,
+            List<Token> tokens,
+            BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         this.operation = operation;
         this.stage = stage;
         this.tokens = tokens;
@@ -45,36 +48,38 @@ final class StreamingStep {
     static Behavior<Command> begin(
             ActorContext<Command> context,
             OperationContext operation,
+            RingKnowledge now,
             String name,
             List<Transfer> transfers,
             Stage stage,
             List<Token> tokens,
-            Function<Finished, Behavior<Command>> next) {
+            BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         var events = context.messageAdapter(RangeStreamer.Event.class, Streamed::new);
         operation.streamer().tell(new RangeStreamer.Stream(operation.plan(), name, transfers, events));
         return new StreamingStep(operation, stage, tokens, next)
-                .streaming(operation.record().done());
+                .streaming(operation.record().done(), now);
     }
 
     /** Waiting for the plan's outcome, with what is done so far. */
-    private Behavior<Command> streaming(List<Transfer> done) {
+    private Behavior<Command> streaming(List<Transfer> done, RingKnowledge now) {
         return Behaviors.receive(Command.class)
-                .onMessage(Streamed.class, streamed -> onStreamed(streamed.event(), done))
+                .onMessage(Streamed.class, streamed -> onStreamed(streamed.event(), done, now))
                 .onMessage(Cancel.class, this::onCancel)
-                .onAnyMessage(ringChanged -> Behaviors.same())
+                .onMessage(Operation.RingChanged.class, change -> streaming(done, change.now()))
+                .onAnyMessage(ofOtherSteps -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> onStreamed(RangeStreamer.Event event, List<Transfer> done) {
+    private Behavior<Command> onStreamed(RangeStreamer.Event event, List<Transfer> done, RingKnowledge now) {
         operation.owner().tell(new Streaming(event));
         if (event instanceof Finished finished) {
-            return next.apply(finished);
+            return next.apply(finished, now);
         }
         if (event instanceof SessionEnded ended && !ended.result().done().isEmpty()) {
             var all = new ArrayList<>(done);
             all.addAll(ended.result().done());
             operation.owner().tell(new Remember(stage, tokens, all));
-            return streaming(List.copyOf(all));
+            return streaming(List.copyOf(all), now);
         }
         return Behaviors.same();
     }

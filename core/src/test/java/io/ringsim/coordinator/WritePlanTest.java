@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans against the rules told once more in the plainest way. */
 class WritePlanTest {
@@ -242,5 +245,27 @@ class WritePlanTest {
                         ConsistencyLevel.QUORUM,
                         21 + plan.pending().size(),
                         plan.alive().size()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ONE, 3, 1, 1",
+        "QUORUM, 3, 0, 2",
+        "QUORUM, 3, 1, 3",
+        "QUORUM, 3, 2, 3",
+        "QUORUM, 2, 1, 2",
+        "ALL, 3, 2, 5"
+    })
+    void cassandra06TakesTheLevelOfReplicasAndPendingNodesTogether(
+            ConsistencyLevel level, int natural, int pending, int required) {
+        var all = IntStream.range(0, natural + pending)
+                .mapToObj(i -> new NodeId("n" + i))
+                .toList();
+        var plan = new WritePlan(
+                level, all.subList(0, natural), all.subList(natural, all.size()), all, new Requirement(List.of()));
+
+        var requirement = plan.under(AcknowledgementRule.LEVEL_OF_ALL_TARGETS).requirement();
+
+        assertThat(requirement.parts()).containsExactly(new Requirement.Part(required, all));
     }
 }

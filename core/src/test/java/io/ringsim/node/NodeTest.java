@@ -27,13 +27,13 @@ class NodeTest {
             int firstStart = ring.state("n3").record().generation();
             assertThat(firstStart).isEqualTo((int) VirtualClock.EPOCH.getEpochSecond());
             ring.crash("n3");
-            assertThat(ring.state("n1").surroundings().up()).containsExactly(new NodeId("n2"));
+            assertThat(ring.state("n1").knowledge().up()).containsExactly(new NodeId("n2"));
 
             ring.start("n3");
 
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.NORMAL);
             assertThat(ring.state("n3").record().generation()).isEqualTo(firstStart + 1);
-            assertThat(ring.state("n1").surroundings().up()).contains(new NodeId("n3"));
+            assertThat(ring.state("n1").knowledge().up()).contains(new NodeId("n3"));
         }
     }
 }

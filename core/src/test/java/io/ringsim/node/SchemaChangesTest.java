@@ -14,6 +14,8 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationSettings;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.schema.Definitions;
@@ -67,7 +69,7 @@ class SchemaChangesTest {
             for (var node : List.of("n1", "n2", "n3")) {
                 assertThat(schema(ring, node).version())
                         .isEqualTo(schema(ring, "n1").version());
-                assertThat(ring.state(node).surroundings().otherSchema()).isEmpty();
+                assertThat(ring.state(node).knowledge().otherSchema()).isEmpty();
             }
         }
     }
@@ -154,6 +156,40 @@ class SchemaChangesTest {
                     .isInstanceOfSatisfying(
                             Found.class,
                             found -> assertThat(found.partition().isEmpty()).isTrue());
+        }
+    }
+
+    @Test
+    void aJoiningNodeWaitsForAKeyspaceOfWhichItHearsLate() {
+        try (var ring = three()) {
+            ring.start("n4");
+            var outcomes = ring.bootstrap("n4", 150);
+            ring.runFor(OperationSettings.defaults().ringDelay().minusSeconds(1));
+            ring.network.partition(List.of(new NodeId("n4")));
+            ring.change("n1", schema(ring, "n1"), withTable(schema(ring, "n1")));
+
+            ring.runFor(Duration.ofSeconds(2));
+            assertThat(ring.streams.asked()).isEmpty();
+            ring.network.partition(List.of());
+            ring.runFor(Duration.ofSeconds(5));
+
+            assertThat(outcomes).singleElement().isInstanceOf(Operation.Completed.class);
+            assertThat(ring.streams.asked().get(0).transfers())
+                    .anyMatch(transfer -> transfer.keyspace().equals("cart"));
+        }
+    }
+
+    @Test
+    void aNodeAsksForTheSchemaForAsLongAsALivePeerHasAnother() {
+        try (var ring = three()) {
+            ring.network.partition(List.of(new NodeId("n3")));
+            ring.change("n1", schema(ring, "n1"), withTable(schema(ring, "n1")));
+            ring.runFor(Duration.ofSeconds(15));
+
+            ring.network.partition(List.of());
+            ring.runFor(Duration.ofSeconds(15));
+
+            assertThat(schema(ring, "n3").table(TABLE)).isPresent();
         }
     }
 }

@@ -28,7 +28,7 @@ class BootstrapTest {
 
             var outcomes = ring.bootstrap("n4", 250);
             assertThat(ring.state("n4").mode()).isEqualTo(Mode.JOINING);
-            assertThat(ring.state("n1").surroundings().view().joining()).containsKey(new NodeId("n4"));
+            assertThat(ring.state("n1").knowledge().view().joining()).containsKey(new NodeId("n4"));
             assertThat(ring.streams.asked()).isEmpty();
             ring.runFor(RING_DELAY);
 
@@ -36,8 +36,7 @@ class BootstrapTest {
             assertThat(ring.state("n4").mode()).isEqualTo(Mode.NORMAL);
             assertThat(ring.streams.asked()).hasSize(1);
             for (var name : List.of("n1", "n2", "n3", "n4")) {
-                assertThat(ring.state(name).surroundings().view().ring().nodes())
-                        .hasSize(4);
+                assertThat(ring.state(name).knowledge().view().ring().nodes()).hasSize(4);
             }
         }
     }
@@ -89,7 +88,7 @@ class BootstrapTest {
             ring.runFor(RING_DELAY);
             assertThat(first).singleElement().isInstanceOf(Operation.Failed.class);
             assertThat(ring.state("n4").mode()).isEqualTo(Mode.JOINING);
-            assertThat(ring.state("n1").surroundings().view().ring().nodes()).hasSize(3);
+            assertThat(ring.state("n1").knowledge().view().ring().nodes()).hasSize(3);
 
             ring.streams.failing().clear();
             var second = ring.bootstrap("n4", 150);
@@ -98,7 +97,7 @@ class BootstrapTest {
             assertThat(ring.streams.asked().get(1).transfers())
                     .extracting(transfer -> transfer.from().value())
                     .containsExactly("n1");
-            assertThat(ring.state("n2").surroundings().view().ring().nodes()).hasSize(4);
+            assertThat(ring.state("n2").knowledge().view().ring().nodes()).hasSize(4);
         }
     }
 

@@ -18,12 +18,12 @@ class DecommissionTest {
 
             var outcomes = ring.decommission("n2", false);
             assertThat(ring.state("n2").mode()).isEqualTo(Mode.LEAVING);
-            assertThat(ring.state("n1").surroundings().view().leaving()).containsExactly(new NodeId("n2"));
+            assertThat(ring.state("n1").knowledge().view().leaving()).containsExactly(new NodeId("n2"));
             ring.runFor(RING_DELAY.multipliedBy(2));
 
             assertThat(outcomes).singleElement().isInstanceOf(Operation.Completed.class);
             assertThat(ring.state("n2").mode()).isEqualTo(Mode.DECOMMISSIONED);
-            assertThat(ring.state("n1").surroundings().view().ring().nodes()).hasSize(3);
+            assertThat(ring.state("n1").knowledge().view().ring().nodes()).hasSize(3);
             ring.crash("n2");
             ring.start("n2");
             assertThat(ring.state("n2").mode()).isEqualTo(Mode.DECOMMISSIONED);
@@ -41,7 +41,7 @@ class DecommissionTest {
             ring.runFor(RING_DELAY);
             assertThat(first).singleElement().isInstanceOf(Operation.Failed.class);
             assertThat(ring.state("n2").mode()).isEqualTo(Mode.LEAVING);
-            assertThat(ring.state("n4").surroundings().view().ring().nodes()).hasSize(4);
+            assertThat(ring.state("n4").knowledge().view().ring().nodes()).hasSize(4);
 
             ring.streams.failing().clear();
             var second = ring.decommission("n2", false);

@@ -24,7 +24,7 @@ class MemberOperationsTest {
     }
 
     private static RingView view(SmallRing ring, String node) {
-        return ring.state(node).surroundings().view();
+        return ring.state(node).knowledge().view();
     }
 
     @Test
@@ -74,7 +74,7 @@ class MemberOperationsTest {
 
             assertThat(drained).singleElement().isInstanceOf(Operation.Completed.class);
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.DRAINED);
-            assertThat(ring.state("n1").surroundings().up()).doesNotContain(N3);
+            assertThat(ring.state("n1").knowledge().up()).doesNotContain(N3);
             assertThat(view(ring, "n1").ring().isMember(N3)).isTrue();
             assertThat(ring.decommission("n3", false))
                     .containsExactly(new Operation.Refused("n3 was drained; start it again"));
@@ -83,7 +83,7 @@ class MemberOperationsTest {
             ring.start("n3");
             ring.runFor(RING_DELAY);
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.NORMAL);
-            assertThat(ring.state("n1").surroundings().up()).contains(N3);
+            assertThat(ring.state("n1").knowledge().up()).contains(N3);
         }
     }
 

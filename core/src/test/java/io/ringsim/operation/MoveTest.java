@@ -24,7 +24,7 @@ class MoveTest {
     }
 
     private static RingView view(SmallRing ring, String node) {
-        return ring.state(node).surroundings().view();
+        return ring.state(node).knowledge().view();
     }
 
     @ParameterizedTest

@@ -25,7 +25,7 @@ class RemoveNodeTest {
     void takesADeadNodeOutOnceThoseWhoTakeOverHaveItsRanges(long seed) {
         try (var ring = withoutN3(seed, 2)) {
             var outcomes = ring.remove("n1", "n3");
-            assertThat(ring.state("n2").surroundings().view().leaving()).isEmpty();
+            assertThat(ring.state("n2").knowledge().view().leaving()).isEmpty();
             assertThat(ring.streams.asked()).isEmpty();
 
             ring.runFor(RING_DELAY);
@@ -274,7 +274,7 @@ class RemoveNodeTest {
             ring.runFor(TWO_ROUNDS);
 
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.DRAINED);
-            assertThat(ring.state("n2").surroundings().up()).doesNotContain(N3);
+            assertThat(ring.state("n2").knowledge().up()).doesNotContain(N3);
             assertThat(seen(ring, "n2")).isEqualTo("n1 n2 n3 n4 leaving n3");
         }
     }
@@ -287,7 +287,7 @@ class RemoveNodeTest {
     }
 
     private static String seen(SmallRing ring, String by) {
-        var view = ring.state(by).surroundings().view();
+        var view = ring.state(by).knowledge().view();
         var text = new StringBuilder();
         view.ring().nodes().forEach(node -> text.append(node).append(' '));
         text.append("leaving");

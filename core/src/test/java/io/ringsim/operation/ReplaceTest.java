@@ -108,12 +108,12 @@ class ReplaceTest {
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.JOINING);
             assertThat(view.ring().tokensOf(N3)).isEqualTo(SmallRing.tokens(200));
             assertThat(view.pendingRanges(TWICE).asMap()).isEmpty();
-            assertThat(ring.state("n1").surroundings().up()).doesNotContain(N3);
+            assertThat(ring.state("n1").knowledge().up()).doesNotContain(N3);
             ring.runFor(Duration.ofSeconds(2));
 
             assertThat(outcomes).singleElement().isInstanceOf(Operation.Completed.class);
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.NORMAL);
-            assertThat(ring.state("n1").surroundings().up()).contains(N3);
+            assertThat(ring.state("n1").knowledge().up()).contains(N3);
             assertThat(view(ring, "n1").ring().tokensOf(N3)).isEqualTo(SmallRing.tokens(200));
             assertThat(ring.streams.asked().get(0).transfers())
                     .extracting(transfer -> transfer.range() + " from " + transfer.from())
@@ -305,6 +305,6 @@ class ReplaceTest {
     }
 
     private static RingView view(SmallRing ring, String node) {
-        return ring.state(node).surroundings().view();
+        return ring.state(node).knowledge().view();
     }
 }

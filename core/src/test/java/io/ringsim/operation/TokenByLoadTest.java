@@ -25,7 +25,7 @@ class TokenByLoadTest {
             assertThat(outcomes).singleElement().isInstanceOf(Operation.Completed.class);
             assertThat(ring.heard).contains("n4 JOINING: getting bootstrap token from n1, which holds 1000 bytes");
             // n1 owns what is after 200, through the minimum, up to 0: nearly the whole ring
-            assertThat(ring.state("n1").surroundings().view().ring().tokensOf(new NodeId("n4")))
+            assertThat(ring.state("n1").knowledge().view().ring().tokensOf(new NodeId("n4")))
                     .isEqualTo(SmallRing.tokens(Long.MIN_VALUE + 100));
         }
     }

@@ -42,7 +42,25 @@ final class Suites {
             "cassandra-pitfalls/dead-source-0.6",
             "cassandra-pitfalls/dead-source-2.1",
             "cassandra-pitfalls/silent-peer-2.1",
-            "cassandra-pitfalls/silent-peer-4.1");
+            "cassandra-pitfalls/silent-peer-4.1",
+            "cassandra-pitfalls/pending-quorum-0.6",
+            "cassandra-pitfalls/pending-quorum-2.1",
+            "cassandra-pitfalls/empty-seed-ignored",
+            "cassandra-pitfalls/empty-seed-rebuilt",
+            "cassandra-pitfalls/too-few-nodes-refused",
+            "cassandra-pitfalls/too-few-nodes-forced",
+            "cassandra-pitfalls/dead-node-assassinated",
+            "cassandra-pitfalls/dead-node-removed",
+            "cassandra-pitfalls/hint-window-passed",
+            "cassandra-pitfalls/hint-window-kept",
+            "cassandra-pitfalls/gc-grace-passed",
+            "cassandra-pitfalls/gc-grace-kept",
+            "cassandra-pitfalls/full-disk-ignored",
+            "cassandra-pitfalls/full-disk-resumed",
+            "cassandra-pitfalls/dead-joiner-remembered",
+            "cassandra-pitfalls/dead-joiner-forgotten",
+            "cassandra-pitfalls/source-stops-restarted",
+            "cassandra-pitfalls/source-stops-paused");
 
     private Suites() {}
 

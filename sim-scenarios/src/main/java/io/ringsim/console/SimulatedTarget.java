@@ -278,13 +278,10 @@ public final class SimulatedTarget implements Target {
     }
 
     private String nodes() throws Refused {
-        var surroundings = state().surroundings();
-        return surroundings.view().members().stream()
+        var knowledge = state().knowledge();
+        return knowledge.view().members().stream()
                 .map(member -> member.node() + " "
-                        + (member.node().equals(coordinator)
-                                        || surroundings.up().contains(member.node())
-                                ? "up"
-                                : "down"))
+                        + (member.node().equals(coordinator) || knowledge.up().contains(member.node()) ? "up" : "down"))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -294,7 +291,7 @@ public final class SimulatedTarget implements Target {
                 .keyspace(inUse)
                 .orElseThrow(() -> new Refused("choose a keyspace first: USE shop;"))
                 .keyspace();
-        var tokens = state.surroundings().view().ring();
+        var tokens = state.knowledge().view().ring();
         var text = key.replaceAll("^'|'$", "");
         var token = tokens.partitioner().token(text.getBytes(StandardCharsets.UTF_8));
         return keyspace.replication().replicas(tokens, token).stream()

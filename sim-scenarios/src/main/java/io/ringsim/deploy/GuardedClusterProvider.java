@@ -16,7 +16,7 @@ import com.typesafe.config.ConfigValueFactory;
  * Akka's provider for clusters, with a {@link GuardedTransport} in the place of Artery's own. Akka has no setting for its transport's
  * class, and the only other way in, before the bytes are read, is to change its classes.
  */
-final class GuardedClusterProvider extends ClusterActorRefProvider {
+public final class GuardedClusterProvider extends ClusterActorRefProvider {
     private static final AkkaField PARTS = AkkaField.of(RemoteActorRefProvider.class, "_internals");
 
     /** Called by Akka, by the class's name. */
@@ -26,7 +26,7 @@ final class GuardedClusterProvider extends ClusterActorRefProvider {
     }
 
     /** The configuration of an actor system of a cluster, with this provider. */
-    static Config in(Config config) {
+    public static Config in(Config config) {
         return config.withValue(
                 "akka.actor.provider", ConfigValueFactory.fromAnyRef(GuardedClusterProvider.class.getName()));
     }

@@ -122,7 +122,7 @@ final class HostLeave {
                 .filter(state -> !state.mode().hasLeft())
                 .findFirst()
                 .orElseThrow()
-                .surroundings()
+                .knowledge()
                 .view();
         for (var node : members) {
             if (leave(node).movement(view, keyspaces, SourceChoice.relaxed(Proximity.BY_LOCATION))

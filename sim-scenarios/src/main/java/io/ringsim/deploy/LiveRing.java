@@ -72,7 +72,7 @@ record LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.Stat
         var all = new ArrayList<>(host.endpoints());
         var heardOf = new TreeSet<NodeId>();
         all.forEach(endpoint -> heardOf.add(endpoint.node()));
-        from.ifPresent(state -> state.surroundings().view().members().stream()
+        from.ifPresent(state -> state.knowledge().view().members().stream()
                 .filter(member -> !heardOf.contains(member.node()))
                 .forEach(all::add));
         return all;
@@ -80,7 +80,7 @@ record LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.Stat
 
     /** The members, as the host's nodes count them for quorums. */
     TokenRing members() {
-        return from.map(state -> state.surroundings().view().ring()).orElseGet(() -> TokenRing.empty(partitioner));
+        return from.map(state -> state.knowledge().view().ring()).orElseGet(() -> TokenRing.empty(partitioner));
     }
 
     /** A host's own nodes are up while they run. */
@@ -89,8 +89,8 @@ record LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.Stat
                 .filter(hosted -> hosted.node().equals(node))
                 .findFirst();
         return own.map(HostedNode::running)
-                .orElseGet(() -> from.map(state -> state.surroundings().up().contains(node))
-                        .orElse(false));
+                .orElseGet(() ->
+                        from.map(state -> state.knowledge().up().contains(node)).orElse(false));
     }
 
     /** Whether a node is up and, as far as this host knows, takes what clients ask of a keyspace. */

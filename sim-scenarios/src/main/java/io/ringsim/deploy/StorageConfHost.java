@@ -1,6 +1,7 @@
 package io.ringsim.deploy;
 
 import com.typesafe.config.ConfigFactory;
+import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
@@ -83,7 +84,7 @@ public final class StorageConfHost {
         all.put("IndexInterval", "SSTables are of a later format, which has its own");
         all.put("SavedCachesDirectory", "caches begin empty");
         all.put("CommitLogDirectory", "the commit log is in the node's directory");
-        all.put("ThriftAddress", "clients come to ListenAddress");
+
         all.put("ThriftFramedTransport", "clients speak CQL at ThriftPort, not Thrift");
         all.put("DiskAccessMode", "files are read the same way everywhere");
         all.put("RowWarningThresholdInMB", "large rows are compacted as others are");
@@ -93,6 +94,9 @@ public final class StorageConfHost {
         all.put("BinaryMemtableThroughputInMB", "there are no binary memtables");
         all.put("ConcurrentReads", "reads share the threads of the process");
         all.put("ConcurrentWrites", "writes share the threads of the process");
+        all.put("SnapshotBeforeCompaction", "no snapshots are taken; copy the directory of a stopped host");
+        all.put("JobTrackerHost", "there are no Hadoop jobs");
+        all.put("JobJarFileLocation", "there are no Hadoop jobs");
         return all;
     }
 
@@ -137,7 +141,10 @@ public final class StorageConfHost {
         var host = HostConfig.of(file, config);
         var settings = host.settings();
         settings = settings.clients()
-                .map(ports -> new HostSettings.ClientPorts(ports.bindAddress(), ports.first(), admission))
+                .map(ports -> new HostSettings.ClientPorts(
+                        element("ThriftAddress").map(this::address).orElse(ports.bindAddress()),
+                        ports.first(),
+                        admission))
                 .map(settings::with)
                 .orElse(settings);
         return new HostConfig(
@@ -237,11 +244,12 @@ public final class StorageConfHost {
                         .filter("false"::equalsIgnoreCase)
                         .isPresent()
                 ? Duration.ZERO
-                : Duration.ofDays(10_000); // 0.6 knows no window
+                : HintSettings.NO_WINDOW;
         boolean isUnchecked = element("DoConsistencyChecksBoolean")
                 .filter("false"::equalsIgnoreCase)
                 .isPresent();
         return requests.withTimeout(Duration.ofMillis(patience))
+                .with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
                 .with(HintSettings.defaults().withWindow(hints))
                 .with(isUnchecked ? ReadRepair.NONE : ReadRepair.ALWAYS);
     }

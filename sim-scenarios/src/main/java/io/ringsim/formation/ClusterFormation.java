@@ -26,7 +26,6 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,37 +46,7 @@ import java.util.function.Consumer;
  * or makes it up; each of the others asks for it before its nodes start, and ends when its directory says another one.
  */
 public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Command> {
-    sealed interface Command {}
-
-    /**
-     * Says which cluster a host is in.
-     *
-     * @param from the address of the host
-     * @param members of its cluster, each with its address and number, in order; none while it is in no cluster
-     * @param reachable how many of them it can reach, itself among them
-     * @param ring of which the cluster is, as far as the host knows
-     * @param isAnswer whether it answers a greeting
-     */
-    record Greeting(String from, List<String> members, int reachable, RingIdentity ring, boolean isAnswer)
-            implements Command {
-        Greeting {
-            members = List.copyOf(members);
-        }
-
-        /** Which of two clusters is to end: one without a ring; the smaller one; else one that both sides agree on. */
-        private boolean yieldsTo(Greeting other) {
-            if (ring.isSettled() != other.ring.isSettled()) {
-                return other.ring.isSettled();
-            }
-            return reachable != other.reachable
-                    ? reachable < other.reachable
-                    : members.toString().compareTo(other.members.toString()) > 0;
-        }
-
-        private boolean counts(String host) {
-            return members.stream().anyMatch(member -> member.startsWith(host + UID_MARK));
-        }
-    }
+    sealed interface Command permits HostGreeting, Look, Happened, Removed {}
 
     private enum Look implements Command {
         INSTANCE
@@ -104,9 +73,6 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     public static final String IDENTITY = "ring-identity";
 
     private static final String NAME = "ring-formation";
-
-    /** Stands between the address of a member and its number. */
-    private static final String UID_MARK = "#";
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
@@ -195,7 +161,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(Look.INSTANCE, this::onLook)
-                .onMessage(Greeting.class, this::onGreeting)
+                .onMessage(HostGreeting.class, this::onGreeting)
                 .onMessage(Happened.class, happened -> onHappened(happened.event()))
                 .onMessage(Removed.class, removed -> onRemoved(removed.member()))
                 .build();
@@ -306,10 +272,10 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         }
     }
 
-    private Behavior<Command> onGreeting(Greeting theirs) {
+    private Behavior<Command> onGreeting(HostGreeting theirs) {
         var own = greeting(true);
         // a host that began a cluster while another one let it in is counted by both, and is in one
-        boolean isOfHere = theirs.members().contains(nameOf(self)) && own.counts(theirs.from());
+        boolean isOfHere = theirs.counts(self) && own.counts(theirs.from());
         if (isOfHere) {
             meet(theirs);
         }
@@ -328,7 +294,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     }
 
     /** A host of the same cluster: of two rings the one that was there first stays. */
-    private void meet(Greeting theirs) {
+    private void meet(HostGreeting theirs) {
         if (!ring.excludes(theirs.ring())) {
             ring = ring.agreedWith(theirs.ring());
             if (theirs.ring().isKnown()) {
@@ -354,7 +320,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         return false;
     }
 
-    private void tellOfOtherRing(Greeting theirs) {
+    private void tellOfOtherRing(HostGreeting theirs) {
         if (otherRings.add(theirs.ring().name())) {
             getContext()
                     .getLog()
@@ -369,7 +335,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         }
     }
 
-    private void yieldOnceCertain(Greeting theirs) {
+    private void yieldOnceCertain(HostGreeting theirs) {
         var now = clock.now();
         if (now.minus(otherLast).compareTo(INTERVAL.multipliedBy(3)) > 0) {
             otherSince = Optional.empty();
@@ -394,21 +360,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 .tell(greeting(isAnswer), akka.actor.ActorRef.noSender());
     }
 
-    private Greeting greeting(boolean isAnswer) {
-        var members = new ArrayList<String>();
-        int reachable = 0;
-        if (isMember()) {
-            var state = cluster.state();
-            for (var member : state.getMembers()) {
-                members.add(nameOf(member.uniqueAddress()));
-                reachable += state.getUnreachable().contains(member) ? 0 : 1;
-            }
-        }
-        members.sort(null);
-        return new Greeting(cluster.selfMember().address().toString(), members, reachable, ring, isAnswer);
-    }
-
-    private static String nameOf(UniqueAddress process) {
-        return process.address() + UID_MARK + process.longUid();
+    private HostGreeting greeting(boolean isAnswer) {
+        return HostGreeting.of(cluster, ring, isAnswer);
     }
 }

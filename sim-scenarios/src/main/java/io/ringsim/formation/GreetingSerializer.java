@@ -2,7 +2,6 @@ package io.ringsim.formation;
 
 import akka.actor.ExtendedActorSystem;
 import akka.serialization.SerializerWithStringManifest;
-import io.ringsim.formation.ClusterFormation.Greeting;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import java.io.NotSerializableException;
@@ -29,7 +28,7 @@ final class GreetingSerializer extends SerializerWithStringManifest {
 
     @Override
     public byte[] toBinary(Object greeting) {
-        return codec.write((Greeting) greeting);
+        return codec.write((HostGreeting) greeting);
     }
 
     @Override
@@ -38,7 +37,7 @@ final class GreetingSerializer extends SerializerWithStringManifest {
             throw new NotSerializableException("greeting of an unknown version: " + manifest);
         }
         try {
-            return codec.read(Greeting.class, bytes);
+            return codec.read(HostGreeting.class, bytes);
         } catch (UnreadableException garbled) {
             throw new NotSerializableException("greeting that is none: " + garbled.getMessage());
         }

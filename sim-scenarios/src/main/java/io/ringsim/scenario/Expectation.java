@@ -32,6 +32,11 @@ public interface Expectation {
         return false;
     }
 
+    /** Whether the run may violate the invariant of that name. */
+    default boolean allowsViolationOf(String invariant) {
+        return false;
+    }
+
     /** Whether the run may lose writes that clients were told are done. */
     default boolean allowsLostWrites() {
         return false;

@@ -153,7 +153,9 @@ public record Model(
                 Duration.ofSeconds(1),
                 8,
                 true,
-                HintSettings.defaults().window(),
+                profile == Profile.V0_6
+                        ? HintSettings.NO_WINDOW
+                        : HintSettings.defaults().window(),
                 readRepair(profile).chance(),
                 SyncMode.periodic(),
                 new Network(

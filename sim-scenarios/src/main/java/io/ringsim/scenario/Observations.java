@@ -8,6 +8,7 @@ import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The observations of a run so far, by which conditions and expectations are judged. */
@@ -49,4 +50,7 @@ public interface Observations {
      * moment.
      */
     List<String> disagreementsAt(Duration moment);
+
+    /** The violations of each invariant that was checked so far, by its name. */
+    Map<String, List<String>> violations();
 }

@@ -126,9 +126,9 @@ public interface Invariant {
                 "pending ranges are known before data moves",
                 ring -> members(ring).stream()
                         .filter(state -> {
-                            var view = state.surroundings().view();
+                            var view = state.knowledge().view();
                             boolean hibernates = view.ring().isMember(mover)
-                                    && !state.surroundings().up().contains(mover);
+                                    && !state.knowledge().up().contains(mover);
                             return !view.joining().containsKey(mover)
                                     && !view.leaving().contains(mover)
                                     && !view.moving().containsKey(mover)
@@ -181,7 +181,7 @@ public interface Invariant {
         var wrong = new ArrayList<>(states.isEmpty() ? nobody() : List.of());
         for (var state : states) {
             var first = states.get(0);
-            if (!state.surroundings().view().equals(first.surroundings().view())) {
+            if (!state.knowledge().view().equals(first.knowledge().view())) {
                 wrong.add(state.node() + " sees " + brief(state) + ", " + first.node() + " sees " + brief(first));
             }
         }
@@ -191,9 +191,9 @@ public interface Invariant {
     private static List<String> misjudged(SimulatedRing ring) {
         var wrong = new ArrayList<String>();
         for (var state : members(ring)) {
-            for (var member : state.surroundings().view().ring().nodes()) {
+            for (var member : state.knowledge().view().ring().nodes()) {
                 var node = ring.node(member);
-                boolean isUp = state.surroundings().up().contains(member);
+                boolean isUp = state.knowledge().up().contains(member);
                 boolean isWrong = isUp ? !node.isRunning() : node.isRunning() && node.mode() == Mode.NORMAL;
                 if (!member.equals(state.node()) && isWrong) {
                     wrong.add(state.node() + " takes " + member
@@ -205,7 +205,7 @@ public interface Invariant {
     }
 
     private static String brief(Node.State state) {
-        var view = state.surroundings().view();
+        var view = state.knowledge().view();
         return view.ring().nodes() + " joining " + view.joining().keySet() + " leaving " + view.leaving() + " moving "
                 + view.moving().keySet();
     }
@@ -214,7 +214,7 @@ public interface Invariant {
         return members(ring).stream()
                 .filter(state -> state.mode() == Mode.NORMAL)
                 .findFirst()
-                .map(state -> state.surroundings().view());
+                .map(state -> state.knowledge().view());
     }
 
     private static List<String> missingRanges(SimulatedRing ring) {
@@ -278,11 +278,18 @@ public interface Invariant {
                                 : " joined but is no member"));
             }
             boolean left = last.get().isCompleted() || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
-            if (leaves && member == left) {
+            boolean isOpen = !left && last.get().leadsTo(Status.REMOVED) && isCutShort(ring, node);
+            if (leaves && !isOpen && member == left) {
                 wrong.add(node + (member ? " is a member though it left" : " is no member though it failed to leave"));
             }
         }
         return wrong;
+    }
+
+    /** Whether a removal of the node ended with its coordinator, which may have announced the end just before. */
+    private static boolean isCutShort(SimulatedRing ring, SimulatedNode node) {
+        return ring.operations().stream()
+                .anyMatch(each -> each.node().equals(node.id()) && each.leadsTo(Status.REMOVED) && each.isCutShort());
     }
 
     private static boolean leaves(RunningOperation operation) {

@@ -42,7 +42,7 @@ final class PlacementCheck {
      */
     static List<String> missedWrites(List<Node.State> states, List<Keyspace> keyspaces) {
         var views = new LinkedHashMap<RingView, NodeId>();
-        states.forEach(state -> views.putIfAbsent(state.surroundings().view(), state.node()));
+        states.forEach(state -> views.putIfAbsent(state.knowledge().view(), state.node()));
         var wrong = new ArrayList<String>();
         views.forEach((view, node) -> Optional.of(view)
                 .filter(any -> any.ring().size() <= JUDGED_TOKENS_MAX)

@@ -104,6 +104,7 @@ final class ReplicaData {
         var repairs = ring.operations().stream()
                 .filter(operation ->
                         operation.hasRepaired() && operation.started().compareTo(moved) > 0)
+                .filter(repair -> repair.started().compareTo(clients.knowsTheRingSince(repair.node())) > 0)
                 .toList();
         return lacking(members, (write, replica) -> {
             var replicas = replicas(members, write.request().key());

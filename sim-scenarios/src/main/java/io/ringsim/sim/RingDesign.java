@@ -3,10 +3,13 @@ package io.ringsim.sim;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
+import io.ringsim.node.NodeSettings;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
@@ -192,5 +195,19 @@ public record RingDesign(
         }
         Collections.sort(tokens);
         return tokens;
+    }
+
+    /** What a member that holds so many bytes has announced when the ring begins. */
+    Endpoint endpoint(Member member, int generation, long load) {
+        return new Endpoint(
+                member.node(),
+                member.location(),
+                generation,
+                1,
+                Status.NORMAL,
+                member.tokens(),
+                List.of(),
+                NodeSettings.schemaOf(keyspaces),
+                load);
     }
 }

@@ -48,7 +48,10 @@ final class RingOperations {
 
     /** The node's process is gone, and its operation with it. */
     void gone(SimulatedNode node, String how) {
-        node.operation().ifPresent(operation -> end(operation, new Failed(node + " " + how, List.of())));
+        node.operation().filter(operation -> !operation.isDone()).ifPresent(operation -> {
+            operation.cutShort();
+            end(operation, new Failed(node + " " + how, List.of()));
+        });
     }
 
     private void end(RunningOperation operation, Outcome outcome) {

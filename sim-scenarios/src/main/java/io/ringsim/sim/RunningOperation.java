@@ -20,6 +20,7 @@ public final class RunningOperation {
     private final NodeId node;
     private final Duration started;
     private final StreamProgress progress = new StreamProgress();
+    private boolean isCutShort;
     private String step = "";
     private Duration ended = Duration.ZERO;
     private @Nullable Outcome outcome;
@@ -101,6 +102,15 @@ public final class RunningOperation {
     /** Whether it changed, or may yet change, anything: it was not refused. */
     public boolean isBegun() {
         return !(outcome instanceof Refused);
+    }
+
+    /** Whether the process that ran it ended first. It counts as failed, though the ring may have changed by then. */
+    public boolean isCutShort() {
+        return isCutShort;
+    }
+
+    void cutShort() {
+        isCutShort = true;
     }
 
     public boolean isCompleted() {

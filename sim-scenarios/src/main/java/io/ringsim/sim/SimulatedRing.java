@@ -8,7 +8,6 @@ import com.typesafe.config.ConfigFactory;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.node.NodeSettings;
 import io.ringsim.node.Subsystems;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Operation.Remember;
@@ -17,7 +16,6 @@ import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
@@ -128,16 +126,7 @@ public final class SimulatedRing implements AutoCloseable {
         for (var member : design.members()) {
             var disk = disks.ofMember(member.node());
             members.put(member.node(), disk);
-            peers.add(new Endpoint(
-                    member.node(),
-                    member.location(),
-                    generation,
-                    1,
-                    Status.NORMAL,
-                    member.tokens(),
-                    List.of(),
-                    NodeSettings.schemaOf(design.keyspaces()),
-                    disk.bytes()));
+            peers.add(design.endpoint(member, generation, disk.bytes()));
         }
         var known = List.copyOf(peers);
         wiring.know(known);
@@ -158,7 +147,7 @@ public final class SimulatedRing implements AutoCloseable {
 
     /** Lets the members find each other, before the time of the ring begins. */
     private void form() {
-        while (!look().stream().allMatch(state -> state.surroundings().up().size() == nodes.size() - 1)) {
+        while (!look().stream().allMatch(state -> state.knowledge().up().size() == nodes.size() - 1)) {
             if (simulation.now().compareTo(FORMING_MAX) > 0) {
                 throw new IllegalStateException("the members do not find each other (seed " + seed + ")");
             }

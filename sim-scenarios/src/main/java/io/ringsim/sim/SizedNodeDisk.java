@@ -12,6 +12,7 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStorage;
 import io.ringsim.storage.sized.StorageSettings;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -60,7 +61,7 @@ final class SizedNodeDisk implements NodeDisk {
 
     @Override
     public Optional<String> lacks(TableId table, Coverage owned) {
-        return held(table).intersect(owned).equals(owned)
+        return holds(table, owned)
                 ? Optional.empty()
                 : Optional.of("lacks data of " + table + " in ranges it is a replica of");
     }
@@ -71,6 +72,14 @@ final class SizedNodeDisk implements NodeDisk {
         return held.intersect(owned).equals(held)
                 ? Optional.empty()
                 : Optional.of("has data of " + table + " in ranges it is no replica of");
+    }
+
+    /** A range that is too narrow for one byte is not streamed, as between the tokens 0 and 100. Nothing is missing there. */
+    private boolean holds(TableId table, Coverage owned) {
+        var held = held(table).intersect(owned);
+        var lacking = owned.width().subtract(held.width());
+        return held.equals(owned)
+                || lacking.multiply(BigInteger.valueOf(bytes())).compareTo(held.width()) < 0;
     }
 
     private Coverage held(TableId table) {

@@ -97,7 +97,7 @@ final class Workloads {
     private void follow(SimulatedNode node) {
         guardian.accept(new Guardian.Follow(node.process(), state -> {
             if (SERVING.contains(state.mode())
-                    && news.heard(state.node(), state.surroundings().view())) {
+                    && news.heard(state.node(), state.knowledge().view())) {
                 running.forEach(clients -> clients.learnt(state.node(), ring.now()));
             }
         }));

@@ -9,7 +9,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.Surroundings;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -64,7 +64,7 @@ class HostLeaveTest {
                 .tell(new Node.State(
                         node,
                         mode,
-                        Surroundings.alone(view),
+                        RingKnowledge.alone(view),
                         NodeRecord.NEW,
                         Schema.configured("", List.of(), List.of())));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.operation.Surroundings;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -56,8 +56,8 @@ class ReadinessTest {
                     List.<Token>of(Partitioner.MURMUR3.parse(i + "000"))));
         }
         var view = RingView.of(TokenRing.of(Partitioner.MURMUR3, members));
-        var surroundings =
-                Surroundings.alone(view).withUp(up.stream().map(NodeId::new).toList());
+        var knowledge =
+                RingKnowledge.alone(view).withUp(up.stream().map(NodeId::new).toList());
         var n1 = new NodeId("n1");
         var hosted = HostedNode.of(n1).running(true).with(Mode.NORMAL);
         var host =
@@ -66,6 +66,6 @@ class ReadinessTest {
                 Partitioner.MURMUR3,
                 host,
                 Optional.of(new Node.State(
-                        n1, Mode.NORMAL, surroundings, NodeRecord.NEW, Schema.configured("", List.of(), List.of()))));
+                        n1, Mode.NORMAL, knowledge, NodeRecord.NEW, Schema.configured("", List.of(), List.of()))));
     }
 }

@@ -193,10 +193,7 @@ class ReplaceHostTest {
 
     /** How many others the host's node takes for alive. */
     private int up(String host) {
-        return this.<Node.State>ask(host, Node.GetState::new)
-                .surroundings()
-                .up()
-                .size();
+        return this.<Node.State>ask(host, Node.GetState::new).knowledge().up().size();
     }
 
     private <T> T ask(String host, Function<ActorRef<T>, Node.Command> question) {

@@ -3,6 +3,7 @@ package io.ringsim.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.cql.door.Permissions;
 import io.ringsim.data.ComparatorType;
@@ -50,6 +51,7 @@ class StorageConfHostTest {
           <CommitLogRotationThresholdInMB>64</CommitLogRotationThresholdInMB>
           <ListenAddress>127.8.9.2</ListenAddress>
           <StoragePort>7001</StoragePort>
+          <ThriftAddress>127.8.9.3</ThriftAddress>
           <ThriftPort>9161</ThriftPort>
           <DiskAccessMode>auto</DiskAccessMode>
           <ColumnIndexSizeInKB>16</ColumnIndexSizeInKB>
@@ -77,7 +79,7 @@ class StorageConfHostTest {
 
         assertThat(settings.ring().cluster()).isEqualTo("Old Ring");
         assertThat(settings.joining().bootstraps()).isTrue();
-        assertThat(settings.tuning().requests().hints().window()).isGreaterThan(Duration.ofDays(3650));
+        assertThat(settings.tuning().requests().hints().window()).isEqualTo(HintSettings.NO_WINDOW);
         assertThat(settings.tuning().requests().readRepair()).isEqualTo(ReadRepair.ALWAYS);
         assertThat(settings.ring().schema())
                 .extracting(TableMetadata::comparator)
@@ -99,7 +101,7 @@ class StorageConfHostTest {
         assertThat(settings.tuning().engine().commitLog().segmentSize()).isEqualTo(64 << 20);
         assertThat(host.akka().getString("akka.remote.artery.canonical.hostname"))
                 .isEqualTo("127.8.9.2");
-        assertThat(settings.clients()).contains(new HostSettings.ClientPorts("127.8.9.2", 9161));
+        assertThat(settings.clients()).contains(new HostSettings.ClientPorts("127.8.9.3", 9161));
         assertThat(settings.ring().schema().get(0).options().columnIndexSize()).isEqualTo(16 << 10);
         assertThat(settings.tuning().engine().memtables().bytes()).isEqualTo(32L << 20);
         assertThat(settings.tuning().engine().memtables().operations()).isEqualTo(512L << 10);

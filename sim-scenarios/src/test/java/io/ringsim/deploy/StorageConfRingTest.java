@@ -68,7 +68,7 @@ class StorageConfRingTest {
             hosts.start(2);
             assertThat(hosts.areOne(MINUTES)).isTrue();
             var known = hosts.ring(1).orElseThrow().from().orElseThrow();
-            var members = known.surroundings().view().ring();
+            var members = known.knowledge().view().ring();
             var second = members.tokensOf(new NodeId("10.0.0.2-1")).get(0);
             assertThat(writes.within(members.primaryRange(second))).isBetween(ROWS * 3L / 10, ROWS * 7L / 10);
             assertThat(writes.missing(2)).isEmpty();

@@ -72,7 +72,7 @@ class AkkaClusterLayerTest {
     private static List<String> up(SimulatedRing ring, String node) {
         return ring.look().stream()
                 .filter(state -> state.node().equals(ring.node(node).id()))
-                .flatMap(state -> state.surroundings().up().stream())
+                .flatMap(state -> state.knowledge().up().stream())
                 .map(NodeId::value)
                 .toList();
     }

@@ -170,7 +170,7 @@ class OperationsUnderWritesTest {
         }
 
         private boolean isMember(SimulatedNode subject) {
-            return ring.look().get(0).surroundings().view().ring().isMember(subject.id());
+            return ring.look().get(0).knowledge().view().ring().isMember(subject.id());
         }
 
         private RunningOperation begin(SimulatedNode subject, SimulatedNode asked) {

@@ -78,10 +78,10 @@ class RemovalTest {
     }
 
     private static boolean knows(Node.State state, SimulatedNode dead) {
-        return state.surroundings().view().knows(dead.id()) || isUp(state, dead);
+        return state.knowledge().view().knows(dead.id()) || isUp(state, dead);
     }
 
     private static boolean isUp(Node.State state, SimulatedNode dead) {
-        return state.surroundings().up().contains(dead.id());
+        return state.knowledge().up().contains(dead.id());
     }
 }

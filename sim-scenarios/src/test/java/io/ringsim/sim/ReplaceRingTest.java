@@ -59,7 +59,7 @@ class ReplaceRingTest {
                 ring.runFor(Duration.ofSeconds(70));
                 ring.expect(AT_REST);
                 for (var state : ring.look()) {
-                    var view = state.surroundings().view();
+                    var view = state.knowledge().view();
                     assertThat(view.ring().isMember(dead.id())).isFalse();
                     assertThat(view.ring().tokensOf(node.id())).isEqualTo(dead.tokens());
                 }
@@ -99,7 +99,7 @@ class ReplaceRingTest {
                 ring.runFor(Duration.ofSeconds(70));
                 ring.expect(AT_REST);
                 for (var state : others(ring, node)) {
-                    assertThat(state.surroundings().up()).contains(node.id());
+                    assertThat(state.knowledge().up()).contains(node.id());
                 }
             }
         }
@@ -107,12 +107,12 @@ class ReplaceRingTest {
 
     private static void assertEverybodyKnowsTheDead(SimulatedRing ring, SimulatedNode dead) {
         for (var state : others(ring, dead)) {
-            var view = state.surroundings().view();
+            var view = state.knowledge().view();
             assertThat(view.ring().tokensOf(dead.id()))
                     .as(state.node() + "'s view")
                     .isEqualTo(dead.tokens());
             assertThat(view.joining()).isEmpty();
-            assertThat(state.surroundings().up()).as("up for " + state.node()).doesNotContain(dead.id());
+            assertThat(state.knowledge().up()).as("up for " + state.node()).doesNotContain(dead.id());
         }
     }
 

@@ -101,7 +101,7 @@ class SchemaRingTest {
             ring.runFor(Duration.ofSeconds(30));
             for (var state : ring.look()) {
                 assertThat(state.schema()).isEqualTo(ring.look().get(0).schema());
-                assertThat(state.surroundings().otherSchema()).isEmpty();
+                assertThat(state.knowledge().otherSchema()).isEmpty();
             }
             ring.node("n2").crash();
             ring.runFor(Duration.ofMinutes(1));

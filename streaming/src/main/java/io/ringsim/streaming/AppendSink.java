@@ -40,7 +40,7 @@ final class AppendSink extends GraphStage<SinkShape<Landed>> {
     private final SessionId id;
     private final SessionWire wire;
     private final StreamLimits limits;
-    private final Appetite appetite;
+    private final ReadSizeHint readSize;
     private final ActorRef<LocalStore.Command> store;
     private final Consumer<StreamSession.Local> session;
 
@@ -48,13 +48,13 @@ final class AppendSink extends GraphStage<SinkShape<Landed>> {
             SessionId id,
             SessionWire wire,
             StreamLimits limits,
-            Appetite appetite,
+            ReadSizeHint readSize,
             ActorRef<LocalStore.Command> store,
             Consumer<StreamSession.Local> session) {
         this.id = id;
         this.wire = wire;
         this.limits = limits;
-        this.appetite = appetite;
+        this.readSize = readSize;
         this.store = store;
         this.session = session;
     }
@@ -131,7 +131,7 @@ final class AppendSink extends GraphStage<SinkShape<Landed>> {
         private void open(File file, IncomingContent table) {
             writing(() -> {
                 var opened = table.file(file.sequence(), file.offset());
-                appetite.is(opened.convenient());
+                readSize.is(opened.convenient());
                 content = opened;
             });
         }
@@ -154,7 +154,7 @@ final class AppendSink extends GraphStage<SinkShape<Landed>> {
             try {
                 if (damage.isEmpty() && content != null) {
                     content.append(part.bytes());
-                    appetite.is(content.convenient());
+                    readSize.is(content.convenient());
                 }
             } catch (CorruptFile corrupt) {
                 damage = String.valueOf(corrupt.getMessage());

@@ -23,7 +23,7 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLife life, Session se
         if (requests.isEmpty()) {
             return name(files, List.of());
         }
-        setup.wire().send(new StreamRequest(setup.id(), setup.operation(), requests, Work.summaries(files)));
+        setup.wire().send(new StreamRequest(setup.id(), setup.operation(), requests, OpenTasks.summaries(files)));
         return state().onMessage(StreamInitiate.class, life.heard(initiate -> take(files, initiate)))
                 .onAnyMessage(message -> life.unexpected(message, "waiting for files", Tally.NOTHING))
                 .build();
@@ -36,7 +36,7 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLife life, Session se
 
     /** Names the files of this end, and waits until the peer is ready for them. Next: streaming. */
     private Behavior<Command> name(List<StreamableFile> files, List<Summary> theirs) {
-        setup.wire().send(new StreamInitiate(setup.id(), setup.operation(), Work.summaries(files)));
+        setup.wire().send(new StreamInitiate(setup.id(), setup.operation(), OpenTasks.summaries(files)));
         return state().onMessage(StreamInitiateDone.class, life.heard(ready -> session.stream(files, theirs)))
                 .onAnyMessage(message -> life.unexpected(message, "naming files", Tally.NOTHING))
                 .build();

@@ -156,9 +156,9 @@ final class LaneContent implements SessionContent {
     }
 
     private RunnableGraph<AsyncCallback<IncomingLane>> receivingGraph() {
-        var appetite = new Appetite();
-        return Source.fromGraph(new LaneSource(id, wire, appetite, this::tell))
-                .toMat(new AppendSink(id, wire, limits, appetite, store, this::tell), Keep.left())
+        var readSize = new ReadSizeHint();
+        return Source.fromGraph(new LaneSource(id, wire, readSize, this::tell))
+                .toMat(new AppendSink(id, wire, limits, readSize, store, this::tell), Keep.left())
                 .withAttributes(ActorAttributes.dispatcher(RECEIVE_DISPATCHER));
     }
 

@@ -46,11 +46,11 @@ final class LaneSource
     private final SourceShape<Landed> shape = SourceShape.of(out);
     private final SessionId id;
     private final SessionWire wire;
-    private final Appetite appetite;
+    private final ReadSizeHint readSize;
     private final Consumer<StreamSession.Local> session;
 
-    LaneSource(SessionId id, SessionWire wire, Appetite appetite, Consumer<StreamSession.Local> session) {
-        this.appetite = appetite;
+    LaneSource(SessionId id, SessionWire wire, ReadSizeHint readSize, Consumer<StreamSession.Local> session) {
+        this.readSize = readSize;
         this.id = id;
         this.wire = wire;
         this.session = session;
@@ -150,7 +150,7 @@ final class LaneSource
         }
 
         private void part(IncomingLane from, File file) throws IOException {
-            var bytes = from.read((int) Math.min(appetite.bytes(), file.header().bytes() - position));
+            var bytes = from.read((int) Math.min(readSize.bytes(), file.header().bytes() - position));
             if (!bytes.hasRemaining()) {
                 throw new EOFException("the connection ended");
             }

@@ -21,7 +21,7 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLife life, Session ses
     public Behavior<Command> initiate(List<KeyspaceRanges> requests, List<StreamableFile> files) {
         setup.wire().send(new StreamInit(setup.id(), setup.operation(), true));
         setup.wire().send(new StreamInit(setup.id(), setup.operation(), false));
-        setup.wire().send(new Prepare(setup.id(), requests, Work.summaries(files)));
+        setup.wire().send(new Prepare(setup.id(), requests, OpenTasks.summaries(files)));
         return requests.isEmpty() ? session.stream(files, List.of()) : awaitingPrepare(files);
     }
 
@@ -63,7 +63,7 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLife life, Session ses
     /** Preparing; waiting for the files this end was asked for. Next: streaming. */
     private Behavior<Command> preparing(List<Summary> theirs) {
         return state().onMessage(Chosen.class, chosen -> {
-                    setup.wire().send(new Prepare(setup.id(), List.of(), Work.summaries(chosen.files())));
+                    setup.wire().send(new Prepare(setup.id(), List.of(), OpenTasks.summaries(chosen.files())));
                     return session.stream(chosen.files(), theirs);
                 })
                 .onAnyMessage(message -> life.unexpected(message, "preparing", Tally.NOTHING))

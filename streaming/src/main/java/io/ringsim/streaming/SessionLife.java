@@ -37,7 +37,7 @@ final class SessionLife {
     private final Setup setup;
     private final List<Transfer> transfers;
     private final SessionContent content;
-    private final Pulse pulse;
+    private final SessionTimeouts timeouts;
     private final String selection;
 
     /**
@@ -51,7 +51,7 @@ final class SessionLife {
         this.transfers = transfers;
         this.content = content;
         this.selection = selection;
-        this.pulse = new Pulse(setup.clock(), setup.settings());
+        this.timeouts = new SessionTimeouts(setup.clock(), setup.settings());
     }
 
     /** Adds to a state what can happen in every state. */
@@ -69,7 +69,7 @@ final class SessionLife {
     }
 
     private Behavior<Command> onTick(Tally tally) {
-        var hopeless = pulse.whyHopeless(content.isApart());
+        var hopeless = timeouts.whyHopeless(content.isApart());
         if (!hopeless.isEmpty()) {
             return failed(setup.peer() + ": " + hopeless, tally, true);
         }
@@ -90,14 +90,14 @@ final class SessionLife {
     /** The handler of something the peer said. */
     <M extends StreamMessage> Function<M, Behavior<Command>> heard(Function<M, Behavior<Command>> handler) {
         return message -> {
-            pulse.heard();
+            timeouts.heard();
             return handler.apply(message);
         };
     }
 
     /** The session came nearer to its end. */
     void moved() {
-        pulse.moved();
+        timeouts.moved();
     }
 
     Behavior<Command> completed(Tally tally) {

@@ -20,9 +20,9 @@ record SessionTasks(
         SessionContent content,
         String selection) {
     /** Makes them and sets them going. The store is ready before the peer is granted anything. */
-    Work begin(List<StreamableFile> files, List<Summary> theirs) {
+    OpenTasks begin(List<StreamableFile> files, List<Summary> theirs) {
         boolean oneByOne = setup.settings().protocol().sendsOneByOne();
-        var work = Work.NONE;
+        var work = OpenTasks.NONE;
         for (var summary : theirs) {
             if (summary.files() > 0) {
                 work = work.receiving(
@@ -30,7 +30,7 @@ record SessionTasks(
             }
         }
         content.begin(!files.isEmpty(), !work.receiving().isEmpty());
-        for (var table : Work.byTable(files).entrySet()) {
+        for (var table : OpenTasks.byTable(files).entrySet()) {
             var sender = sender(table.getKey(), table.getValue(), work.sending().size());
             if (work.sending().isEmpty() || !oneByOne) {
                 sender.tell(TransferTask.Begin.INSTANCE);

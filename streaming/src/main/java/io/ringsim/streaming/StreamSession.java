@@ -210,7 +210,7 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** Where a session goes that streams: on, or on to its end. */
-    private Behavior<Command> advance(Work work, boolean peerComplete) {
+    private Behavior<Command> advance(OpenTasks work, boolean peerComplete) {
         if (!work.isDone()) {
             return busy(work, peerComplete);
         }
@@ -227,7 +227,7 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** Streaming; waiting for the tasks and for the peer. Next: wait-complete. */
-    private Behavior<Command> streaming(Work work) {
+    private Behavior<Command> streaming(OpenTasks work) {
         return moving(work, false)
                 .onMessage(
                         Complete.class,
@@ -241,7 +241,7 @@ final class StreamSession implements Handshake.Session {
      * Wait-complete; one end is done. Waiting for the peer's Complete, or, when it was heard, for this end's last tasks. Next:
      * complete.
      */
-    private Behavior<Command> waitComplete(Work work, boolean peerComplete) {
+    private Behavior<Command> waitComplete(OpenTasks work, boolean peerComplete) {
         return moving(work, peerComplete)
                 .onMessage(
                         Complete.class, complete -> !peerComplete, life.heard(complete -> life.completed(work.tally())))
@@ -250,7 +250,7 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** What happens while files move. */
-    private BehaviorBuilder<Command> moving(Work work, boolean peerComplete) {
+    private BehaviorBuilder<Command> moving(OpenTasks work, boolean peerComplete) {
         var builder = Behaviors.receive(Command.class)
                 .onMessage(Chunk.class, chunk -> work.isReceiving(chunk.table()), this::onChunk)
                 .onMessage(Credit.class, this::onCredit)
@@ -296,7 +296,7 @@ final class StreamSession implements Handshake.Session {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onFile(File file, Work work) {
+    private Behavior<Command> onFile(File file, OpenTasks work) {
         var foreign = foreign(file.table(), file.header());
         return foreign.isEmpty() ? onContent(file) : life.refused("a file of " + file.table(), foreign, work.tally());
     }
@@ -306,25 +306,25 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** Where one file is sent at a time, that is of one table. */
-    private Work next(Work work) {
+    private OpenTasks next(OpenTasks work) {
         if (protocol().sendsOneByOne()) {
             work.sending().values().stream().findFirst().ifPresent(task -> task.tell(TransferTask.Begin.INSTANCE));
         }
         return work;
     }
 
-    private Behavior<Command> onFinished(StreamFinished file, Work work, boolean peerComplete) {
+    private Behavior<Command> onFinished(StreamFinished file, OpenTasks work, boolean peerComplete) {
         return file.again()
                 ? onRetry(new Retry(file.session(), file.table(), file.sequence(), file.offset()), work, peerComplete)
                 : onReceived(new Received(file.session(), file.table(), file.sequence()), work);
     }
 
-    private Behavior<Command> onReceived(Received file, Work work) {
+    private Behavior<Command> onReceived(Received file, OpenTasks work) {
         work.tellSender(file.table(), new TransferTask.Acknowledge(file.sequence()));
         return Behaviors.same();
     }
 
-    private Behavior<Command> onRetry(Retry file, Work work, boolean peerComplete) {
+    private Behavior<Command> onRetry(Retry file, OpenTasks work, boolean peerComplete) {
         work.tellSender(file.table(), new TransferTask.SendAgain(file.sequence(), file.offset()));
         return busy(work.with(work.tally().resent()), peerComplete);
     }
@@ -339,7 +339,7 @@ final class StreamSession implements Handshake.Session {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onFileArrived(FileArrived file, Work work) {
+    private Behavior<Command> onFileArrived(FileArrived file, OpenTasks work) {
         var foreign = foreign(file.table(), file.header());
         if (!foreign.isEmpty()) {
             return life.refused("a file of " + file.table(), foreign, work.tally());
@@ -348,7 +348,7 @@ final class StreamSession implements Handshake.Session {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onFileDamaged(FileDamaged file, Work work, boolean peerComplete) {
+    private Behavior<Command> onFileDamaged(FileDamaged file, OpenTasks work, boolean peerComplete) {
         if (!protocol().retries()) {
             var reason = "file " + file.sequence() + " of " + file.table() + " is damaged: " + file.how();
             return life.failed(reason, work.tally(), true);
@@ -364,12 +364,12 @@ final class StreamSession implements Handshake.Session {
         return busy(work.with(work.tally().asked()), peerComplete);
     }
 
-    private Behavior<Command> onFileSent(StreamableFile file, Work work, boolean peerComplete) {
+    private Behavior<Command> onFileSent(StreamableFile file, OpenTasks work, boolean peerComplete) {
         life.sending(file.table(), file.sstable(), file.bytes(), file.bytes());
         return busy(work.with(work.tally().sent(file)), peerComplete);
     }
 
-    private Behavior<Command> onFileReceived(FileReceived file, Work work, boolean peerComplete) {
+    private Behavior<Command> onFileReceived(FileReceived file, OpenTasks work, boolean peerComplete) {
         setup.wire().send(protocol().received(setup.id(), file.table(), file.sequence()));
         var header = file.header();
         life.receiving(file.table(), file.sequence(), header.bytes(), header.bytes());
@@ -377,7 +377,7 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** The state of an end that has tasks left. */
-    private Behavior<Command> busy(Work work, boolean peerComplete) {
+    private Behavior<Command> busy(OpenTasks work, boolean peerComplete) {
         return peerComplete ? waitComplete(work, true) : streaming(work);
     }
 

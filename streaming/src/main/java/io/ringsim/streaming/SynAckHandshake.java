@@ -23,7 +23,7 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLife life, Session sess
     @Override
     public Behavior<Command> initiate(List<KeyspaceRanges> requests, List<StreamableFile> files) {
         setup.wire().send(new StreamInit(setup.id(), setup.operation(), true));
-        setup.wire().send(new PrepareSyn(setup.id(), requests, Work.summaries(files)));
+        setup.wire().send(new PrepareSyn(setup.id(), requests, OpenTasks.summaries(files)));
         return awaitingSynAck(files);
     }
 
@@ -67,7 +67,7 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLife life, Session sess
     }
 
     private Behavior<Command> answer(List<StreamableFile> files, List<Summary> theirs) {
-        setup.wire().send(new PrepareSynAck(setup.id(), Work.summaries(files)));
+        setup.wire().send(new PrepareSynAck(setup.id(), OpenTasks.summaries(files)));
         return files.isEmpty() ? session.stream(files, theirs) : prepared(files, theirs);
     }
 

@@ -78,9 +78,9 @@ final class Troubles {
     void late(WorldViolation violation, BooleanSupplier isUnderWay, Thread thread) {
         synchronized (lateness) {
             if (isUnderWay.getAsBoolean()) {
-                thread.interrupt();
                 late = late == null ? violation : late;
                 trouble = true;
+                thread.interrupt(); // last, since the turn may end at once
             }
         }
     }

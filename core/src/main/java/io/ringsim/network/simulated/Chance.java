@@ -9,7 +9,7 @@ final class Chance {
 
     private long state;
 
-    void begin(Host from, Host to, int channel, long instant, int number) {
+    void begin(NetworkNode from, NetworkNode to, int channel, long instant, int number) {
         state = mix(from.salt + mix(to.salt + mix(instant + mix(channel * GOLDEN + number))));
     }
 

@@ -33,7 +33,7 @@ final class ConnectionEnd {
     /** Transmissions known to be unacknowledged; while there are some nothing else is sent. */
     private final PriorityQueue<Packet> unacknowledged = bySequence();
 
-    private final Lane repairs = new Lane();
+    private final FlowQueue repairs = new FlowQueue();
     private boolean recovering;
     private @Nullable Packet retransmission;
     private int backoff;

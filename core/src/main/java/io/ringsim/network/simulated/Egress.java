@@ -29,25 +29,25 @@ final class Egress implements Runnable {
         return Math.max(0, busyUntil - wire.now());
     }
 
-    void offer(Lane lane, Packet packet) {
+    void offer(FlowQueue flow, Packet packet) {
         if (queue.isEmpty() && !waking && busyUntil <= wire.now()) {
             queue.idle();
         }
-        queue.add(lane, packet);
+        queue.add(flow, packet);
         wake();
     }
 
-    void block(Lane lane) {
-        queue.block(lane);
+    void block(FlowQueue flow) {
+        queue.block(flow);
     }
 
-    void unblock(Lane lane) {
-        queue.unblock(lane);
+    void unblock(FlowQueue flow) {
+        queue.unblock(flow);
         wake();
     }
 
-    int clear(Lane lane) {
-        return queue.clear(lane);
+    int clear(FlowQueue flow) {
+        return queue.clear(flow);
     }
 
     @Override

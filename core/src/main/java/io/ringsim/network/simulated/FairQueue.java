@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the message that a network card moves next: start-time fair queueing over whole messages.
  *
- * <p>Virtual time counts the bytes each busy lane has been given. A lane that was idle starts at the time of the
- * message in service. So a small message of a fresh flow waits for that one only. Lanes that stay busy take turns by
+ * <p>Virtual time counts the bytes each busy flow has been given. A flow that was idle starts at the time of the
+ * message in service. So a small message of a fresh flow waits for that one only. Flows that stay busy take turns by
  * bytes.
  */
 final class FairQueue {
-    private Lane[] heap = new Lane[8];
+    private FlowQueue[] heap = new FlowQueue[8];
     private int size;
     private long virtualTime;
     private long latestFinish;
@@ -21,9 +21,9 @@ final class FairQueue {
         return size == 0;
     }
 
-    void add(Lane lane, Packet packet) {
-        lane.add(packet);
-        admit(lane);
+    void add(FlowQueue flow, Packet packet) {
+        flow.add(packet);
+        admit(flow);
     }
 
     /** The next message, or null when none waits. */
@@ -32,109 +32,109 @@ final class FairQueue {
         if (size == 0) {
             return null;
         }
-        var lane = heap[0];
-        var packet = lane.poll();
-        virtualTime = lane.start;
-        lane.finish = lane.headFinish;
-        latestFinish = Math.max(latestFinish, lane.finish);
-        if (lane.isEmpty()) {
-            remove(lane);
+        var flow = heap[0];
+        var packet = flow.poll();
+        virtualTime = flow.start;
+        flow.finish = flow.headFinish;
+        latestFinish = Math.max(latestFinish, flow.finish);
+        if (flow.isEmpty()) {
+            remove(flow);
         } else {
-            await(lane);
-            siftDown(lane, 0);
+            await(flow);
+            siftDown(flow, 0);
         }
         return packet;
     }
 
-    /** A busy period is over: from here on all lanes are equal again. */
+    /** A busy period is over: from here on all flows are equal again. */
     void idle() {
         virtualTime = latestFinish;
     }
 
     /** Accounts for a message that found the card idle and never waited. */
-    void pass(Lane lane, long bytes) {
+    void pass(FlowQueue flow, long bytes) {
         idle();
-        lane.finish = virtualTime + bytes;
-        latestFinish = lane.finish;
+        flow.finish = virtualTime + bytes;
+        latestFinish = flow.finish;
     }
 
-    void block(Lane lane) {
-        lane.blocked = true;
-        remove(lane);
+    void block(FlowQueue flow) {
+        flow.blocked = true;
+        remove(flow);
     }
 
-    void unblock(Lane lane) {
-        lane.blocked = false;
-        admit(lane);
+    void unblock(FlowQueue flow) {
+        flow.blocked = false;
+        admit(flow);
     }
 
-    /** Throws away what waits in the lane; returns how many messages that were. */
-    int clear(Lane lane) {
+    /** Throws away what waits in the flow; returns how many messages that were. */
+    int clear(FlowQueue flow) {
         int dropped = 0;
-        while (lane.poll() != null) {
+        while (flow.poll() != null) {
             dropped++;
         }
-        remove(lane);
-        lane.blocked = false;
+        remove(flow);
+        flow.blocked = false;
         return dropped;
     }
 
-    private void admit(Lane lane) {
-        if (lane.position < 0 && !lane.blocked && !lane.isEmpty()) {
-            lane.finish = Math.max(lane.finish, virtualTime);
-            await(lane);
+    private void admit(FlowQueue flow) {
+        if (flow.position < 0 && !flow.blocked && !flow.isEmpty()) {
+            flow.finish = Math.max(flow.finish, virtualTime);
+            await(flow);
             if (size == heap.length) {
                 heap = Arrays.copyOf(heap, size * 2);
             }
-            siftUp(lane, size++);
+            siftUp(flow, size++);
         }
     }
 
-    private void await(Lane lane) {
-        lane.start = lane.finish;
-        lane.headFinish = lane.start + lane.headBytes();
-        lane.order = entered++;
+    private void await(FlowQueue flow) {
+        flow.start = flow.finish;
+        flow.headFinish = flow.start + flow.headBytes();
+        flow.order = entered++;
     }
 
-    private void remove(Lane lane) {
-        int hole = lane.position;
+    private void remove(FlowQueue flow) {
+        int hole = flow.position;
         if (hole < 0) {
             return;
         }
-        lane.position = -1;
+        flow.position = -1;
         var last = heap[--size];
-        if (last != lane) {
+        if (last != flow) {
             siftUp(last, hole);
             siftDown(last, last.position);
         }
     }
 
-    private void siftUp(Lane lane, int from) {
+    private void siftUp(FlowQueue flow, int from) {
         int i = from;
-        while (i > 0 && lane.isBefore(heap[(i - 1) / 2])) {
+        while (i > 0 && flow.isBefore(heap[(i - 1) / 2])) {
             place(heap[(i - 1) / 2], i);
             i = (i - 1) / 2;
         }
-        place(lane, i);
+        place(flow, i);
     }
 
-    private void siftDown(Lane lane, int from) {
+    private void siftDown(FlowQueue flow, int from) {
         int i = from;
         for (int child = 2 * i + 1; child < size; child = 2 * i + 1) {
             if (child + 1 < size && heap[child + 1].isBefore(heap[child])) {
                 child++;
             }
-            if (!heap[child].isBefore(lane)) {
+            if (!heap[child].isBefore(flow)) {
                 break;
             }
             place(heap[child], i);
             i = child;
         }
-        place(lane, i);
+        place(flow, i);
     }
 
-    private void place(Lane lane, int index) {
-        heap[index] = lane;
-        lane.position = index;
+    private void place(FlowQueue flow, int index) {
+        heap[index] = flow;
+        flow.position = index;
     }
 }

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Flow {
     final Wire wire;
-    final Host from;
-    final Host to;
+    final NetworkNode from;
+    final NetworkNode to;
     final OpenChannel channel;
-    final Lane egress = new Lane();
-    final Lane ingress = new Lane();
+    final FlowQueue egress = new FlowQueue();
+    final FlowQueue ingress = new FlowQueue();
 
     /** The sender's end of the connection; none for datagrams. */
     final @Nullable ConnectionEnd end;
@@ -25,7 +25,7 @@ final class Flow {
     /** When the last message of the flow arrives at the receiver's card. */
     long lastArrival;
 
-    Flow(Wire wire, Host from, Host to, OpenChannel channel) {
+    Flow(Wire wire, NetworkNode from, NetworkNode to, OpenChannel channel) {
         this.wire = wire;
         this.from = from;
         this.to = to;

@@ -33,12 +33,12 @@ final class Ingress implements Runnable {
         return Math.max(0, busyUntil - wire.now());
     }
 
-    void offer(Lane lane, Packet packet) {
+    void offer(FlowQueue flow, Packet packet) {
         if (inService != null) {
-            queue.add(lane, packet);
+            queue.add(flow, packet);
             return;
         }
-        queue.pass(lane, packet.bytes);
+        queue.pass(flow, packet.bytes);
         long began = Math.max(busyUntil, wire.now() - packet.airtime);
         busyUntil = Math.max(wire.now(), began + bandwidth.nanosFor(packet.bytes));
         busy.add(began, busyUntil);

@@ -33,7 +33,7 @@ final class LinkStates {
     private final Link sameRack;
     private final Link sameDatacenter;
     private final Link betweenDatacenters;
-    private final Map<Host, Map<Host, Link>> overrides = new HashMap<>();
+    private final Map<NetworkNode, Map<NetworkNode, Link>> overrides = new HashMap<>();
 
     final List<CutLinks> partitions = new ArrayList<>();
     final List<HeldLinks> holds = new ArrayList<>();
@@ -47,8 +47,8 @@ final class LinkStates {
         betweenDatacenters = Link.of(settings.betweenDatacenters());
     }
 
-    void override(Host from, Host to, LinkQuality quality) {
-        overrides.computeIfAbsent(from, host -> new HashMap<>()).put(to, Link.of(quality));
+    void override(NetworkNode from, NetworkNode to, LinkQuality quality) {
+        overrides.computeIfAbsent(from, any -> new HashMap<>()).put(to, Link.of(quality));
     }
 
     /** Whether every message arrives, and within {@code nanos} of leaving the sender. */
@@ -63,7 +63,7 @@ final class LinkStates {
                 && betweenDatacenters.isQuiet(nanos);
     }
 
-    Link between(Host from, Host to) {
+    Link between(NetworkNode from, NetworkNode to) {
         if (!overrides.isEmpty()) {
             var overridden = overrides.get(from);
             var link = overridden == null ? null : overridden.get(to);
@@ -81,7 +81,7 @@ final class LinkStates {
         return from.datacenter().equals(to.datacenter()) ? sameDatacenter : betweenDatacenters;
     }
 
-    boolean isCut(Host from, Host to) {
+    boolean isCut(NetworkNode from, NetworkNode to) {
         for (int i = 0; i < partitions.size(); i++) {
             if (partitions.get(i).links().contains(from.node, to.node)) {
                 return true;
@@ -91,7 +91,7 @@ final class LinkStates {
     }
 
     @Nullable
-    HeldLinks holdOn(Host from, Host to) {
+    HeldLinks holdOn(NetworkNode from, NetworkNode to) {
         for (int i = 0; i < holds.size(); i++) {
             if (holds.get(i).links().contains(from.node, to.node)) {
                 return holds.get(i);
@@ -100,7 +100,7 @@ final class LinkStates {
         return null;
     }
 
-    Verdict judge(Host from, Host to, OpenChannel channel, WireMessage message) {
+    Verdict judge(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage message) {
         for (int i = 0; i < rules.size(); i++) {
             var verdict = rules.get(i).judge(from.node, to.node, channel.channel(), message);
             if (!(verdict instanceof Verdict.Pass)) {
@@ -110,7 +110,7 @@ final class LinkStates {
         return Verdict.PASS;
     }
 
-    boolean loses(Host from, Host to, Link link, Chance chance) {
+    boolean loses(NetworkNode from, NetworkNode to, Link link, Chance chance) {
         boolean lost = chance.happens(link.quality().loss());
         for (var impairment : impairments) {
             lost |= impairment.links().contains(from.node, to.node) && chance.happens(impairment.loss());
@@ -118,7 +118,7 @@ final class LinkStates {
         return lost;
     }
 
-    boolean garbles(Host from, Host to, Chance chance) {
+    boolean garbles(NetworkNode from, NetworkNode to, Chance chance) {
         boolean garbled = false;
         for (var garbling : garblings) {
             garbled |= garbling.links().contains(from.node, to.node) && chance.happens(garbling.rate());
@@ -126,7 +126,7 @@ final class LinkStates {
         return garbled;
     }
 
-    boolean duplicates(Host from, Host to, Link link, Chance chance) {
+    boolean duplicates(NetworkNode from, NetworkNode to, Link link, Chance chance) {
         boolean twice = chance.happens(link.quality().duplication());
         for (var impairment : impairments) {
             twice |= impairment.links().contains(from.node, to.node) && chance.happens(impairment.duplication());
@@ -134,7 +134,7 @@ final class LinkStates {
         return twice;
     }
 
-    boolean reorders(Host from, Host to, Link link, Chance chance) {
+    boolean reorders(NetworkNode from, NetworkNode to, Link link, Chance chance) {
         boolean late = chance.happens(link.quality().reordering());
         for (var impairment : impairments) {
             late |= impairment.links().contains(from.node, to.node) && chance.happens(impairment.reordering());

@@ -19,7 +19,7 @@ final class Packet implements Runnable {
 
     long airtime;
 
-    /** The one behind it in its {@link Lane}. */
+    /** The one behind it in its {@link FlowQueue}. */
     @Nullable
     Packet next;
 

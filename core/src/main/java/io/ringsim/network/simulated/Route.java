@@ -15,14 +15,14 @@ public final class Route<M extends WireMessage> {
 
     private final Wire wire;
     private final Traffic traffic;
-    private final Host from;
-    private final Host to;
+    private final NetworkNode from;
+    private final NetworkNode to;
     private final OpenChannel channel;
     private String kind = "";
     private int kindNumber;
     private int counter;
 
-    Route(Wire wire, Traffic traffic, Host from, Host to, OpenChannel channel) {
+    Route(Wire wire, Traffic traffic, NetworkNode from, NetworkNode to, OpenChannel channel) {
         this.wire = wire;
         this.traffic = traffic;
         this.from = from;

@@ -41,8 +41,8 @@ public final class SimulatedNetwork implements Network {
     private final Bandwidth egress;
     private final Bandwidth ingress;
     private final Traffic traffic = new Traffic();
-    private final Map<NodeId, Host> byNode = new HashMap<>();
-    private final List<Host> hosts = new ArrayList<>();
+    private final Map<NodeId, NetworkNode> byNode = new HashMap<>();
+    private final List<NetworkNode> nodes = new ArrayList<>();
     private final List<OpenChannel> channels = new ArrayList<>();
     private boolean limited;
 
@@ -55,38 +55,38 @@ public final class SimulatedNetwork implements Network {
 
     /** Says where a node stands; one that was never placed stands in {@code datacenter1:rack1}. */
     public void place(NodeId node, Location location) {
-        host(node).location = location;
+        placed(node).location = location;
     }
 
     /** Gives one node's network card its own limits, in bytes per second. */
     public void limit(NodeId node, long egressLimit, long ingressLimit) {
         limited = true;
-        host(node).egress.limit(Bandwidth.of(egressLimit));
-        host(node).ingress.limit(Bandwidth.of(ingressLimit));
+        placed(node).egress.limit(Bandwidth.of(egressLimit));
+        placed(node).ingress.limit(Bandwidth.of(ingressLimit));
     }
 
     /** Gives one link, one way, its own quality. */
     public void override(NodeId from, NodeId to, LinkQuality quality) {
-        wire.links.override(host(from), host(to), quality);
+        wire.links.override(placed(from), placed(to), quality);
     }
 
     @Override
     public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
-        host(node).attach(open(channel), inbox);
+        placed(node).attach(open(channel), inbox);
     }
 
     @Override
     public void detach(NodeId node) {
-        host(node).detach(wire.now());
+        placed(node).detach(wire.now());
     }
 
     @Override
     public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
-        var sender = host(from);
+        var sender = placed(from);
         if (!sender.up) {
             return;
         }
-        var receiver = host(to);
+        var receiver = placed(to);
         var open = open(channel);
         if (sender.equals(receiver)) {
             wire.schedule(wire.now(), () -> wire.deliver(sender, receiver, open, message));
@@ -107,7 +107,7 @@ public final class SimulatedNetwork implements Network {
 
     /** One way between two nodes for models that play many small datagrams without sending them. */
     public <M extends WireMessage> Route<M> route(NodeId from, NodeId to, Channel<M> channel) {
-        return new Route<>(wire, traffic, host(from), host(to), open(channel));
+        return new Route<>(wire, traffic, placed(from), placed(to), open(channel));
     }
 
     /**
@@ -115,11 +115,11 @@ public final class SimulatedNetwork implements Network {
      * everybody may send to everybody. Counted in two bytes for each receiver, kind and size.
      */
     public <M extends WireMessage> long probe(NodeId from, NodeId to, Channel<M> channel, M datagram) {
-        var sender = host(from);
+        var sender = placed(from);
         if (!sender.up) {
             return Route.LOST;
         }
-        var receiver = host(to);
+        var receiver = placed(to);
         var open = open(channel);
         traffic.countSmall(sender.index, receiver.index, datagram.kind(), datagram.wireBytes());
         return receiver.inbox(open) == null ? Route.LOST : wire.fate(sender, receiver, open, datagram);
@@ -176,7 +176,7 @@ public final class SimulatedNetwork implements Network {
 
     /** Whether a partition separates the two, this way. */
     public boolean isCut(NodeId from, NodeId to) {
-        return wire.isCut(host(from), host(to));
+        return wire.isCut(placed(from), placed(to));
     }
 
     /**
@@ -185,8 +185,8 @@ public final class SimulatedNetwork implements Network {
      * @param sending one half of the card, or the other
      */
     public long busyNanos(NodeId node, boolean sending) {
-        var host = host(node);
-        return sending ? host.egress.busyTime() : host.ingress.busyTime();
+        var placed = placed(node);
+        return sending ? placed.egress.busyTime() : placed.ingress.busyTime();
     }
 
     public void observe(NetworkObserver observer) {
@@ -214,8 +214,8 @@ public final class SimulatedNetwork implements Network {
     /** Whether there are still connections across these links afterwards. */
     private boolean checkKeepAlive(LinkSet links) {
         boolean some = false;
-        for (var host : hosts) {
-            for (var end : List.copyOf(host.ends)) {
+        for (var placed : nodes) {
+            for (var end : List.copyOf(placed.ends)) {
                 if (end.isOpen() && crosses(links, end.flow())) {
                     end.checkKeepAlive();
                     some |= end.isOpen();
@@ -233,18 +233,19 @@ public final class SimulatedNetwork implements Network {
         wire.schedule(wire.now() + delay.toNanos(), task);
     }
 
-    private Host host(NodeId node) {
+    private NetworkNode placed(NodeId node) {
         var known = byNode.get(node);
         return known != null ? known : enter(node);
     }
 
-    private Host enter(NodeId node) {
+    private NetworkNode enter(NodeId node) {
         long salt = randomness.fork("node " + node).nextLong();
-        var host = new Host(hosts.size(), node, salt, SOMEWHERE, new Egress(wire, egress), new Ingress(wire, ingress));
-        byNode.put(node, host);
-        hosts.add(host);
+        var placed = new NetworkNode(
+                nodes.size(), node, salt, SOMEWHERE, new Egress(wire, egress), new Ingress(wire, ingress));
+        byNode.put(node, placed);
+        nodes.add(placed);
         traffic.enter(node);
-        return host;
+        return placed;
     }
 
     private OpenChannel open(Channel<?> channel) {

@@ -64,7 +64,7 @@ final class Wire {
     }
 
     /** What would become of a small datagram: its latency, or {@link Route#LOST}. */
-    long fate(Host from, Host to, OpenChannel channel, WireMessage datagram) {
+    long fate(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage datagram) {
         if (links.isCut(from, to) || links.holdOn(from, to) != null) {
             return Route.LOST;
         }
@@ -84,13 +84,13 @@ final class Wire {
     }
 
     /** Whether a segment of a connection between these two is lost now, when it was lost so many times before. */
-    boolean loses(Host from, Host to, OpenChannel channel, int before) {
+    boolean loses(NetworkNode from, NetworkNode to, OpenChannel channel, int before) {
         chance.begin(from, to, channel.index(), clock.nanos(), before);
         return links.loses(from, to, links.between(from, to), chance);
     }
 
     /** How long the segment takes that was last asked about. */
-    long latency(Host from, Host to) {
+    long latency(NetworkNode from, NetworkNode to) {
         return links.between(from, to).sampler().sample(chance.bits()) + from.egress.busyFor() + to.ingress.busyFor();
     }
 
@@ -164,7 +164,7 @@ final class Wire {
     }
 
     @SuppressWarnings("unchecked")
-    void deliver(Host from, Host to, OpenChannel channel, WireMessage message) {
+    void deliver(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage message) {
         var inbox = (@Nullable Inbox<WireMessage>) to.inbox(channel);
         if (inbox != null) {
             inbox.received(from.node, message);
@@ -204,7 +204,7 @@ final class Wire {
         }
     }
 
-    ConnectionEnd end(Host from, Host to, OpenChannel channel) {
+    ConnectionEnd end(NetworkNode from, NetworkNode to, OpenChannel channel) {
         var end = from.flow(this, to, channel).end;
         if (end == null) {
             throw new IllegalStateException(channel.channel().name() + " has no connections");
@@ -212,7 +212,7 @@ final class Wire {
         return end;
     }
 
-    boolean isCut(Host from, Host to) {
+    boolean isCut(NetworkNode from, NetworkNode to) {
         return links.isCut(from, to);
     }
 
@@ -227,7 +227,7 @@ final class Wire {
         return retransmissionTimeout(flow.from, flow.to, backoff);
     }
 
-    long retransmissionTimeout(Host from, Host to, int backoff) {
+    long retransmissionTimeout(NetworkNode from, NetworkNode to, int backoff) {
         long roundTrip =
                 links.between(from, to).median() + links.between(to, from).median();
         long first = roundTrip + tcp.retransmissionTimeout().toNanos();

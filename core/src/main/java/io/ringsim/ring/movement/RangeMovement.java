@@ -6,10 +6,14 @@ import io.ringsim.ring.MissingData;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The transfers that one node's change of its place in the ring needs.
@@ -103,6 +107,51 @@ public record RangeMovement(NodeId node, List<Transfer> transfers, List<MissingD
     public static MovementPlan replicate(
             RingView view, NodeId asked, List<Keyspace> before, List<Keyspace> after, SourceChoice choice) {
         return Replicating.plan(view, asked, before, after, choice);
+    }
+
+    /**
+     * The data that this movement does not bring because other operations have changed the ring since it was planned.
+     * Cassandra plans once, and does not notice. [CASSANDRA-2434]
+     *
+     * @param planned the ring for which it was planned
+     * @param now the ring just before the node changes its place
+     * @param change gives the ring in which the node has changed its place
+     */
+    public List<MissingData> unplanned(
+            TokenRing planned, TokenRing now, UnaryOperator<TokenRing> change, List<Keyspace> keyspaces) {
+        if (now.equals(planned) || !now.tokensOf(node).equals(planned.tokensOf(node))) {
+            return List.of();
+        }
+        var after = change.apply(now);
+        var all = new ArrayList<MissingData>();
+        for (var keyspace : keyspaces) {
+            for (var replica : after.nodes()) {
+                var known = new ArrayList<>(keyspace.replication().rangesOf(now, replica));
+                known.addAll(plannedFor(replica, keyspace.name()));
+                var rest = keyspace.replication().rangesOf(after, replica).stream()
+                        .flatMap(range -> range.subtract(known).stream())
+                        .toList();
+                if (!rest.isEmpty()) {
+                    all.add(new MissingData(
+                            replica, keyspace.name(), rest, "another operation changed the ring meanwhile"));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** The ranges that a node is sent, or is known to miss. */
+    private List<TokenRange> plannedFor(NodeId replica, String keyspace) {
+        return Stream.concat(
+                        transfers.stream()
+                                .filter(each -> each.to().equals(replica)
+                                        && each.keyspace().equals(keyspace))
+                                .map(Transfer::range),
+                        missing.stream()
+                                .filter(each -> each.replica().equals(replica)
+                                        && each.keyspace().equals(keyspace))
+                                .flatMap(each -> each.ranges().stream()))
+                .toList();
     }
 
     /** The movement with a warning for each receiver that is down: Cassandra streams to it all the same, and fails. */

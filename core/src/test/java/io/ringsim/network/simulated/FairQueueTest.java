@@ -52,8 +52,8 @@ class FairQueueTest {
         }
 
         var given = new long[lanes.size()];
-        while (lanes.stream().noneMatch(Lane::isEmpty)) {
-            var before = lanes.stream().mapToLong(Lane::headBytes).toArray();
+        while (lanes.stream().noneMatch(FlowQueue::isEmpty)) {
+            var before = lanes.stream().mapToLong(FlowQueue::headBytes).toArray();
             int lane = laneServed(lanes);
             given[lane] += before[lane];
             for (int i = 0; i < given.length; i++) {
@@ -73,15 +73,15 @@ class FairQueueTest {
         }
 
         var small = packet(100);
-        queue.add(new Lane(), small);
+        queue.add(new FlowQueue(), small);
 
         assertThat(queue.poll()).isSameAs(small);
     }
 
     @Test
     void aBlockedLaneKeepsItsMessagesAndItsOrder() {
-        var lane = new Lane();
-        var other = new Lane();
+        var lane = new FlowQueue();
+        var other = new FlowQueue();
         var first = packet(10);
         var second = packet(10);
         var third = packet(10);
@@ -123,7 +123,7 @@ class FairQueueTest {
                 default -> {
                     var packet = queue.poll();
                     if (packet == null) {
-                        assertThat(lanes.stream().filter(l -> !l.blocked).allMatch(Lane::isEmpty))
+                        assertThat(lanes.stream().filter(l -> !l.blocked).allMatch(FlowQueue::isEmpty))
                                 .isTrue();
                     } else {
                         assertThat(waiting.stream()
@@ -137,7 +137,7 @@ class FairQueueTest {
     }
 
     /** Polls once and tells which lane got its turn. */
-    private int laneServed(List<Lane> lanes) {
+    private int laneServed(List<FlowQueue> lanes) {
         var before = lanes.stream().mapToLong(lane -> lane.finish).toArray();
         queue.poll();
         var after = lanes.stream().mapToLong(lane -> lane.finish).toArray();
@@ -149,14 +149,15 @@ class FairQueueTest {
         var wire = new Wire(clock, new EventQueue(clock), NetworkSettings.defaults(), new Traffic());
         var unlimited = new Bandwidth(0);
         var place = new Location("dc", "rack");
-        var host = new Host(0, NetworkWorld.N1, 1, place, new Egress(wire, unlimited), new Ingress(wire, unlimited));
+        var host = new NetworkNode(
+                0, NetworkWorld.N1, 1, place, new Egress(wire, unlimited), new Ingress(wire, unlimited));
         return new Flow(wire, host, host, new OpenChannel(Letter.RADIO, 0));
     }
 
-    private static List<Lane> lanes(int count) {
-        var lanes = new ArrayList<Lane>();
+    private static List<FlowQueue> lanes(int count) {
+        var lanes = new ArrayList<FlowQueue>();
         for (int i = 0; i < count; i++) {
-            lanes.add(new Lane());
+            lanes.add(new FlowQueue());
         }
         return lanes;
     }

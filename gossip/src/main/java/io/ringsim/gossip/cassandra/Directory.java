@@ -21,6 +21,9 @@ final class Directory {
      */
     private static final int RETURNING = 1 << 20;
 
+    /** Room for so many made-up lives is kept before each real one: peers may remove a node of whose new start they never hear. */
+    private static final int SPOKEN_FOR = 8;
+
     private final SortedMap<NodeId, Integer> numbers = new TreeMap<>();
     private final List<NodeId> nodes = new ArrayList<>();
     private final List<List<Generation>> lives = new ArrayList<>();
@@ -80,7 +83,9 @@ final class Directory {
             generation = index < all.size()
                     ? all.get(index).generation
                     : StateOrder.nextGeneration(last.generation, epochSeconds);
-            base = last.end() + (last.isByOthers() ? RETURNING : 0);
+            base = last.end()
+                    + (last.isByOthers() ? RETURNING : 0)
+                    + (index == all.size() ? SPOKEN_FOR * last.span() : 0);
         }
         var life = new Generation(number, node, start, generation, base);
         all.add(index, life);
@@ -90,7 +95,7 @@ final class Directory {
 
     /**
      * Makes up a life for a dead node, the next generation after its last, in which a peer speaks for it. It comes before
-     * one that the node has begun since, if that follows what peers said before; else there is nothing to say.
+     * one that the node has begun since, if there is room; else there is nothing to say.
      *
      * @param copy the code of the peer's copy of the dead node's state
      */
@@ -102,7 +107,7 @@ final class Directory {
         }
         var last = all.get(index - 1);
         boolean isLast = index == all.size();
-        if (!isLast && all.get(index).base < last.end() + RETURNING / 2) {
+        if (!isLast && all.get(index).base < last.end() + 2 * last.span()) {
             return Optional.empty();
         }
         var known = life(number, copy);

@@ -155,4 +155,9 @@ final class Generation {
     int end() {
         return Math.max(marked, code()) + AFTER_SHUTDOWN;
     }
+
+    /** How many codes it takes. */
+    int span() {
+        return end() - base;
+    }
 }

@@ -246,7 +246,7 @@ public final class EmbeddedRing implements AutoCloseable {
         try {
             var state = state();
             var moments = new Moments(
-                    system, "execute", state.surroundings().view().ring().partitioner());
+                    system, "execute", state.knowledge().view().ring().partitioner());
             var request = new io.ringsim.cql.statement.Execution(
                     List.of(),
                     Levels.codeOf(ConsistencyLevel.QUORUM),
@@ -274,7 +274,7 @@ public final class EmbeddedRing implements AutoCloseable {
 
     /** Has another node join the ring, with its share of the data; tells its number. */
     public int add() throws IOException {
-        var ring = state().surroundings().view().ring();
+        var ring = state().knowledge().view().ring();
         var node = next();
         system.tell(new RingGuardian.Start(node, List.of()));
         try {

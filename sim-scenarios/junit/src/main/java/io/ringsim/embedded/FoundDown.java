@@ -49,7 +49,7 @@ final class FoundDown {
         }
         return Behaviors.receive(Event.class)
                 .onMessage(Learnt.class, learnt -> {
-                    if (!learnt.state().surroundings().up().contains(stopped)) {
+                    if (!learnt.state().knowledge().up().contains(stopped)) {
                         left.remove(learnt.state().node());
                     }
                     return waiting(stopped, left, replyTo);

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
@@ -50,7 +51,8 @@ final class RingGuardian extends AbstractBehavior<RingGuardian.Command> {
             Duration.ofSeconds(10),
             Duration.ofSeconds(20),
             HintSettings.defaults(),
-            ReadRepair.NONE);
+            ReadRepair.NONE,
+            AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING);
 
     sealed interface Command {}
 

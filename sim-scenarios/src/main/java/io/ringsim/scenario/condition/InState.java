@@ -44,7 +44,7 @@ public record InState(NodeId node, NodeState state) implements Condition {
     }
 
     private boolean sees(Node.State observer) {
-        var view = observer.surroundings().view();
+        var view = observer.knowledge().view();
         boolean isMember = view.ring().isMember(node);
         return switch (state) {
             case JOINING -> view.joining().containsKey(node);

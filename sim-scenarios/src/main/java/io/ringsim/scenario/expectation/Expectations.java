@@ -25,7 +25,8 @@ public final class Expectations {
                         BytesIn.KIND,
                         Retries.KIND,
                         Skew.KIND,
-                        WritesLost.KIND)
+                        WritesLost.KIND,
+                        Violated.KIND)
                 .forEach(kind -> KINDS.put(kind.key(), kind));
     }
 

@@ -3,15 +3,10 @@ package io.ringsim.scenario.run;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.node.Mode;
-import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.RemoveNode;
-import io.ringsim.operation.Repair;
-import io.ringsim.operation.RepairOptions;
-import io.ringsim.ring.MissingData;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.FaultSite;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
@@ -46,7 +41,8 @@ final class AskedOperations {
     private final Judge judge;
     private final Settling settling;
     private final InvariantChecks invariants;
-    private final FaultSite processes;
+    private final FaultInjector processes;
+    private final FollowUps followUps;
     /** Nodes that were stopped until a dead member is replaced or removed. */
     private final NavigableSet<NodeId> stopped = new TreeSet<>();
 
@@ -54,6 +50,7 @@ final class AskedOperations {
     private final IdentityHashMap<RunningOperation, Step> persistent = new IdentityHashMap<>();
 
     private final List<RunLog.Asked> reported = new ArrayList<>();
+    private boolean hasStoppedNodes;
 
     AskedOperations(
             SimulatedRing ring,
@@ -63,7 +60,7 @@ final class AskedOperations {
             Judge judge,
             Settling settling,
             InvariantChecks invariants,
-            FaultSite processes) {
+            FaultInjector processes) {
         this.ring = ring;
         this.operator = operator;
         this.agenda = agenda;
@@ -72,6 +69,7 @@ final class AskedOperations {
         this.settling = settling;
         this.invariants = invariants;
         this.processes = processes;
+        this.followUps = new FollowUps(ring);
     }
 
     void ask(Step step, OperatorAction operation) {
@@ -84,6 +82,7 @@ final class AskedOperations {
 
     /** Unless what was asked for has come about meanwhile. */
     private void askAgain(Step step, OperatorAction operation) {
+        askSoon(followUps.removals());
         if (!isForDead(operation) && isSomebodyDead()) {
             takeBack(operation);
             askLater(step, operation);
@@ -114,12 +113,22 @@ final class AskedOperations {
                 .anyMatch(operation -> isForDead(operation) && !operator.isDone(operation, judge.members()));
     }
 
-    /** What is done but misses data needs a repair of those that miss it. */
-    private void repair(Completed incomplete, Step step) {
-        incomplete.missing().stream().map(MissingData::replica).distinct().forEach(replica -> {
-            var repair = new OperatorAction.Asked(new Repair(replica, RepairOptions.ALL));
-            agenda.at(ring.now(), () -> ask(new Step(new Step.At(ring.now()), repair, step.retry()), repair));
-        });
+    /** Asks for what is left to do when the timeline is over; false if there is nothing. */
+    boolean followUp() {
+        return askSoon(followUps.removals()) || askSoon(followUps.lastRepairs());
+    }
+
+    private boolean askSoon(List<Step> steps) {
+        steps.forEach(step -> agenda.at(ring.now(), () -> ask(step, (OperatorAction) step.action())));
+        return !steps.isEmpty();
+    }
+
+    private void noteEnd(RunningOperation operation) {
+        var step = persistent.get(operation);
+        if (step != null) {
+            askSoon(followUps.ended(
+                    operation, step, processes.isCalmFor(ring.now().minus(operation.started()))));
+        }
     }
 
     private void takeBack(OperatorAction failed) {
@@ -139,10 +148,17 @@ final class AskedOperations {
                     .ifPresent(any -> new Crash(failed.node(), Optional.empty()).strike(processes));
         } else if (mode.filter(Mode.JOINING::equals).isPresent()) {
             stopped.add(failed.node());
+            hasStoppedNodes = true;
             new Crash(failed.node(), Optional.empty()).strike(processes);
         } else if (mode.filter(Mode.LEAVING::equals).isPresent()) {
+            hasStoppedNodes = true;
             new Crash(failed.node(), Optional.of(RESTARTING)).strike(processes);
         }
+    }
+
+    /** Whether an operation was taken back by stopping its node. To the ring that is a crash. */
+    boolean hasStoppedNodes() {
+        return hasStoppedNodes;
     }
 
     /** Judges those that ended since this was called last, or has them asked again. */
@@ -153,12 +169,11 @@ final class AskedOperations {
                 log.sessions()
                         .endOfThoseGone(ring.now(), node -> ring.node(node).isRunning());
                 log.ended(ring.now(), asked, outcome);
+                noteEnd(asked.operation());
                 if (isAskedAgain(asked, outcome)) {
                     var step = requireNonNull(persistent.get(asked.operation()));
                     settling.failed(step, asked.word() + " " + asked.operation().node() + ": " + outcome.reason());
-                    if (outcome instanceof Completed incomplete) {
-                        repair(incomplete, step);
-                    }
+
                     takeBack((OperatorAction) step.action());
                     askLater(step, (OperatorAction) step.action());
                 } else {

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.run;
 
+import io.ringsim.scenario.Expectation;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.SimulatedRing;
 import java.util.ArrayList;
@@ -18,10 +19,12 @@ final class InvariantChecks {
 
     private final SimulatedRing ring;
     private final RunLog log;
+    private final List<Expectation> expectations;
     private final Map<String, Count> counts = new LinkedHashMap<>();
     private boolean isBroken;
 
-    InvariantChecks(SimulatedRing ring, RunLog log) {
+    InvariantChecks(SimulatedRing ring, RunLog log, List<Expectation> expectations) {
+        this.expectations = expectations;
         this.ring = ring;
         this.log = log;
     }
@@ -45,7 +48,18 @@ final class InvariantChecks {
     /** Adds a check of what holds at any time. */
     void addAlways(String name, List<String> violations) {
         add(name, violations);
-        isBroken |= !violations.isEmpty();
+        isBroken |= !violations.isEmpty() && mustHold(name);
+    }
+
+    /** An invariant that the scenario expects to be violated is judged by that expectation alone. */
+    private boolean mustHold(String name) {
+        return expectations.stream().noneMatch(expected -> expected.allowsViolationOf(name));
+    }
+
+    Map<String, List<String>> violations() {
+        var all = new LinkedHashMap<String, List<String>>();
+        counts.forEach((name, count) -> all.put(name, List.copyOf(count.violations)));
+        return all;
     }
 
     /** Whether something was violated that holds at any time. */
@@ -56,6 +70,7 @@ final class InvariantChecks {
     /** The first violation of the first invariant that has one. */
     Optional<String> broken() {
         return counts.entrySet().stream()
+                .filter(entry -> mustHold(entry.getKey()))
                 .filter(entry -> !entry.getValue().violations.isEmpty())
                 .map(entry ->
                         entry.getKey() + ": " + entry.getValue().violations.get(0))
@@ -64,6 +79,7 @@ final class InvariantChecks {
 
     List<RunResult.InvariantRun> results() {
         return counts.entrySet().stream()
+                .filter(entry -> mustHold(entry.getKey()))
                 .map(entry -> new RunResult.InvariantRun(
                         entry.getKey(), entry.getValue().checks, entry.getValue().violations))
                 .toList();

@@ -15,6 +15,7 @@ import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,9 +27,17 @@ final class Judge implements Observations {
     private final RunLog log;
     private final Optional<RingClients> clients;
     private final Settling settling;
+    private final InvariantChecks invariants;
     private final SortedMap<Duration, List<String>> disagreements = new TreeMap<>();
 
-    Judge(Scenario scenario, SimulatedRing ring, RunLog log, Optional<RingClients> clients, Settling settling) {
+    Judge(
+            Scenario scenario,
+            SimulatedRing ring,
+            RunLog log,
+            Optional<RingClients> clients,
+            Settling settling,
+            InvariantChecks invariants) {
+        this.invariants = invariants;
         this.scenario = scenario;
         this.ring = ring;
         this.log = log;
@@ -87,7 +96,7 @@ final class Judge implements Observations {
                 .filter(state ->
                         state.mode() == Mode.NORMAL || state.mode() == Mode.MOVING || state.mode() == Mode.LEAVING)
                 .findFirst()
-                .map(state -> state.surroundings().view().ring());
+                .map(state -> state.knowledge().view().ring());
     }
 
     @Override
@@ -127,5 +136,10 @@ final class Judge implements Observations {
     @Override
     public List<String> disagreementsAt(Duration moment) {
         return disagreements.getOrDefault(moment, List.of());
+    }
+
+    @Override
+    public Map<String, List<String>> violations() {
+        return invariants.violations();
     }
 }

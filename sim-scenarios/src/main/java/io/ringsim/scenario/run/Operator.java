@@ -65,7 +65,8 @@ final class Operator {
         var mode = find(operation.node()).map(SimulatedNode::mode);
         boolean joins = operation instanceof OperatorAction.Bootstrap || operation instanceof OperatorAction.Replace;
         return joins
-                ? mode.filter(Mode.NORMAL::equals).isPresent()
+                ? mode.filter(is -> is == Mode.NORMAL || is == Mode.DECOMMISSIONED)
+                        .isPresent()
                 : mode.filter(Mode::hasLeft).isPresent();
     }
 

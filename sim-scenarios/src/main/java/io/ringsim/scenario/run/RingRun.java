@@ -1,7 +1,6 @@
 package io.ringsim.scenario.run;
 
 import io.ringsim.input.Units;
-import io.ringsim.node.Mode;
 import io.ringsim.node.Subsystems;
 import io.ringsim.runtime.ActorFailed;
 import io.ringsim.runtime.SimulationSettings;
@@ -10,7 +9,6 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.draw.DrawnScenario;
-import io.ringsim.scenario.fault.Crash;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.SimulatedRing;
@@ -26,6 +24,9 @@ import java.util.stream.Stream;
 final class RingRun implements AutoCloseable {
     /** How long the ring may take to come to rest after the last step; the longest of its time-outs is shorter. */
     private static final Duration SETTLING_MAX = Duration.ofMinutes(30);
+
+    /** Longer than gossip does not listen to news of a node that it forgot. */
+    private static final Duration HEARING_MAX = Duration.ofMinutes(2);
 
     private static final Duration NOTICING = Duration.ofSeconds(30);
 
@@ -68,9 +69,10 @@ final class RingRun implements AutoCloseable {
         this.clients = RunClients.start(scenario, ring, start, log);
         this.faults = new FaultInjector(ring, agenda, log, scenario.model().disk());
         this.settling = new Settling(ring, faults);
-        this.judge = new Judge(scenario, ring, log, clients.map(RunClients::clients), settling);
+        this.invariants = new InvariantChecks(ring, log, scenario.expect());
+        this.judge = new Judge(scenario, ring, log, clients.map(RunClients::clients), settling, invariants);
         this.noticing = new Noticing(ring, log, faults, scenario.model());
-        this.invariants = new InvariantChecks(ring, log);
+
         var operator = new Operator(ring, start.told(scenario));
         this.operations = new AskedOperations(ring, operator, agenda, log, judge, settling, invariants, faults);
         this.reports = new ProgressReports(ring, log, listener);
@@ -109,6 +111,9 @@ final class RingRun implements AutoCloseable {
         scenario.workload().ifPresent(workload -> agenda.at(workload.lasting(), () -> {}));
         judge.moments().forEach(moment -> looks.at(moment, () -> judge.look(moment)));
         var limit = runTimeline();
+        while (limit.isEmpty() && !invariants.isBroken() && followUp()) {
+            limit = runTimeline();
+        }
         if (limit.isEmpty() && !invariants.isBroken()) {
             limit = finishClients();
         }
@@ -194,15 +199,7 @@ final class RingRun implements AutoCloseable {
 
     /** Whether news has yet to reach everybody, or a node that was just started to come back to what it was. */
     private boolean somethingMayStillHappen() {
-        return newsIsSpreading() || aNodeComesBack();
-    }
-
-    private boolean aNodeComesBack() {
-        return ring.nodes().stream()
-                .anyMatch(node -> node.startsAgain()
-                        || (node.isRunning()
-                                && node.mode() == Mode.STARTING
-                                && node.disk().stage() == io.ringsim.spi.NodeRecord.Stage.COMPLETED));
+        return newsIsSpreading() || settling.aNodeComesBack();
     }
 
     private Optional<String> limitReached() {
@@ -220,6 +217,19 @@ final class RingRun implements AutoCloseable {
             return Optional.of("the limit of " + scenario.limits().events() + " events was reached");
         }
         return Optional.empty();
+    }
+
+    /** Lets the nodes hear of the last step, and has the operator do what is left; false if that is nothing. */
+    private boolean followUp() {
+        var end = within(HEARING_MAX);
+        while (ring.now().compareTo(end) < 0
+                && settling.calmSince().isPresent()
+                && !settling.isAgreed()
+                && !reports.isStopped()) {
+            looks.doDue(ring.now());
+            ring.runUntil(this::isInterrupted, SETTLING_STEP);
+        }
+        return operations.followUp();
     }
 
     /** Lets the clients read everything once more. */
@@ -255,7 +265,8 @@ final class RingRun implements AutoCloseable {
         crowd.rest();
         ring.runUntil(() -> crowd.isResting() || isInterrupted(), RunClients.FINISHING_MAX);
         var end = ring.now().plus(HINTS_MAX);
-        var arrive = Invariant.replicasGetEveryWrite(crowd, !isDisturbedBeforeLastChange(), hasOnlyCrashes());
+        boolean isDisturbed = operations.hasStoppedNodes() || RunClients.isDisturbedBeforeLastChange(scenario, ring);
+        var arrive = Invariant.replicasGetEveryWrite(crowd, !isDisturbed, RunClients.hasOnlyCrashes(scenario));
         var whole = Invariant.batchesAreWhole(crowd);
         while (ring.now().compareTo(end) < 0
                 && !(arrive.violations(ring).isEmpty() && whole.violations(ring).isEmpty())
@@ -265,27 +276,6 @@ final class RingRun implements AutoCloseable {
         invariants.check(arrive);
         invariants.check(whole);
         return !reports.isStopped();
-    }
-
-    /** Whether a replica may have missed something before others copied it. A node that died for good is copied by nobody. */
-    private boolean isDisturbedBeforeLastChange() {
-        var changed = ring.operations().stream()
-                .flatMap(operation -> operation.ended().stream())
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
-        return scenario.timeline().stream()
-                .filter(step -> step.action() instanceof Fault
-                        && !(step.action() instanceof Crash crash
-                                && crash.restartAfter().isEmpty()))
-                .anyMatch(step ->
-                        !(step.start() instanceof Step.At at) || at.time().compareTo(changed) <= 0);
-    }
-
-    /** Whether all messages between nodes that run arrive. */
-    private boolean hasOnlyCrashes() {
-        return scenario.model().network().loss() == 0
-                && scenario.timeline().stream()
-                        .noneMatch(step -> step.action() instanceof Fault && !(step.action() instanceof Crash));
     }
 
     private void checkClients(RunClients crowd) {
@@ -300,14 +290,10 @@ final class RingRun implements AutoCloseable {
 
     /** Lets what is still on its way arrive, so that the ring can be judged at rest. */
     private Optional<String> settle() {
-        var most = ring.now().plus(SETTLING_MAX);
-        var end = deadline().filter(due -> due.compareTo(most) < 0).orElse(most);
+        var end = within(SETTLING_MAX);
         while (ring.now().compareTo(end) < 0) {
             looks.doDue(ring.now());
-            if (!aNodeComesBack()
-                    && Invariant.viewsAgree().violations(ring).isEmpty()
-                    && (settling.calmSince().isEmpty()
-                            || Invariant.livenessIsKnown().violations(ring).isEmpty())
+            if (settling.isAgreed()
                     && Invariant.requestsEnd().violations(ring).isEmpty()
                     && Invariant.nothingLeaks().violations(ring).isEmpty()) {
                 break;
@@ -373,6 +359,12 @@ final class RingRun implements AutoCloseable {
             operations.ask(step, (OperatorAction) step.action());
         }
         agenda.doDue(ring.now());
+    }
+
+    /** The moment after so long, or the deadline if that is sooner. */
+    private Duration within(Duration time) {
+        var most = ring.now().plus(time);
+        return deadline().filter(due -> due.compareTo(most) < 0).orElse(most);
     }
 
     /** The moment by which everything has to be done and at rest; none as long as it is disturbed. */

@@ -1,14 +1,18 @@
 package io.ringsim.scenario.run;
 
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.CorruptTransfer;
+import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.DiskFull;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.workload.History;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,6 +53,27 @@ final class RunClients {
                 && scenario.timeline().stream()
                         .noneMatch(
                                 step -> step.action() instanceof DiskFull || step.action() instanceof CorruptTransfer);
+    }
+
+    /** Whether a replica may have missed something before others copied it. A node that died for good is copied by nobody. */
+    static boolean isDisturbedBeforeLastChange(Scenario scenario, SimulatedRing ring) {
+        var changed = ring.operations().stream()
+                .flatMap(operation -> operation.ended().stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        return scenario.timeline().stream()
+                .filter(step -> step.action() instanceof Fault
+                        && !(step.action() instanceof Crash crash
+                                && crash.restartAfter().isEmpty()))
+                .anyMatch(step ->
+                        !(step.start() instanceof Step.At at) || at.time().compareTo(changed) <= 0);
+    }
+
+    /** Whether all messages between nodes that run arrive. */
+    static boolean hasOnlyCrashes(Scenario scenario) {
+        return scenario.model().network().loss() == 0
+                && scenario.timeline().stream()
+                        .noneMatch(step -> step.action() instanceof Fault && !(step.action() instanceof Crash));
     }
 
     RingClients clients() {

@@ -11,12 +11,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** Told of a run while it goes on, on the runner's thread. */
 public interface RunListener {
     RunListener SILENT = new RunListener() {};
 
     Duration SELDOM = Duration.ofDays(100_000);
+
+    /** A listener that only ends the run, as soon as the condition holds. */
+    static RunListener until(BooleanSupplier isOver) {
+        return new RunListener() {
+            @Override
+            public boolean onProgress(Progress progress) {
+                return !isOver.getAsBoolean();
+            }
+        };
+    }
 
     /** The ring itself, before anything happens: for those who want to observe more of it than events. Called once, first. */
     default void onRing(SimulatedRing ring) {}

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.run;
 
+import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.data.TableId;
@@ -136,6 +137,10 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
         return RingSettings.defaults()
                 .with(operations)
                 .with(CoordinatorSettings.defaults()
+                        .with(
+                                profile == Profile.V0_6
+                                        ? AcknowledgementRule.LEVEL_OF_ALL_TARGETS
+                                        : AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING)
                         .with(HintSettings.defaults().withWindow(model.hintWindow()))
                         .with(Model.readRepair(profile).withChance(model.readRepairChance())))
                 .with(scenario.membership())

@@ -1,10 +1,12 @@
 package io.ringsim.scenario.run;
 
+import io.ringsim.node.Mode;
 import io.ringsim.scenario.Step;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.spi.NodeRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +51,22 @@ final class Settling {
         return ahead > 0
                 ? Optional.empty()
                 : faults.calmSince().map(since -> since.compareTo(lastStep) > 0 ? since : lastStep);
+    }
+
+    /** Whether all that were started are back and see the same ring, and know who is alive unless a fault lasts. */
+    boolean isAgreed() {
+        return !aNodeComesBack()
+                && Invariant.viewsAgree().violations(ring).isEmpty()
+                && (calmSince().isEmpty()
+                        || Invariant.livenessIsKnown().violations(ring).isEmpty());
+    }
+
+    boolean aNodeComesBack() {
+        return ring.nodes().stream()
+                .anyMatch(node -> node.startsAgain()
+                        || (node.isRunning()
+                                && node.mode() == Mode.STARTING
+                                && node.disk().stage() == NodeRecord.Stage.COMPLETED));
     }
 
     /** Who waits for what, in one sentence each. */

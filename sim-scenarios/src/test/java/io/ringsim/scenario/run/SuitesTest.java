@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.file.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The suites that ship pass, with their own seed and with others. */
 class SuitesTest {
@@ -64,25 +67,36 @@ class SuitesTest {
         "bootstrap-under-faults, 2", "bootstrap-under-faults, 3",
         "bootstrap-with-rows, 42", "bootstrap-with-rows, 1"
     })
-    void endsWithTheSameRingOnEveryNodeWhenTheNodesGossip(String suite, long seed) {
-        check(suite, seed, List.of("membership=gossip"));
+    void endsWithTheSameRingOnEveryNodeOverTheClusterLayer(String suite, long seed) {
+        check(suite, seed, List.of("membership=cluster"));
     }
 
     /** What one Cassandra does wrong is expected of it, and another does it right. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "corrupt-file-2.1",
-                "corrupt-file-4.1",
-                "two-joins-0.6",
-                "two-joins-2.1",
-                "dead-source-0.6",
-                "dead-source-2.1",
-                "silent-peer-2.1",
-                "silent-peer-4.1"
-            })
+    @MethodSource("pitfalls")
     void showsThePitfallsOfEachCassandra(String pitfall) {
-        check("cassandra-pitfalls/" + pitfall, 42, List.of("membership=cluster"));
+        check("cassandra-pitfalls/" + pitfall, 42, List.of());
+    }
+
+    static List<String> pitfalls() throws IOException {
+        try (var files = Files.list(SUITES.resolve("cassandra-pitfalls"))) {
+            return files.map(file -> String.valueOf(file.getFileName()).replace(".yaml", ""))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"every node sees the same ring, it holds", "every node sees the same rings, no such invariant"})
+    void aViolationThatIsExpectedAndDoesNotComeFailsTheRun(String invariant, String reason) {
+        var file = Source.read(SUITES.resolve("cassandra-pitfalls/empty-seed-ignored.yaml"));
+        var settings = List.of("timeline.0.auto_bootstrap=true", "expect.0.violated=" + invariant);
+
+        var run = new RingRunner()
+                .run(ScenarioReader.read(file, SUITES, settings, new Problems()), 42, RunListener.SILENT);
+
+        assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+        assertThat(run.reason()).contains(reason);
     }
 
     private static void check(String suite, long seed, List<String> settings) {
@@ -105,5 +119,10 @@ class SuitesTest {
                 .isEqualTo(run.nodes().stream()
                         .mapToLong(RunResult.NodeRun::bytesIn)
                         .sum());
+    }
+
+    @Test
+    void aRangeThatIsTooNarrowForOneByteIsNotMissed() {
+        check("cassandra-pitfalls/source-stops-paused", 42, List.of("timeline.0.tokens=[100]"));
     }
 }

@@ -41,14 +41,18 @@ final class ForceAll {
         if (file == null) {
             return false;
         }
-        var outcome = new IOException("a file was not made safe, by a fault of the program");
+        IOException outcome = null;
+        boolean isSafe = false;
         try {
             file.force();
-            outcome = null;
+            isSafe = true;
         } catch (IOException failed) {
             outcome = failed;
         } finally {
-            ended(outcome);
+            ended(
+                    isSafe || outcome != null
+                            ? outcome
+                            : new IOException("a file was not made safe, by a fault of the program"));
         }
         return true;
     }

@@ -19,7 +19,7 @@ final class KeyspaceChanges {
 
     private KeyspaceChanges() {}
 
-    static SchemaChange create(Schema schema, Statement.CreateKeyspace create, Surrounding ring) {
+    static SchemaChange create(Schema schema, Statement.CreateKeyspace create, RingShape ring) {
         var name = create.name();
         check(!SystemNames.ALL.contains(name), "System keyspace '" + name + "' is not user-modifiable");
         check(
@@ -36,7 +36,7 @@ final class KeyspaceChanges {
         return SchemaChange.of(schema.with(definition), "CREATED", TARGET, name, "", warnings(definition, ring));
     }
 
-    private static List<String> warnings(KeyspaceDefinition definition, Surrounding ring) {
+    private static List<String> warnings(KeyspaceDefinition definition, RingShape ring) {
         var factor = definition.replication().getOrDefault("replication_factor", "0");
         return Integer.parseInt(factor) > ring.nodes()
                 ? List.of("Your replication factor " + factor + " for keyspace "
@@ -49,7 +49,7 @@ final class KeyspaceChanges {
             Statement.Properties properties,
             boolean isDurable,
             SortedMap<String, String> replication,
-            Surrounding ring) {
+            RingShape ring) {
         for (var property : properties.texts().keySet()) {
             if (!property.equals("durable_writes")) {
                 throw CqlError.syntax("Unknown property '" + property + "'");
@@ -67,7 +67,7 @@ final class KeyspaceChanges {
                 map);
     }
 
-    static SchemaChange alter(Schema schema, Statement.AlterKeyspace alter, Surrounding ring) {
+    static SchemaChange alter(Schema schema, Statement.AlterKeyspace alter, RingShape ring) {
         var name = alter.name();
         SystemNames.check(name);
         var before = schema.keyspace(name);

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param schema the latest
  */
 public record SchemaChanges(
-        Statement statement, Optional<String> inUse, Supplier<Schema> schema, Supplier<Surrounding> ring)
+        Statement statement, Optional<String> inUse, Supplier<Schema> schema, Supplier<RingShape> ring)
         implements Prepared {
     @Override
     public StatementStep execute(Execution request) {

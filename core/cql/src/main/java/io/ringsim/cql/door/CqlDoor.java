@@ -136,7 +136,7 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
     }
 
     private void bind(NodeService first, Node.State state) {
-        var partitioner = state.surroundings().view().ring().partitioner();
+        var partitioner = state.knowledge().view().ring().partitioner();
         var moments = new Moments(getContext().getSystem(), state.node().value(), partitioner);
         var bound = connections()
                 .toMat(

@@ -1,9 +1,9 @@
 package io.ringsim.cql.door;
 
 import io.ringsim.coordinator.TracedRequest;
+import io.ringsim.cql.definition.RingShape;
 import io.ringsim.cql.definition.SchemaCatalog;
 import io.ringsim.cql.definition.SchemaChanges;
-import io.ringsim.cql.definition.Surrounding;
 import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.schema.Types;
@@ -77,7 +77,7 @@ public final class NodeStatements {
                                         traces -> new StatementPlanner(new Tables(now, traces), inUse)
                                                 .plan(statement)
                                                 .orElseThrow()))
-                .orElseGet(() -> new SchemaChanges(statement, inUse, this::schema, this::surrounding));
+                .orElseGet(() -> new SchemaChanges(statement, inUse, this::schema, this::ringShape));
     }
 
     private Statement read(String text) {
@@ -100,9 +100,9 @@ public final class NodeStatements {
         return known.state().schema();
     }
 
-    private Surrounding surrounding() {
-        var members = known.state().surroundings().view().members();
-        return new Surrounding(
+    private RingShape ringShape() {
+        var members = known.state().knowledge().view().members();
+        return new RingShape(
                 members.size(),
                 members.stream().map(NodeStatements::datacenter).distinct().toList());
     }

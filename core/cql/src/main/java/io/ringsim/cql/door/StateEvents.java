@@ -52,12 +52,12 @@ record StateEvents(NodeFacts facts) {
 
     private static TreeSet<NodeId> members(Node.State state) {
         var members = new TreeSet<NodeId>();
-        state.surroundings().view().members().stream().map(Endpoint::node).forEach(members::add);
+        state.knowledge().view().members().stream().map(Endpoint::node).forEach(members::add);
         return members;
     }
 
     private static boolean isUp(Node.State state, NodeId node) {
-        return node.equals(state.node()) || state.surroundings().up().contains(node);
+        return node.equals(state.node()) || state.knowledge().up().contains(node);
     }
 
     private static void schema(Schema before, Schema after, List<Event> events) {

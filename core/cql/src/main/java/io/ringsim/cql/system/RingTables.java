@@ -26,7 +26,7 @@ final class RingTables {
     }
 
     void fill(String table, MadeTable rows) {
-        for (var member : node.surroundings().view().members()) {
+        for (var member : node.knowledge().view().members()) {
             boolean isLocal = member.node().equals(node.node());
             facts.addresses().apply(member.node()).ifPresent(address -> {
                 if (table.equals("local") && isLocal) {
@@ -49,7 +49,7 @@ final class RingTables {
         row.put("rack", member.location().rack());
         row.put("host_id", hostId(member.node()));
         row.put("release_version", RELEASE);
-        var version = node.surroundings().otherSchema().getOrDefault(member.node(), schema.version());
+        var version = node.knowledge().otherSchema().getOrDefault(member.node(), schema.version());
         row.put("schema_version", Schema.uuid(version));
         row.put("tokens", member.tokens());
         return row;

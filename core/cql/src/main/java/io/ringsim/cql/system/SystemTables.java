@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The tables of the system's keyspaces. Their columns are in {@code system.cql}; their rows are made when they are read. */
@@ -51,7 +50,7 @@ public final class SystemTables {
     private static Table read(TableId id, String text) {
         var create = (Statement.CreateTable) CqlText.read(text);
         var columns = TableColumns.of(create, new Types(id.keyspace(), name -> Optional.empty()));
-        return new Table(TableMetadata.standard(id, TableColumns.orderOf(columns)), columns, new TreeSet<>());
+        return new Table(TableMetadata.standard(id, TableColumns.orderOf(columns)), columns, List.of());
     }
 
     private static String text() {
@@ -77,7 +76,7 @@ public final class SystemTables {
     /** Who has the tokens from each of these on, as the first of their replicas. */
     public SortedMap<String, String> owners(Node.State node) {
         var byToken = new TreeMap<Token, String>();
-        for (var member : node.surroundings().view().members()) {
+        for (var member : node.knowledge().view().members()) {
             var address = facts.addresses()
                     .apply(member.node())
                     .map(known -> known.getAddress().getHostAddress())

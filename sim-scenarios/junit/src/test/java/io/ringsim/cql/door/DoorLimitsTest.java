@@ -19,7 +19,7 @@ import io.ringsim.cql.answer.Answer;
 import io.ringsim.cql.system.NodeFacts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.operation.Surroundings;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -77,7 +77,7 @@ class DoorLimitsTest {
         return new Node.State(
                 NODE,
                 Mode.NORMAL,
-                Surroundings.alone(RingView.of(TokenRing.of(Partitioner.MURMUR3, List.of(member)))),
+                RingKnowledge.alone(RingView.of(TokenRing.of(Partitioner.MURMUR3, List.of(member)))),
                 NodeRecord.NEW,
                 Schema.configured("", List.of(), List.of()));
     }

@@ -3,11 +3,11 @@ package io.ringsim.network.simulated;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of one flow that wait at one network card, and the flow's place in the card's {@link FairQueue}. */
-final class Lane {
+final class FlowQueue {
     private @Nullable Packet head;
     private @Nullable Packet tail;
 
-    /** A blocked lane keeps its messages but takes no turn. */
+    /** A blocked flow keeps its messages but takes no turn. */
     boolean blocked;
 
     /** Where the service of the head begins and ends in the card's virtual time. */
@@ -54,7 +54,7 @@ final class Lane {
         return first;
     }
 
-    boolean isBefore(Lane other) {
+    boolean isBefore(FlowQueue other) {
         if (start != other.start) {
             return start < other.start;
         }

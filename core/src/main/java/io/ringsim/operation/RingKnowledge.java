@@ -1,10 +1,13 @@
 package io.ringsim.operation;
 
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.spi.Membership;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -18,11 +21,24 @@ import java.util.function.Predicate;
  * @param up the peers that the node considers alive, without itself
  * @param otherSchema the versions that nodes know whose schema differs from its own
  * @param lookedAround whether the node has learnt all that it can learn of the ring before taking part
+ * @param keyspaces those of the schema that the node serves; an operation moves their rows
+ * @param loads the bytes that nodes reported to hold; kept only by a node that is to choose its token by load
  */
-public record Surroundings(
-        RingView view, SortedSet<NodeId> up, SortedMap<NodeId, String> otherSchema, boolean lookedAround) {
-    public static Surroundings alone(RingView view) {
-        return new Surroundings(view, Collections.emptySortedSet(), Collections.emptySortedMap(), false);
+public record RingKnowledge(
+        RingView view,
+        SortedSet<NodeId> up,
+        SortedMap<NodeId, String> otherSchema,
+        boolean lookedAround,
+        List<Keyspace> keyspaces,
+        SortedMap<NodeId, Long> loads) {
+    public static RingKnowledge alone(RingView view) {
+        return new RingKnowledge(
+                view,
+                Collections.emptySortedSet(),
+                Collections.emptySortedMap(),
+                false,
+                List.of(),
+                Collections.emptySortedMap());
     }
 
     /** Tests whether a node is alive: one of the peers that are up, or the node itself. */
@@ -35,12 +51,12 @@ public record Surroundings(
      *
      * @param schema the digest of the schema that the node knows
      */
-    public Surroundings after(Membership.Event event, String schema) {
+    public RingKnowledge after(Membership.Event event, String schema) {
         return event.tellTo(new After(schema));
     }
 
     /** Computes the knowledge after each kind of event. */
-    private final class After implements Membership.Listener<Surroundings> {
+    private final class After implements Membership.Listener<RingKnowledge> {
         private final String schema;
 
         private After(String schema) {
@@ -48,7 +64,7 @@ public record Surroundings(
         }
 
         @Override
-        public Surroundings onEndpointsChanged(Membership.EndpointsChanged news) {
+        public RingKnowledge onEndpointsChanged(Membership.EndpointsChanged news) {
             var next = withView(view.withAll(news.endpoints()));
             for (var endpoint : news.endpoints()) {
                 next = next.withSchema(endpoint.node(), endpoint.schema(), schema);
@@ -57,39 +73,51 @@ public record Surroundings(
         }
 
         @Override
-        public Surroundings onEndpointRemoved(Membership.EndpointRemoved removed) {
+        public RingKnowledge onEndpointRemoved(Membership.EndpointRemoved removed) {
             return withView(view.without(removed.node())).withSchema(removed.node(), schema, schema);
         }
 
         @Override
-        public Surroundings onPeersUp(Membership.PeersUp news) {
+        public RingKnowledge onPeersUp(Membership.PeersUp news) {
             return withUp(news.peers());
         }
 
         @Override
-        public Surroundings onPeersDown(Membership.PeersDown news) {
+        public RingKnowledge onPeersDown(Membership.PeersDown news) {
             return withDown(news.peers());
         }
 
         @Override
-        public Surroundings onLookedAround() {
-            return new Surroundings(view, up, otherSchema, true);
+        public RingKnowledge onLookedAround() {
+            return new RingKnowledge(view, up, otherSchema, true, keyspaces, loads);
         }
     }
 
-    public Surroundings withView(RingView next) {
-        return new Surroundings(next, up, otherSchema, lookedAround);
+    public RingKnowledge withView(RingView next) {
+        return new RingKnowledge(next, up, otherSchema, lookedAround, keyspaces, loads);
     }
 
-    public Surroundings withUp(Collection<NodeId> peers) {
-        return new Surroundings(view, with(up, peers), otherSchema, lookedAround);
+    public RingKnowledge withKeyspaces(List<Keyspace> served) {
+        return new RingKnowledge(view, up, otherSchema, lookedAround, List.copyOf(served), loads);
     }
 
-    public Surroundings withDown(Collection<NodeId> peers) {
-        return new Surroundings(view, without(up, peers), otherSchema, lookedAround);
+    /** The knowledge with the loads that these nodes report. */
+    public RingKnowledge withLoads(List<Endpoint> news) {
+        var next = new TreeMap<>(loads);
+        news.forEach(endpoint -> next.put(endpoint.node(), endpoint.load()));
+        return new RingKnowledge(
+                view, up, otherSchema, lookedAround, keyspaces, Collections.unmodifiableSortedMap(next));
     }
 
-    private Surroundings withSchema(NodeId peer, String theirs, String own) {
+    public RingKnowledge withUp(Collection<NodeId> peers) {
+        return new RingKnowledge(view, with(up, peers), otherSchema, lookedAround, keyspaces, loads);
+    }
+
+    public RingKnowledge withDown(Collection<NodeId> peers) {
+        return new RingKnowledge(view, without(up, peers), otherSchema, lookedAround, keyspaces, loads);
+    }
+
+    private RingKnowledge withSchema(NodeId peer, String theirs, String own) {
         boolean same = theirs.equals(own);
         if (same ? !otherSchema.containsKey(peer) : theirs.equals(otherSchema.get(peer))) {
             return this;
@@ -103,12 +131,12 @@ public record Surroundings(
         return withOthers(others);
     }
 
-    private Surroundings withOthers(SortedMap<NodeId, String> others) {
-        return new Surroundings(view, up, Collections.unmodifiableSortedMap(others), lookedAround);
+    private RingKnowledge withOthers(SortedMap<NodeId, String> others) {
+        return new RingKnowledge(view, up, Collections.unmodifiableSortedMap(others), lookedAround, keyspaces, loads);
     }
 
     /** The knowledge that these nodes have the same schema. */
-    public Surroundings agreeing(Collection<NodeId> nodes) {
+    public RingKnowledge agreeing(Collection<NodeId> nodes) {
         if (nodes.stream().noneMatch(node -> otherSchema.containsKey(node))) {
             return this;
         }
@@ -118,7 +146,7 @@ public record Surroundings(
     }
 
     /** The knowledge of a node whose own schema becomes another one. */
-    public Surroundings afterOwnSchema(NodeId self, String before, String now) {
+    public RingKnowledge afterOwnSchema(NodeId self, String before, String now) {
         var others = new TreeMap<NodeId, String>();
         var known = new TreeSet<>(view.ring().nodes());
         known.addAll(view.joiners().keySet());

@@ -4,13 +4,13 @@ import io.ringsim.runtime.Clock;
 import java.time.Duration;
 
 /** Knows when the peer was last heard, and when the session last moved on. */
-final class Pulse {
+final class SessionTimeouts {
     private final Clock clock;
     private final StreamingSettings settings;
     private long heardAt;
     private long movedAt;
 
-    Pulse(Clock clock, StreamingSettings settings) {
+    SessionTimeouts(Clock clock, StreamingSettings settings) {
         this.clock = clock;
         this.settings = settings;
         moved();

@@ -11,13 +11,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The tasks one end of a session still has, and what it did so far. Immutable. */
-record Work(
+record OpenTasks(
         SortedMap<TableId, ActorRef<TransferTask.Command>> sending,
         SortedMap<TableId, ActorRef<ReceiveTask.Command>> receiving,
         Tally tally) {
-    static final Work NONE = new Work(Collections.emptySortedMap(), Collections.emptySortedMap(), Tally.NOTHING);
+    static final OpenTasks NONE =
+            new OpenTasks(Collections.emptySortedMap(), Collections.emptySortedMap(), Tally.NOTHING);
 
-    Work {
+    OpenTasks {
         sending = Collections.unmodifiableSortedMap(new TreeMap<>(sending));
         receiving = Collections.unmodifiableSortedMap(new TreeMap<>(receiving));
     }
@@ -67,33 +68,33 @@ record Work(
         }
     }
 
-    Work sending(TableId table, ActorRef<TransferTask.Command> task) {
+    OpenTasks sending(TableId table, ActorRef<TransferTask.Command> task) {
         var more = new TreeMap<>(sending);
         more.put(table, task);
-        return new Work(more, receiving, tally);
+        return new OpenTasks(more, receiving, tally);
     }
 
-    Work receiving(TableId table, ActorRef<ReceiveTask.Command> task) {
+    OpenTasks receiving(TableId table, ActorRef<ReceiveTask.Command> task) {
         var more = new TreeMap<>(receiving);
         more.put(table, task);
-        return new Work(sending, more, tally);
+        return new OpenTasks(sending, more, tally);
     }
 
     /** All files of the table are durable at the peer. */
-    Work sent(TableId table) {
+    OpenTasks sent(TableId table) {
         var fewer = new TreeMap<>(sending);
         fewer.remove(table);
-        return new Work(fewer, receiving, tally);
+        return new OpenTasks(fewer, receiving, tally);
     }
 
     /** All files of the table are visible here. */
-    Work received(TableId table) {
+    OpenTasks received(TableId table) {
         var fewer = new TreeMap<>(receiving);
         fewer.remove(table);
-        return new Work(sending, fewer, tally);
+        return new OpenTasks(sending, fewer, tally);
     }
 
-    Work with(Tally now) {
-        return new Work(sending, receiving, now);
+    OpenTasks with(Tally now) {
+        return new OpenTasks(sending, receiving, now);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A node as the network sees it: a place, a network card, inboxes, and what it has on its way to others. */
-final class Host {
+final class NetworkNode {
     final int index;
     final NodeId node;
 
@@ -28,12 +28,12 @@ final class Host {
     private long diedAt = -1;
 
     private final List<@Nullable Inbox<?>> inboxes = new ArrayList<>();
-    private final List<Map<Host, Flow>> flows = new ArrayList<>();
+    private final List<Map<NetworkNode, Flow>> flows = new ArrayList<>();
 
     /** Its reliable flows in the order they began. */
     final List<ConnectionEnd> ends = new ArrayList<>();
 
-    Host(int index, NodeId node, long salt, Location location, Egress egress, Ingress ingress) {
+    NetworkNode(int index, NodeId node, long salt, Location location, Egress egress, Ingress ingress) {
         this.index = index;
         this.node = node;
         this.salt = salt;
@@ -75,7 +75,7 @@ final class Host {
         return channel.index() < inboxes.size() ? inboxes.get(channel.index()) : null;
     }
 
-    Flow flow(Wire wire, Host to, OpenChannel channel) {
+    Flow flow(Wire wire, NetworkNode to, OpenChannel channel) {
         while (flows.size() <= channel.index()) {
             flows.add(new HashMap<>());
         }

@@ -1,0 +1,18 @@
+# A node dies while it joins. The others count it as a future replica until they forget it, after a minute of silence
+# (CASSANDRA-9180). Until then no other node can join.
+ringsim: 1
+name: dead-joiner-forgotten
+description: A node joins after a dead joiner was forgotten.
+profile: "4.1"
+ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1, tokens: even } } }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 2 }
+    tables: { orders: { data_per_node: 1GiB, sstables: 4 } }
+timeline:
+  - { at: 10s, do: bootstrap, node: n5, tokens: [2000000000000000000] }
+  - { at: 50s, fault: crash, node: n5 }
+  - { at: 5m, do: bootstrap, node: n6 }
+expect:
+  - { operation: bootstrap n5, outcome: failed }
+  - { operation: bootstrap n6, outcome: completed }

@@ -1,0 +1,16 @@
+# A node is dead for good. removenode has the others copy its ranges, and waits for them. assassinate only forgets the
+# node: the new replicas of its ranges have no data until somebody repairs them.
+ringsim: 1
+name: dead-node-removed
+description: A dead node is removed, and its ranges are copied.
+profile: "4.1"
+ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1, tokens: even } } }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 2 }
+    tables: { orders: { data_per_node: 1GiB, sstables: 4 } }
+timeline:
+  - { at: 10s, fault: crash, node: n2 }
+  - { at: 1m, do: remove, node: n2, by: n1 }
+expect:
+  - { replicas_agree: true }

@@ -1,0 +1,17 @@
+# A new node that is listed as a seed does not bootstrap, in any Cassandra. It joins at once, as with auto_bootstrap:
+# false, and owns ranges of which it has no data. A read at ONE that asks it finds nothing. A rebuild brings it the
+# data.
+ringsim: 1
+name: empty-seed-rebuilt
+description: A seed joins without its data, and is rebuilt.
+profile: "4.1"
+ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1, tokens: even } } }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 2 }
+    tables: { orders: { data_per_node: 1GiB, sstables: 4 } }
+timeline:
+  - { at: 10s, do: bootstrap, node: n5, tokens: [2000000000000000000], auto_bootstrap: false }
+  - { at: 1m, do: rebuild, node: n5 }
+expect:
+  - { replicas_agree: true }

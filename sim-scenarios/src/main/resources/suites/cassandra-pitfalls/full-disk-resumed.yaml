@@ -1,0 +1,18 @@
+# The disk of a joining node runs full. Its sessions fail at both ends, half-written files are deleted, and the node
+# stays JOINING. Nothing goes on by itself when there is room again: the bootstrap has to be resumed.
+ringsim: 1
+name: full-disk-resumed
+description: A joining node runs out of space, and is resumed later.
+profile: "4.1"
+ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1, tokens: even } } }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 2 }
+    tables: { orders: { data_per_node: 1GiB, sstables: 4 } }
+timeline:
+  - { at: 10s, do: bootstrap, node: n5, tokens: [2000000000000000000] }
+  - { when: "n5 streams", fault: disk-full, node: n5, for: 2m }
+  - { at: 5m, do: resume, node: n5 }
+expect:
+  - { operation: bootstrap n5, outcome: failed }
+  - { node: n5, state: NORMAL }

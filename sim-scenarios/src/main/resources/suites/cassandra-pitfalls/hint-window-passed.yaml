@@ -1,0 +1,18 @@
+# Nodes keep the writes for a peer that is down, but only within max_hint_window. A peer that is down for longer comes
+# back without the later writes, and nothing says so. Until it is repaired, reads at ONE may find old values. The
+# window is 3 hours in Cassandra, and shorter here.
+ringsim: 1
+name: hint-window-passed
+description: A node is down for longer than the hint window, and misses writes.
+profile: "4.1"
+ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1, tokens: even } } }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 3 }
+    tables: { orders: { rows: 60, row: 20B } }
+model: { commitlog_sync: batch, max_hint_window: 20s }
+workload: { clients: 2, rate: 2/s, mix: { writes: 60%, deletes: 0% }, keys: { count: 40 }, value: 20B, for: 2m }
+timeline:
+  - { at: 10s, fault: crash, node: n3, restart_after: 2m }
+expect:
+  - { violated: every replica gets every write }
