@@ -4,9 +4,8 @@ import java.util.SortedMap;
 
 /** The serialisation by which the bytes of gossip are counted: Cassandra's own. */
 public enum WireFormat {
-    /** Magic, header word and length; then id as text, sender, {@code GS}, verb, count of details and the body's length. */
-    V0_6(5, 3 * WireFormat.NUMBER + 8 + 5 + 4 + 3 * WireFormat.NUMBER, true),
-
+    /** Each message is a {@link MessagePacket}. */
+    V0_6(5, MessagePacket.gossipEnvelope(), true),
     /** Magic, id and timestamp; then sender, verb, count of parameters and the payload's length. */
     V2_1(5, 3 * WireFormat.NUMBER + 5 + 3 * WireFormat.NUMBER, false),
 
