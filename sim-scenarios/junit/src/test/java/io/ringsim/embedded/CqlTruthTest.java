@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Cases of Cassandra 5.0.5 with its exact answers; those of {@code derived.json} follow from its code. What is not the same yet is in
+ * Cases of Cassandra 5.0.5 with its exact answers. What is not the same yet is in
  * {@code left-out.txt}, with the reason.
  */
 class CqlTruthTest {

@@ -20,7 +20,9 @@ import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** CREATE and DROP INDEX. */
@@ -58,7 +60,7 @@ final class IndexChanges {
                 .orElseThrow(() -> CqlError.invalid("Undefined column name " + create.column() + " in table " + id));
         checkTarget(column, columns, create.part());
         checkClass(create);
-        var options = new TreeMap<String, String>();
+        var options = options(create);
         var quoted = CqlName.quoted(create.column());
         var part = create.part().isEmpty() && column.type().isMultiCell() ? "values" : create.part();
         options.put("target", part.isEmpty() ? quoted : part + "(" + quoted + ")");
@@ -84,6 +86,19 @@ final class IndexChanges {
         indexes.add(new IndexDefinition(name, create.using().isEmpty() ? "COMPOSITES" : "CUSTOM", options));
         indexes.sort(Comparator.comparing(IndexDefinition::name));
         return changed(table, indexes);
+    }
+
+    /** The options of an index. Those that would have it find other rows than equal ones are refused. */
+    private static SortedMap<String, String> options(Statement.CreateIndex create) {
+        var options = new TreeMap<String, String>(create.properties().maps().getOrDefault("options", new TreeMap<>()));
+        options.forEach((name, value) -> {
+            var option = name + " = " + value.toLowerCase(Locale.ROOT);
+            if (List.of("case_sensitive = false", "normalize = true", "ascii = true")
+                    .contains(option)) {
+                throw CqlError.unsupported("An index with " + option);
+            }
+        });
+        return options;
     }
 
     /** The name of an index that was given none; a number follows when it is taken. */

@@ -1,6 +1,7 @@
 package io.ringsim.cql.definition;
 
 import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.schema.ColumnIndex;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.schema.Types;
 import io.ringsim.cql.syntax.CqlText;
@@ -10,7 +11,6 @@ import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The tables and types of one state of the schema. What was looked up once is kept, for the texts of types are read for it. */
@@ -52,14 +52,13 @@ public final class SchemaCatalog {
     }
 
     private static Table tableOf(Schema schema, TableDefinition definition) {
-        var indexed = new TreeSet<String>();
-        for (var index : definition.indexes()) {
-            indexed.add(IndexChanges.columnOf(index));
-            if (index.kind().equals("CUSTOM")) {
-                indexed.add(IndexChanges.columnOf(index) + " ranges");
-            }
-        }
-        return new Table(definition.metadata(), columnsOf(schema, definition), indexed);
+        var indexes = definition.indexes().stream()
+                .map(index -> new ColumnIndex(
+                        IndexChanges.columnOf(index),
+                        ColumnIndex.Target.of(index.options().getOrDefault("target", "")),
+                        index.kind().equals("CUSTOM")))
+                .toList();
+        return new Table(definition.metadata(), columnsOf(schema, definition), indexes);
     }
 
     /** When a column of that name was dropped: the first word of what is kept of it. */

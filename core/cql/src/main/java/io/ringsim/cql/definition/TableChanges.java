@@ -13,6 +13,7 @@ import io.ringsim.cql.syntax.QualifiedName;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.SimpleType;
+import io.ringsim.cql.type.UserType;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.schema.ColumnDefinition;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /** CREATE, ALTER and DROP TABLE. */
 final class TableChanges {
@@ -112,7 +113,11 @@ final class TableChanges {
             }
             properties = dropped(table, columns, micros);
         } else if (alteration instanceof Statement.RenameColumns renames) {
-            renames.renamings().forEach(renaming -> rename(id, columns, renaming));
+            for (var renaming : renames.renamings()) {
+
+                rename(id, columns, renaming);
+                checkNoIndex("Can't rename", renaming.from(), table.indexes());
+            }
         } else if (alteration instanceof Statement.ChangeProperties changes) {
             if (changes.properties().texts().containsKey("id")) {
                 throw CqlError.config("Cannot alter table id.");
@@ -166,21 +171,37 @@ final class TableChanges {
                     !spec.isStatic() || columns.stream().anyMatch(column -> column.kind() == Kind.CLUSTERING),
                     "Static columns are only useful (and thus allowed) if the table has at least one clustering"
                             + " column");
-            checkDropped(table, spec.name(), type.toString());
-            columns.add(new Column(spec.name(), spec.isStatic() ? Kind.STATIC : Kind.REGULAR, -1, false, type));
+            var column = new Column(spec.name(), spec.isStatic() ? Kind.STATIC : Kind.REGULAR, -1, false, type);
+            checkDropped(table, column);
+            columns.add(column);
             isNews = true;
         }
         return isNews;
     }
 
     /** A column that was dropped may come back only with its type, for its old values may still lie about. */
-    private static void checkDropped(TableDefinition table, String name, String type) {
-        var dropped = Optional.ofNullable((@Nullable String) table.properties().get(SchemaCatalog.DROPPED + name));
-        dropped.map(text -> text.split(" ", 3)[2])
-                .ifPresent(before -> check(
-                        before.equals(type),
-                        "Cannot re-add previously dropped column '" + name + "' of type " + type
-                                + ", incompatible with previous type " + before));
+    private static void checkDropped(TableDefinition table, Column column) {
+        var dropped = table.properties().get(SchemaCatalog.DROPPED + column.name());
+        if (dropped != null) {
+            var before = dropped.split(" ", 3);
+            var refusal = "Cannot re-add previously dropped column '" + column.name() + "' of ";
+            check(
+                    before[2].equals(column.type().toString()),
+                    refusal + "type " + column.type() + ", incompatible with previous type " + before[2]);
+            check(
+                    before[1].equals(column.kind().name()),
+                    refusal + "kind " + column.kind() + ", incompatible with previous kind " + before[1]);
+        }
+    }
+
+    private static void checkNoIndex(String refusal, String column, List<IndexDefinition> indexes) {
+        var names = indexes.stream()
+                .filter(index -> column.equals(IndexChanges.columnOf(index)))
+                .map(IndexDefinition::name)
+                .collect(Collectors.joining(", "));
+        check(
+                names.isEmpty(),
+                refusal + " column " + column + " because it has dependent secondary indexes (" + names + ")");
     }
 
     private static boolean drop(
@@ -193,12 +214,11 @@ final class TableChanges {
                 continue;
             }
             check(!column.get().isPrimaryKey(), "Cannot drop PRIMARY KEY column " + name);
-            for (var index : indexes) {
-                check(
-                        !name.equals(IndexChanges.columnOf(index)),
-                        "Cannot drop column " + name + " because it has dependent secondary indexes (" + index.name()
-                                + ")");
-            }
+            var type = column.get().type();
+            check(
+                    !(type instanceof UserType) || !type.isMultiCell(),
+                    "Cannot drop non-frozen column " + name + " of user type " + type);
+            checkNoIndex("Cannot drop", name, indexes);
             columns.remove(column.get());
             isNews = true;
         }

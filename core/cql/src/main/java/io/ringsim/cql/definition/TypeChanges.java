@@ -5,8 +5,10 @@ import static io.ringsim.cql.answer.CqlError.invalid;
 
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Catalog;
+import io.ringsim.cql.syntax.CqlText;
 import io.ringsim.cql.syntax.QualifiedName;
 import io.ringsim.cql.syntax.Statement;
+import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.schema.ColumnDefinition;
@@ -96,7 +98,7 @@ final class TypeChanges {
                         keyspace,
                         name,
                         field.name(),
-                        fields.get(fields.size() - 1).type().toString());
+                        fields.get(fields.size() - 1).type());
             });
         } else if (alter.alteration() instanceof Statement.RenameColumns renames) {
             for (var renaming : renames.renamings()) {
@@ -119,14 +121,14 @@ final class TypeChanges {
     }
 
     /** A type does not get a field that has the type itself in it, nor any while keys are of that type. */
-    private void checkUse(String keyspace, String name, String field, String type) {
-        var what = "Cannot add new field " + field + " of type " + type + " to user type " + keyspace + "." + name
-                + " as ";
-        check(!names(type, name), what + "it would create a circular reference");
+    private void checkUse(String keyspace, String name, String field, CqlType type) {
+        var what = "Cannot add new field " + field + " of type " + qualified(type) + " to user type " + keyspace + "."
+                + name + " as ";
+        check(!uses(type, name), what + "it would create a circular reference");
         var tables = schema.tables(keyspace).stream()
                 .filter(table -> table.columns().stream()
-                        .anyMatch(column ->
-                                column.kind() == ColumnDefinition.Kind.PARTITION_KEY && names(column.type(), name)))
+                        .anyMatch(column -> column.kind() == ColumnDefinition.Kind.PARTITION_KEY
+                                && uses(TypeTexts.of(schema, keyspace).of(CqlText.readType(column.type())), name)))
                 .map(table -> table.metadata().id().toString())
                 .collect(Collectors.joining(", "));
         check(tables.isEmpty(), what + "the type is being used in partition key by the following tables: " + tables);
@@ -142,15 +144,16 @@ final class TypeChanges {
         }
         var types = schema.described(TypeTexts.KIND, keyspace).stream()
                 .filter(type -> !type.title().equals(name)
-                        && TypeTexts.of(schema, type).fields().stream()
-                                .anyMatch(field -> names(field.type().toString(), name)))
+                        && TypeTexts.of(schema, type).fields().stream().anyMatch(field -> uses(field.type(), name)))
                 .map(Described::title)
                 .collect(Collectors.joining(", "));
         check(
                 types.isEmpty(),
                 "Cannot drop user type '" + keyspace + "." + name + "' as it is still used by user types " + types);
         var users = schema.tables(keyspace).stream()
-                .filter(table -> table.columns().stream().anyMatch(column -> names(column.type(), name)))
+                .filter(table -> table.columns().stream()
+                        .anyMatch(column ->
+                                uses(TypeTexts.of(schema, keyspace).of(CqlText.readType(column.type())), name)))
                 .map(table -> table.metadata().id().table())
                 .collect(Collectors.joining(", "));
         check(
@@ -159,7 +162,14 @@ final class TypeChanges {
         return SchemaChange.of(schema.without(before.get()), "DROPPED", TARGET, keyspace, name);
     }
 
-    private static boolean names(String type, String name) {
-        return type.matches(".*\\b\"?" + name + "\"?\\b.*");
+    /** Whether a type is the user type of that name, or has it in it at any depth. */
+    private static boolean uses(CqlType type, String name) {
+        return (type instanceof UserType user && user.name().equals(name))
+                || type.parts().stream().anyMatch(part -> uses(part, name));
+    }
+
+    /** A type as messages name it: a user type with its keyspace. */
+    private static String qualified(CqlType type) {
+        return type instanceof UserType user ? "frozen<" + user.keyspace() + "." + user.name() + ">" : type.toString();
     }
 }

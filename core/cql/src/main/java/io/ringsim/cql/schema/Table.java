@@ -7,12 +7,9 @@ import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.CompositeType;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -20,16 +17,15 @@ import java.util.stream.Collectors;
  * A table with its columns in the order of {@code SELECT *}: partition key, clustering columns, static ones, then the others,
  * the last two by name.
  *
- * @param indexed the columns with an index
- * @param metadata as the store knows it
+ *  @param metadata as the store knows it
  */
-public record Table(TableMetadata metadata, List<Column> columns, NavigableSet<String> indexed) {
+public record Table(TableMetadata metadata, List<Column> columns, List<ColumnIndex> indexes) {
     private static final Comparator<Column> ORDER =
             Comparator.comparing(Column::kind).thenComparing(Column::position).thenComparing(Column::name);
 
     public Table {
         columns = columns.stream().sorted(ORDER).toList();
-        indexed = Collections.unmodifiableNavigableSet(new TreeSet<>(indexed));
+        indexes = List.copyOf(indexes);
     }
 
     public TableId id() {

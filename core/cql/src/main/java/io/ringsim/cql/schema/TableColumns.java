@@ -7,6 +7,7 @@ import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.SimpleType;
+import io.ringsim.cql.type.UserType;
 import io.ringsim.data.ComparatorType;
 import io.ringsim.data.CompositeType;
 import java.util.ArrayList;
@@ -24,6 +25,11 @@ public final class TableColumns {
         var statics = new ArrayList<String>();
         for (var column : create.columns()) {
             var type = types.of(column.type());
+            check(
+                    !(type instanceof UserType user)
+                            || !type.isMultiCell()
+                            || user.parts().stream().noneMatch(CqlType::isMultiCell),
+                    "Non-frozen UDTs with nested non-frozen collections are not supported");
             check(
                     given.put(column.name(), type) == null,
                     "Duplicate column '" + column.name() + "' declaration for table '" + table + "'");
@@ -77,6 +83,10 @@ public final class TableColumns {
             Statement.CreateTable create,
             List<String> statics) {
         for (var name : names) {
+            check(
+                    columns.stream().noneMatch(column -> column.name().equals(name)),
+                    "Duplicate column '" + name + "' in PRIMARY KEY clause for table '"
+                            + create.name().name() + "'");
             var type = given.remove(name);
             if (type == null) {
                 throw CqlError.invalid("Unknown column '" + name + "' referenced in PRIMARY KEY for table '"
@@ -92,7 +102,10 @@ public final class TableColumns {
 
     private static void checkKeyType(String name, CqlType type) {
         var of = " for PRIMARY KEY column '" + name + "'";
-        check(!type.isMultiCell(), "Invalid non-frozen collection type " + type + of);
+        var what = type instanceof UserType user
+                ? "user-defined type \"" + user.keyspace() + "." + user.name() + "\""
+                : "collection type " + type;
+        check(!type.isMultiCell(), "Invalid non-frozen " + what + of);
         check(type != SimpleType.COUNTER && type != SimpleType.DURATION, type + " type is not supported" + of);
     }
 

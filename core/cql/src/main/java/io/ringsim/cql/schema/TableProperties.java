@@ -71,13 +71,17 @@ public final class TableProperties {
             if (NUMBERS.contains(name) && !value.matches("-?[0-9.]+([eE][-+]?\\d+)?")) {
                 throw CqlError.syntax("Invalid value '" + value + "' for option '" + name + "'");
             }
-            properties.put(name, value);
+            boolean isPercentile = name.equals("speculative_retry") || name.equals("additional_write_policy");
+            properties.put(name, isPercentile ? value.replaceFirst("(?i)(\\.0+)?p(ercentile)?$", "p") : value);
         });
         given.maps().forEach((name, map) -> {
             check(name);
             PropertyChecks.kind(name, true, "");
             properties.keySet().removeIf(key -> key.startsWith(name + "/"));
             map.forEach((key, value) -> properties.put(name + "/" + key, className(name, key, value)));
+            if (name.equals("caching")) {
+                properties.putIfAbsent("caching/keys", "NONE");
+            }
             if ((name.equals("compaction") && map.containsKey("class")) || name.equals("caching")) {
                 DEFAULTS.subMap(name + "/", name + "0").forEach(properties::putIfAbsent);
             }

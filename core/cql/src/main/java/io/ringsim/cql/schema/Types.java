@@ -37,13 +37,17 @@ public record Types(String keyspace, Function<String, Optional<UserType>> userTy
             case "set" -> new SetType(key(name, part(name, 1, 0), "inside sets"), false);
             case "map" ->
                 new MapType(key(name, part(name, 2, 0), "as map keys"), element(name, part(name, 2, 1)), false);
-            case "tuple" ->
-                new TupleType(
-                        name.parts().stream().map(part -> of(part).frozen()).toList());
+            case "tuple" -> tuple(name);
             case "vector" -> vector(name);
             case "" -> simple(name);
             default -> throw CqlError.syntax("Unknown type " + name);
         };
+    }
+
+    private CqlType tuple(TypeName name) {
+        var fields = name.parts().stream().map(this::frozen).toList();
+        check(!fields.contains(SimpleType.COUNTER), "Counters are not allowed inside tuples");
+        return new TupleType(fields);
     }
 
     /** Inside of frozen everything is, whether the text says so or not. */

@@ -7,16 +7,18 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.CompositeType;
 import io.ringsim.data.Slice;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The keys and clusterings of a statement: they say where in a table its rows are.
  *
  * @param keys what each part of the partition key may be; empty when not all are given
- * @param prefix what the first clustering columns may be
+ * @param prefix what the first clustering columns may be, one by one or as tuples
  * @param range a range of the next one
- * @param tuples what the next ones may be together
+ * @param tuples ranges of the next ones together
  */
 record Access(
         Table table,
@@ -30,19 +32,26 @@ record Access(
             where.of(column).filter(restriction -> !restriction.isRange()).ifPresent(keys::add);
         }
         var prefix = new ArrayList<Restriction>();
-        var range = Optional.<Restriction>empty();
-        for (var column : table.clustering()) {
-            var restriction = where.of(column);
-            if (restriction.isEmpty() || restriction.get().isRange()) {
-                range = restriction;
-                break;
+        var whole = keys.size() == table.partitionKey().size() ? keys : List.<Restriction>of();
+        var clustering = table.clustering();
+        for (int next = 0; next < clustering.size(); next = width(prefix)) {
+            var column = clustering.get(next);
+            var choice = Stream.concat(where.of(column).stream(), where.tuples(column).stream())
+                    .filter(each -> !each.isRange())
+                    .findFirst();
+            if (choice.isEmpty()) {
+                return new Access(table, whole, prefix, where.of(column), where.tuples(column));
             }
-            prefix.add(restriction.get());
+            prefix.add(choice.get());
         }
-        var tuples = prefix.size() < table.clustering().size()
-                ? where.tuples(table.clustering().get(prefix.size()))
-                : List.<Restriction>of();
-        return new Access(table, keys.size() == table.partitionKey().size() ? keys : List.of(), prefix, range, tuples);
+        return new Access(table, whole, prefix, Optional.empty(), List.of());
+    }
+
+    /** How many columns these are about. */
+    private static int width(List<Restriction> parts) {
+        return parts.stream()
+                .mapToInt(part -> part.isOfTuple() ? -part.column().position() : 1)
+                .sum();
     }
 
     boolean hasKeys() {
@@ -55,22 +64,12 @@ record Access(
 
     /** Whether it names single rows. */
     boolean isOfRows() {
-        int together = choices().map(choice -> -choice.column().position()).orElse(0);
-        return prefix.size() + together == table.clustering().size();
+        return width(prefix) == table.clustering().size();
     }
 
     /** Whether it is about whole partitions. */
     boolean isOfPartitions() {
         return prefix.isEmpty() && range.isEmpty() && tuples.isEmpty();
-    }
-
-    boolean isOfRange() {
-        return range.isPresent() || tuples.stream().anyMatch(Restriction::isRange);
-    }
-
-    /** Tuples after an IN. */
-    private Optional<Restriction> choices() {
-        return tuples.stream().filter(tuple -> !tuple.isRange()).findFirst();
     }
 
     /** Whether that column was made use of, so that it needs no filter. */
@@ -93,7 +92,7 @@ record Access(
             for (var begin : all) {
                 for (var value : values) {
                     var next = new ArrayList<>(begin);
-                    next.add(value);
+                    next.addAll(part.isOfTuple() ? TupleSlices.parts(part, value) : List.of(value));
                     longer.add(next);
                 }
             }
@@ -109,28 +108,24 @@ record Access(
                 .toList();
     }
 
-    /** The values that the clusterings begin with. */
+    /** The values that the clusterings begin with, in the order of the table. */
     private List<List<Bytes>> beginnings(Scope scope) {
-        var single = combinations(prefix, scope);
-        return choices()
-                .map(choice -> single.stream()
-                        .flatMap(parts -> choice.values(scope).stream().map(tuple -> {
-                            var longer = new ArrayList<>(parts);
-                            longer.addAll(TupleSlices.parts(choice, tuple));
-                            return (List<Bytes>) longer;
-                        }))
-                        .toList())
-                .orElse(single);
+        var all = combinations(prefix, scope);
+        return all.size() < 2
+                ? all
+                : all.stream()
+                        .sorted(Comparator.comparing(parts -> CompositeType.of(parts), table.order()))
+                        .toList();
     }
 
     /** The rows within a partition, in the order of the table. */
     List<Slice> slices(Scope scope, CompositeType order) {
         if (isOfPartitions()) {
             return List.of(Slice.ALL);
-        } else if (tuples.stream().anyMatch(Restriction::isRange)) {
+        } else if (!tuples.isEmpty()) {
             var ranges = new ArrayList<>(tuples);
             range.ifPresent(ranges::add);
-            return combinations(prefix, scope).stream()
+            return beginnings(scope).stream()
                     .flatMap(parts -> TupleSlices.of(table, parts, ranges, scope).stream())
                     .toList();
         }

@@ -2,9 +2,9 @@ package io.ringsim.cql.statement;
 
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.syntax.Term;
-import io.ringsim.cql.term.Calculation;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Scope;
+import io.ringsim.cql.term.Sum;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.SimpleType;
@@ -69,6 +69,7 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
 
     /** The running result, row by row. */
     final class Running {
+        private final Sum sum = new Sum(type instanceof SimpleType number ? number : SimpleType.BIGINT);
         private Value value = Value.NULL;
         private long count;
 
@@ -78,25 +79,25 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
                 return;
             }
             count++;
-            if (!value.isPresent()) {
+            if (kind == Kind.SUM || kind == Kind.AVG) {
+                sum.add(next.bytes());
+            } else if (kind != Kind.COUNT && (!value.isPresent() || isBeyond(next))) {
                 value = next;
-            } else if (kind == Kind.MIN || kind == Kind.MAX) {
-                int order = type.compare(next.bytes(), value.bytes());
-                value = (kind == Kind.MIN ? order < 0 : order > 0) ? next : value;
-            } else if (kind != Kind.COUNT && type instanceof SimpleType number) {
-                value = Value.of(Calculation.sum(number, value.bytes(), next.bytes()));
             }
         }
 
+        private boolean isBeyond(Value next) {
+            int order = type.compare(next.bytes(), value.bytes());
+            return kind == Kind.MIN ? order < 0 : order > 0;
+        }
+
         Value result() {
-            if (kind == Kind.COUNT) {
-                return Value.of(Bytes.ofLong(count));
-            }
-            if (kind != Kind.MIN && kind != Kind.MAX && type instanceof SimpleType number) {
-                var sum = value.isPresent() ? value.bytes() : Calculation.zero(number);
-                return Value.of(kind == Kind.AVG && count > 0 ? Calculation.share(number, sum, count) : sum);
-            }
-            return value;
+            return switch (kind) {
+                case COUNT -> Value.of(Bytes.ofLong(count));
+                case SUM -> Value.of(sum.total());
+                case AVG -> Value.of(sum.average());
+                case MIN, MAX -> value;
+            };
         }
     }
 }

@@ -19,6 +19,7 @@ import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.cql.type.ValueText;
+import io.ringsim.data.Bytes;
 import java.util.function.Consumer;
 
 /** The operations of UPDATE and DELETE on a column or a part of it. */
@@ -111,10 +112,7 @@ final class ColumnOperations {
             var value = step.compute(draft.scope());
             check(!value.isNull(), "Invalid null value for counter increment/decrement");
             if (value.isPresent()) {
-                draft.set(
-                        column,
-                        io.ringsim.cql.term.Value.of(io.ringsim.data.Bytes.ofLong(
-                                sign * value.bytes().longAt(0))));
+                draft.count(column, sign * value.bytes().longAt(0));
             }
         });
     }
@@ -156,8 +154,8 @@ final class ColumnOperations {
         var value = terms.of(assignment.value(), new Receiver("value(" + column.name() + ")", element));
         return new Operation(column, type instanceof ListType, draft -> {
             var place = type instanceof ListType
-                    ? at(draft, column, key)
-                    : key.compute(draft.scope()).bytes();
+                    ? at(draft, column, key, "set an element on")
+                    : given(key, draft, "map key");
             var given = value.compute(draft.scope());
             if (given.isNull()) {
                 draft.deleteElement(column, place);
@@ -179,13 +177,20 @@ final class ColumnOperations {
         var type = column.type() instanceof MapType map
                 ? map.key()
                 : column.type() instanceof SetType set ? set.element() : (CqlType) SimpleType.INT;
-        var name = (column.type() instanceof ListType ? "idx(" : "key(") + column.name() + ")";
+        var name = (column.type() instanceof ListType ? "idx(" : column.type() instanceof SetType ? "value(" : "key(")
+                + column.name() + ")";
         return terms.of(part.key().orElseThrow(), new Receiver(name, type));
     }
 
-    private static io.ringsim.data.Bytes at(Draft draft, Column column, Expression index) {
-        return draft.at(column, ValueText.intOf(index.compute(draft.scope()).bytes()))
+    private static Bytes at(Draft draft, Column column, Expression index, String attempt) {
+        return draft.at(column, ValueText.intOf(given(index, draft, "value for list index")), attempt)
                 .element();
+    }
+
+    private static Bytes given(Expression place, Draft draft, String name) {
+        var value = place.compute(draft.scope());
+        check(value.isPresent(), "Invalid " + (value.isNull() ? "null " : "unset ") + name);
+        return value.bytes();
     }
 
     Operation of(Statement.Deletion deletion) {
@@ -216,8 +221,8 @@ final class ColumnOperations {
                 draft -> draft.deleteElement(
                         column,
                         isList
-                                ? at(draft, column, key)
-                                : key.compute(draft.scope()).bytes()));
+                                ? at(draft, column, key, "delete an element from")
+                                : given(key, draft, column.type() instanceof MapType ? "map key" : "set element")));
     }
 
     /** The value of a column of INSERT. */

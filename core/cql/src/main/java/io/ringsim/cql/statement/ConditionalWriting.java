@@ -61,20 +61,54 @@ final class ConditionalWriting {
         check(
                 parts.stream().allMatch(part -> part.modification().table().id().equals(table.id())),
                 "Batch with conditions cannot span multiple tables");
-        check(
-                keys.size() == 1
-                        && parts.stream()
-                                .allMatch(
-                                        part -> part.modification().table().id().equals(table.id())),
-                isBatch
-                        ? "Batch with conditions cannot span multiple partitions"
-                        : "IN on the partition key is not supported with conditional updates");
+        parts.forEach(part -> checkOneRow(part.modification()));
+        check(keys.size() == 1, "Batch with conditions cannot span multiple partitions");
+        checkNoContradiction();
         var read = PartitionQuery.all(table.id(), keys.iterator().next());
         return new StatementStep.Ask<>(
                 ConditionalOutcome.class,
                 replyTo -> new ClientCommand.WriteIf(
                         read, this::decide, Levels.of(request.serial()), Levels.of(request.level()), replyTo),
                 this::after);
+    }
+
+    private void checkOneRow(Modification write) {
+        var refusal = " is not supported with conditional "
+                + (write.verb() == Modification.Verb.DELETE ? "deletions" : "updates");
+        check(
+                !write.access().isOfSeveralKeys(),
+                isBatch
+                        ? "Batch with conditions cannot span multiple partitions "
+                        : "IN on the partition key" + refusal);
+        check(
+                write.access().prefix().stream().noneMatch(Restriction::isIn),
+                "IN on the clustering key columns" + refusal);
+    }
+
+    /** One row of a batch has tests of its columns, or IF EXISTS, or IF NOT EXISTS. */
+    private void checkNoContradiction() {
+        var byRow = new TreeMap<Bytes, Optional<Boolean>>();
+        for (var part : parts) {
+            var write = part.modification();
+            if (!write.conditions().isNone()) {
+                var next = write.conditions().existence();
+                var first = byRow.computeIfAbsent(
+                        write.access().clusterings(part.request().scope()).get(0), any -> next);
+                check(
+                        first.equals(next),
+                        first.isPresent() && next.isPresent()
+                                ? "Cannot mix IF EXISTS and IF NOT EXISTS conditions for the same row"
+                                : "Cannot mix IF conditions and IF NOT EXISTS for the same row");
+            }
+        }
+    }
+
+    /** As in Cassandra, what a conditional batch writes survives its own deletion of the partition. */
+    private static long timestampOf(Modification write, long ballot) {
+        boolean deletesPartition = write.verb() == Modification.Verb.DELETE
+                && write.operations().isEmpty()
+                && write.access().isOfPartitions();
+        return deletesPartition ? ballot - 1 : ballot;
     }
 
     /** The node asks this while it decides; what is wrong with a condition is told afterwards. */
@@ -94,7 +128,11 @@ final class ConditionalWriting {
         var known = new TreeMap<Key, Partition>();
         known.put(current.key(), current);
         return parts.stream()
-                .flatMap(part -> part.modification().changes(part.request(), timestamp, known).stream())
+                .flatMap(
+                        part -> part
+                                .modification()
+                                .changes(part.request(), timestampOf(part.modification(), timestamp), known)
+                                .stream())
                 .reduce((one, other) -> one.merge(other, table.metadata()))
                 .map(changes -> Mutation.of(table.id(), changes));
     }

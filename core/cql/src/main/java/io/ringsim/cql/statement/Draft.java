@@ -70,6 +70,16 @@ final class Draft {
         add(column, value);
     }
 
+    /** Adds to the step that a counter takes. */
+    void count(Column column, long step) {
+        long before = cells.stream()
+                .filter(cell -> cell.column().equals(column.id()))
+                .mapToLong(cell -> cell.value().longAt(0))
+                .sum();
+        cells.removeIf(cell -> cell.column().equals(column.id()));
+        set(column, Value.of(Bytes.ofLong(before + step)));
+    }
+
     void delete(Column column) {
         cells.add(Cell.tombstone(column.id(), time.timestamp(), time.nowSeconds()));
     }
@@ -151,9 +161,9 @@ final class Draft {
     }
 
     /** The element of a list at that index. */
-    Cell at(Column column, int index) {
+    Cell at(Column column, int index, String attempt) {
         var list = live(column);
-        check(!list.isEmpty(), "Attempted to set an element on a list which is null");
+        check(!list.isEmpty(), "Attempted to " + attempt + " a list which is null");
         check(index >= 0 && index < list.size(), "List index " + index + " out of bound, list has size " + list.size());
         return list.get(index);
     }

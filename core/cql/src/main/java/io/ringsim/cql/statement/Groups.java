@@ -1,8 +1,10 @@
 package io.ringsim.cql.statement;
 
 import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Scope;
 import io.ringsim.cql.term.Value;
+import io.ringsim.cql.type.Elements;
 import io.ringsim.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +13,7 @@ import java.util.Optional;
 /** The rows of an answer as they come together: one for each row that is read, or one for each group of them. */
 final class Groups {
     private final SelectClause selection;
-    private final List<Column> by;
+    private final List<Expression> by;
     private final boolean isGrouped;
     private final List<List<Value>> finished = new ArrayList<>();
     private Optional<Group> open = Optional.empty();
@@ -21,9 +23,9 @@ final class Groups {
     /**
      * Begins without any.
      *
-     * @param by the columns of GROUP BY
+     * @param by the terms of GROUP BY
      */
-    Groups(SelectClause selection, List<Column> by) {
+    Groups(SelectClause selection, List<Expression> by) {
         this.selection = selection;
         this.by = by;
         this.isGrouped = selection.isAggregate() || !by.isEmpty();
@@ -31,9 +33,12 @@ final class Groups {
 
     /** Whether this row begins one that was not there before. */
     boolean begins(Scope row) {
-        return !isGrouped
-                || open.filter(group -> group.key().equals(TupleValue.of(by, row)))
-                        .isEmpty();
+        return !isGrouped || open.filter(group -> group.key().equals(key(row))).isEmpty();
+    }
+
+    private Bytes key(Scope row) {
+        return Elements.toTuple(
+                by.stream().map(term -> term.compute(row).toOptional()).toList());
     }
 
     void add(Scope row) {
@@ -43,7 +48,7 @@ final class Groups {
         }
         if (begins(row)) {
             finish();
-            open = Optional.of(new Group(TupleValue.of(by, row), row, running()));
+            open = Optional.of(new Group(key(row), row, running()));
         }
         open.orElseThrow().running().forEach(aggregate -> aggregate.add(row));
     }
@@ -65,7 +70,7 @@ final class Groups {
     List<List<Value>> rows(Scope request) {
         finish();
         if (finished.isEmpty() && selection.isAggregate() && by.isEmpty()) {
-            finished.add(selection.of(new OfGroup(new OfNothing(request), running())));
+            finished.add(selection.of(new OfGroup(new NoRow(request), running())));
         }
         return finished;
     }
@@ -99,7 +104,7 @@ final class Groups {
     }
 
     /** A request that found no row: all columns are null. */
-    private record OfNothing(Scope request) implements Scope {
+    private record NoRow(Scope request) implements Scope {
         @Override
         public Value bound(int index) {
             return request.bound(index);

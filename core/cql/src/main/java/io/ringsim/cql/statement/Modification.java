@@ -145,7 +145,8 @@ record Modification(
                 time,
                 current.map(partition -> partition.staticRow().cells()).orElse(List.of()));
         operations.stream()
-                .filter(this::isStatic)
+                .filter(operation ->
+                        isStatic(operation) && !access.clusterings(scope).isEmpty()) // IN () changes nothing
                 .forEach(operation -> operation.change().accept(statics));
         var rows = new ArrayList<Row>();
         boolean isOfRows = operations.stream().anyMatch(operation -> !isStatic(operation))

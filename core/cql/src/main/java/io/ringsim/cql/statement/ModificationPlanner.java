@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Prepares INSERT, UPDATE and DELETE, or says why they cannot be. */
 final class ModificationPlanner {
@@ -114,10 +113,6 @@ final class ModificationPlanner {
                             ? "Conditional updates are not supported on counter tables"
                             : "Conditions on counters are not supported");
             check(using.timestamp().isEmpty(), "Cannot provide custom timestamp for conditional updates");
-            check(
-                    access.prefix().stream().noneMatch(Restriction::isIn)
-                            && access.tuples().stream().noneMatch(Restriction::isIn),
-                    "IN on the clustering key columns is not supported with conditional updates");
         }
         if (table.isCounter()) {
             check(using.timestamp().isEmpty(), "Cannot provide custom timestamp for counter updates");
@@ -150,14 +145,10 @@ final class ModificationPlanner {
                 changes.add(operations.of(column, value));
             }
         }
-        var access = Access.of(table, new Where(table, terms, key));
-        checkKeys(access);
-        boolean isOfStatics = access.prefix().isEmpty()
-                && !changes.isEmpty()
-                && changes.stream().allMatch(change -> change.column().kind() == Kind.STATIC);
-        check(
-                isOfStatics || access.isOfRows(),
-                "Some clustering keys are missing: " + missing(Kind.CLUSTERING, access));
+        boolean isOfStatics = isOfStatics(changes)
+                && table.clustering().stream()
+                        .noneMatch(column -> insert.columns().contains(column.name()));
+        var access = where(key, Verb.INSERT, isOfStatics);
         return of(
                 Verb.INSERT,
                 access,
@@ -166,73 +157,54 @@ final class ModificationPlanner {
                 insert.ifNotExists() ? WriteConditions.notExists() : WriteConditions.NONE);
     }
 
-    private void checkKeys(Access access) {
-        check(access.hasKeys(), "Some partition key parts are missing: " + missing(Kind.PARTITION_KEY, access));
-    }
-
-    private String missing(Kind kind, Access access) {
-        return names(table.columns(kind), column -> !access.uses(column));
-    }
-
-    private static String names(List<Column> columns, Predicate<Column> which) {
-        return Table.names(columns.stream().filter(which).toList(), Column::name);
-    }
-
-    private Access where(List<Relation> relations, String verb) {
-        var where = new Where(table, terms, relations);
-        var others = where.all().stream()
-                .map(Restriction::column)
-                .filter(column -> !column.isPrimaryKey())
-                .toList();
+    /** Checks the relations in the order in which Cassandra does. */
+    private Access where(List<Relation> relations, Verb verb, boolean isOfStatics) {
+        for (var relation : relations) {
+            if (relation instanceof Relation.Compares compares
+                    && compares.comparison().isContains()) {
+                throw invalid("Cannot use " + verb + " with " + compares.comparison());
+            }
+        }
+        var rules = WhereRules.ofWrite(table);
+        var where = new Where(table, terms, relations, rules);
         check(
                 where.token().isEmpty(),
                 "The token function cannot be used in WHERE clauses for " + verb + " statements");
-        for (var column : table.partitionKey()) {
-            check(
-                    where.of(column).filter(Restriction::isRange).isEmpty(),
-                    "Only EQ and IN relation are supported on the partition key (unless you use the token() function)"
-                            + " for " + verb + " statements");
-        }
-        var missingKeys = names(table.partitionKey(), column -> where.of(column).isEmpty());
-        check(missingKeys.isEmpty(), "Some partition key parts are missing: " + missingKeys);
+        checkAllGiven(rules, Kind.PARTITION_KEY, "partition key parts");
         check(
-                others.isEmpty() && where.filtered().isEmpty(),
-                "Non PRIMARY KEY columns found in where clause: " + Table.names(others, Column::name) + " ");
-        var access = Access.of(table, where);
-        for (var column : table.clustering()) {
-            boolean isUsed = access.uses(column) || access.tuples().containsAll(where.tuples(column));
-            boolean isAsked =
-                    where.of(column).isPresent() || !where.tuples(column).isEmpty();
-            check(!isAsked || isUsed, gapBefore(column, where));
+                rules.of(Kind.PARTITION_KEY).stream().allMatch(RelationShape::isChoice),
+                "Only EQ and IN relation are supported on the partition key (unless you use the token() function)"
+                        + " for " + verb + " statements");
+        check(
+                !isOfStatics || rules.of(Kind.CLUSTERING).isEmpty(),
+                "Invalid restrictions on clustering columns since the " + verb
+                        + " statement modifies only static columns");
+        if (verb == Verb.DELETE) {
+            rules.checkNoGap();
+        } else if (!isOfStatics) {
+            check(
+                    rules.of(Kind.CLUSTERING).stream().allMatch(RelationShape::isChoice),
+                    "Slice restrictions are not supported on the clustering columns in UPDATE statements");
+            checkAllGiven(rules, Kind.CLUSTERING, "clustering keys");
         }
-        return access;
+        var others = rules.columns(Kind.STATIC, Kind.REGULAR);
+        check(
+                others.isEmpty(),
+                "Non PRIMARY KEY columns found in where clause: " + Table.names(others, Column::name) + " ");
+        return Access.of(table, where);
     }
 
-    private String gapBefore(Column column, Where where) {
-        var before = table.clustering().stream()
-                .filter(each -> where.of(each).filter(found -> !found.isRange()).isEmpty())
-                .findFirst()
-                .orElse(column);
-        return where.of(before).isPresent()
-                ? "Clustering column \"" + column.name() + "\" cannot be restricted (preceding column \""
-                        + before.name() + "\" is restricted by a non-EQ relation)"
-                : "PRIMARY KEY column \"" + column.name() + "\" cannot be restricted as preceding column \""
-                        + before.name() + "\" is not restricted";
+    private void checkAllGiven(WhereRules rules, Kind kind, String words) {
+        var missing = new ArrayList<>(table.columns(kind));
+        missing.removeAll(rules.columns(kind));
+        check(missing.isEmpty(), "Some " + words + " are missing: " + Table.names(missing, Column::name));
     }
 
     private Modification update(Statement.Update update) {
-        var changes = update.assignments().stream().map(operations::of).toList();
         checkOnce(update.assignments());
-        var access = where(update.where(), "UPDATE");
         var conditions = WriteConditions.of(table, terms, update.condition());
-        boolean isOfStatics = isOfStatics(changes) && !conditions.isOfRows();
-        checkStatics("UPDATE", isOfStatics, access);
-        check(
-                !access.isOfRange(),
-                "Slice restrictions are not supported on the clustering columns in UPDATE statements");
-        check(
-                isOfStatics || access.isOfRows(),
-                "Some clustering keys are missing: " + missing(Kind.CLUSTERING, access));
+        var changes = update.assignments().stream().map(operations::of).toList();
+        var access = where(update.where(), Verb.UPDATE, isOfStatics(changes) && !conditions.isOfRows());
         return of(Verb.UPDATE, access, changes, update.using(), conditions);
     }
 
@@ -242,7 +214,13 @@ final class ModificationPlanner {
             long others = assignments.stream()
                     .filter(other -> other.column().equals(one.column()))
                     .count();
-            if (others > 1 && one.part().isAll() && one.change() == Statement.Change.SET) {
+            boolean isFieldTwice = one.part().field().isPresent()
+                    && assignments.stream()
+                                    .filter(other -> other.column().equals(one.column())
+                                            && other.part().equals(one.part()))
+                                    .count()
+                            > 1;
+            if (isFieldTwice || (others > 1 && one.part().isAll() && one.change() == Statement.Change.SET)) {
                 throw CqlError.syntax("Multiple incompatible setting of column " + one.column());
             }
         }
@@ -253,19 +231,12 @@ final class ModificationPlanner {
                 && changes.stream().allMatch(change -> change.column().kind() == Kind.STATIC);
     }
 
-    private static void checkStatics(String verb, boolean isOfStatics, Access access) {
-        check(
-                !isOfStatics || access.isOfPartitions(),
-                "Invalid restrictions on clustering columns since the " + verb
-                        + " statement modifies only static columns");
-    }
-
     private Modification delete(Statement.Delete delete) {
         var changes = delete.deletions().stream().map(operations::of).toList();
-        var access = where(delete.where(), "DELETE");
+
         var conditions = WriteConditions.of(table, terms, delete.condition());
         boolean isOfStatics = isOfStatics(changes);
-        checkStatics("DELETE", isOfStatics && !conditions.isOfRows(), access);
+        var access = where(delete.where(), Verb.DELETE, isOfStatics && !conditions.isOfRows());
         if (!conditions.isNone() && !access.isOfRows()) {
             var needsKeys =
                     "DELETE statements must restrict all PRIMARY KEY columns with equality relations in order to ";

@@ -81,8 +81,17 @@ record Restriction(Column column, Optional<Choice> choice, Optional<Bound> lower
     NavigableSet<Bytes> values(Scope scope) {
         var order = column.type().order();
         var sorted = new TreeSet<Bytes>(column.isDescending() ? order.reversed() : order);
-        choice.orElseThrow().values().of(scope).forEach(value -> sorted.add(required(value)));
+        choice.orElseThrow().values().of(scope).stream()
+                .filter(value -> !value.isNull() || !isIn() || column.isPrimaryKey())
+                .forEach(value -> sorted.add(required(value)));
         return sorted;
+    }
+
+    /** Refuses values that are null or unset. */
+    void checkValues(Scope scope) {
+        choice.ifPresent(any -> values(scope));
+        lower.ifPresent(bound -> value(bound, scope));
+        upper.ifPresent(bound -> value(bound, scope));
     }
 
     private Bytes required(Value value) {

@@ -17,9 +17,11 @@ import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
+import io.ringsim.cql.type.TupleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,12 +75,31 @@ final class SelectPlace implements Terms.Place {
                     "Invalid number of arguments in call to function system.count: 1 required but "
                             + call.arguments().size() + " provided");
             boolean isOfRows = kind == Aggregate.Kind.COUNT && call.arguments().get(0) instanceof Term.Literal;
+            check(
+                    call.arguments().stream().noneMatch(SelectPlace::isAggregate),
+                    "aggregate functions cannot be used as arguments of aggregate functions");
             return aggregate(
                     isOfRows
                             ? Aggregate.ofRows()
                             : Aggregate.of(
                                     kind, call, terms().infer(call.arguments().get(0))));
         });
+    }
+
+    private static boolean isAggregate(Term term) {
+        return term instanceof Term.CountOfRows
+                || (term instanceof Term.Call call
+                        && (Aggregate.named(call.function()).isPresent()
+                                || call.arguments().stream().anyMatch(SelectPlace::isAggregate)));
+    }
+
+    /** A list that may have nulls, as only answers can. */
+    private static Value listOf(List<Value> values) {
+        var elements = Elements.toTuple(values.stream().map(Value::toOptional).toList());
+        return Value.of(Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + elements.size())
+                .putInt(values.size())
+                .put(elements.toBuffer())
+                .array()));
     }
 
     private Expression written(String function, Term.Call call) {
@@ -89,6 +110,11 @@ final class SelectPlace implements Terms.Place {
                 && table.column(whole.name()).type() instanceof UserType user
                 && user.indexOf(field.name()) >= 0) {
             return writtenField(function, table.column(whole.name()), user.indexOf(field.name()));
+        }
+        if (call.arguments().size() == 1
+                && argument instanceof Term.Element element
+                && element.of() instanceof Term.ColumnOf whole) {
+            return writtenElement(function, table.column(whole.name()), element);
         }
         if (call.arguments().size() != 1 || !(argument instanceof Term.ColumnOf of)) {
             throw invalid(function + " is of one column, not of a part of it");
@@ -103,11 +129,7 @@ final class SelectPlace implements Terms.Place {
                 var all = scope.written(column);
                 return all.isEmpty()
                         ? Value.NULL
-                        : Value.of(Elements.toCollection(
-                                all.stream()
-                                        .map(each -> time(function, each).bytes())
-                                        .toList(),
-                                1));
+                        : listOf(all.stream().map(each -> time(function, each)).toList());
             });
         }
         return Expression.of(
@@ -133,6 +155,25 @@ final class SelectPlace implements Terms.Place {
         });
     }
 
+    private Expression writtenElement(String function, Column column, Term.Element element) {
+        var key = terms().of(element.key(), key(element.of(), column.type()));
+        int each = column.type().parts().size();
+        return Expression.of(function.equals("ttl") ? SimpleType.INT : SimpleType.BIGINT, scope -> {
+            var parts = Elements.ofCollection(scope.column(column).bytes(), each);
+            var all = scope.written(column);
+            for (int i = 0; i < parts.size() && !all.isEmpty(); i += each) {
+                if (parts.get(i).equals(key.compute(scope).bytes())) {
+                    return time(function, all.get(column.type().isMultiCell() ? i / each : 0));
+                }
+            }
+            return Value.NULL;
+        });
+    }
+
+    private static Receiver key(Term of, CqlType type) {
+        return new Receiver((type instanceof SetType ? "value(" : "key(") + of + ")", keyType(of, type));
+    }
+
     private static Value time(String function, Scope.Written written) {
         if (!function.equals("ttl")) {
             return Value.of(Bytes.ofLong(written.timestamp()));
@@ -152,6 +193,27 @@ final class SelectPlace implements Terms.Place {
             return slice(slice);
         } else if (term instanceof Term.TupleOf tuple && tuple.fields().size() == 1) {
             return terms().infer(tuple.fields().get(0));
+        } else if (term instanceof Term.TupleOf tuple
+                && tuple.fields().stream().allMatch(Term.ColumnOf.class::isInstance)) {
+            var fields = tuple.fields().stream().map(terms()::infer).toList();
+            return Expression.of(
+                    new TupleType(
+                            fields.stream().map(field -> field.type().frozen()).toList()),
+                    scope -> Value.of(Elements.toTuple(fields.stream()
+                            .map(field -> field.compute(scope).toOptional())
+                            .toList())));
+        } else if (term instanceof Term.ListOf list
+                && !list.elements().isEmpty()
+                && list.elements().get(0) instanceof Term.ColumnOf first) {
+            var receiver = Receiver.of(table.column(first.name()));
+            var elements = list.elements().stream()
+                    .map(element -> terms().of(element, receiver))
+                    .toList();
+            return Expression.of(
+                    new ListType(receiver.type().frozen(), true),
+                    scope -> listOf(elements.stream()
+                            .map(element -> element.compute(scope))
+                            .toList()));
         }
         throw invalid("Cannot infer type for term " + term + " in selection clause (try using a cast to force a type)");
     }
@@ -171,8 +233,7 @@ final class SelectPlace implements Terms.Place {
 
     private Expression element(Term.Element element) {
         var of = terms().infer(element.of());
-        var key =
-                terms().of(element.key(), new Receiver("key(" + element.of() + ")", keyType(element.of(), of.type())));
+        var key = terms().of(element.key(), key(element.of(), of.type()));
         boolean isMap = of.type() instanceof MapType;
         return Expression.of(valueType(of.type()), scope -> {
             var wanted = key.compute(scope).bytes();
@@ -204,8 +265,14 @@ final class SelectPlace implements Terms.Place {
 
     private Expression slice(Term.Slice slice) {
         var of = terms().infer(slice.of());
+        check(
+                !(of.type() instanceof ListType),
+                "Slice selection is only allowed on sets and maps, but " + slice.of() + " is a list");
+        check(
+                of.type() instanceof SetType || of.type() instanceof MapType,
+                "Invalid slice selection: " + slice.of() + " of type " + of.type() + " is not a collection");
         var type = keyType(slice.of(), of.type());
-        var receiver = new Receiver("key(" + slice.of() + ")", type);
+        var receiver = key(slice.of(), of.type());
         var from = slice.from().map(term -> terms().of(term, receiver));
         var to = slice.to().map(term -> terms().of(term, receiver));
         int each = of.type() instanceof MapType ? 2 : 1;

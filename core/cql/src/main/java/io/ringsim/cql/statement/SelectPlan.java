@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 /**
  * A SELECT that is prepared.
  *
+ * @param takesEmptyPartitions whether a partition that has only static values is a row of the answer
  * @param filters what the rows must be that were read
  * @param sorting what the rows of several partitions are sorted by together
  * @param isOfPartitions whether it wants each partition once
@@ -22,9 +23,10 @@ record SelectPlan(
         Table table,
         SelectClause selection,
         Access access,
-        Optional<Restriction> token,
+        Where where,
+        boolean takesEmptyPartitions,
         List<Filter> filters,
-        List<Column> groupBy,
+        List<Expression> groupBy,
         boolean isReversed,
         List<Column> sorting,
         boolean isOfPartitions,

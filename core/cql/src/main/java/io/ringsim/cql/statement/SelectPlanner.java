@@ -1,7 +1,6 @@
 package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.answer.CqlError.check;
-import static io.ringsim.cql.answer.CqlError.invalid;
 
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Column;
@@ -24,52 +23,53 @@ import java.util.function.Supplier;
 
 /** Prepares SELECT: finds how to read what it asks for, or why that cannot be. */
 final class SelectPlanner {
-    private static final String NEEDS_FILTERING =
-            "Cannot execute this query as it might involve data filtering and thus may have unpredictable performance."
-                    + " If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING";
-
     private final Statement.Select select;
     private final Table table;
     private final Variables variables = new Variables();
     private final Terms values;
+    private final WhereRules rules;
     private final Where where;
     private final Access access;
 
-    private SelectPlanner(Statement.Select select, Table table, Types types) {
+    private SelectPlanner(Statement.Select select, Table table, Types types, boolean isVirtual) {
         this.select = select;
         this.table = table;
         var place = new ValuePlace(table);
         this.values = new Terms(types, variables, place);
         place.serve(values);
-        this.where = new Where(table, values, select.where());
+        this.rules = WhereRules.ofSelect(table, select.allowsFiltering() || isVirtual);
+        this.where = new Where(table, values, select.where(), rules);
         this.access = Access.of(table, where);
     }
 
     static SelectPlan plan(
             Statement.Select select, Table table, Types types, Optional<Supplier<List<Partition>>> virtual) {
-        var planner = new SelectPlanner(select, table, types);
+        var planner = new SelectPlanner(select, table, types, virtual.isPresent());
         var place = new SelectPlace(table);
         var terms = new Terms(types, planner.variables, place);
         place.serve(terms);
         var selection = SelectClause.of(table, select.selectors(), terms, place);
-        return planner.plan(select.isJson() ? selection.asJson(table) : selection, virtual);
+        return planner.plan(select.isJson() ? selection.asJson(table) : selection, terms, virtual);
     }
 
-    private SelectPlan plan(SelectClause selection, Optional<Supplier<List<Partition>>> virtual) {
+    private SelectPlan plan(SelectClause selection, Terms ofRows, Optional<Supplier<List<Partition>>> virtual) {
+        rules.checkSelect(isOfStatics());
         if (select.isDistinct()) {
             checkDistinct();
         }
+        var groupBy = groupBy(ofRows);
+        check(
+                select.perPartitionLimit().isEmpty() || !selection.isAggregate() || !groupBy.isEmpty(),
+                "PER PARTITION LIMIT is not allowed with aggregate queries.");
         boolean isReversed = isReversed();
-        if (virtual.isEmpty()) {
-            checkAccess();
-        }
-        var groupBy = groupBy();
+        rules.checkFiltering();
         boolean isWholeTable = !access.hasKeys() && (selection.isAggregate() || !groupBy.isEmpty());
         return new SelectPlan(
                 table,
                 selection,
                 access,
-                where.token(),
+                where,
+                rules.of(Kind.CLUSTERING, Kind.REGULAR).isEmpty(),
                 filters(virtual.isPresent()),
                 groupBy,
                 isReversed,
@@ -95,25 +95,17 @@ final class SelectPlanner {
     private void checkDistinct() {
         check(select.perPartitionLimit().isEmpty(), "PER PARTITION LIMIT is not allowed with SELECT DISTINCT queries");
         check(
-                select.groupBy().stream()
-                        .noneMatch(term -> term instanceof Term.ColumnOf of
-                                && table.column(of.name()).kind() == Kind.CLUSTERING),
-                "Grouping on clustering columns is not allowed for SELECT DISTINCT queries");
+                rules.of(Kind.CLUSTERING, Kind.REGULAR).isEmpty(),
+                "SELECT DISTINCT with WHERE clause only supports restriction by partition key and/or static columns.");
         var requested = new TreeSet<String>();
         select.selectors().forEach(selector -> Term.columns(selector.term(), requested));
         if (select.selectors().isEmpty()) {
             table.columns().forEach(column -> checkDistinct(column));
         }
         requested.forEach(name -> checkDistinct(table.column(name)));
-        check(
-                where.all().stream()
-                                .noneMatch(restriction -> restriction.column().kind() == Kind.CLUSTERING
-                                        || restriction.column().kind() == Kind.REGULAR)
-                        && where.filtered().isEmpty(),
-                "SELECT DISTINCT with WHERE clause only supports restriction by partition key and/or static columns.");
         for (var column : table.partitionKey()) {
             check(
-                    requested.contains(column.name()) || select.selectors().isEmpty() || access.hasKeys(),
+                    requested.contains(column.name()) || select.selectors().isEmpty() || !rules.isScan(),
                     "SELECT DISTINCT queries must request all the partition key columns (missing " + column.name()
                             + ")");
         }
@@ -155,97 +147,23 @@ final class SelectPlanner {
         return access.hasKeys() && access.uses(restriction.column());
     }
 
-    private void checkAccess() {
-        checkClustering();
+    /** Whether it selects static columns, and besides at most the partition key. */
+    private boolean isOfStatics() {
         var requested = new TreeSet<String>();
         select.selectors().forEach(selector -> Term.columns(selector.term(), requested));
-        boolean isOfStatics = !table.clustering().isEmpty()
-                && requested.stream().anyMatch(name -> table.column(name).kind() == Kind.STATIC)
-                && requested.stream().allMatch(name -> {
-                    var kind = table.column(name).kind();
-                    return kind == Kind.STATIC || kind == Kind.PARTITION_KEY;
-                });
-        check(
-                !isOfStatics
-                        || !access.hasKeys()
-                        || where.all().stream()
-                                .noneMatch(restriction -> restriction.column().kind() == Kind.CLUSTERING),
-                "Cannot restrict clustering columns when selecting only static columns");
-        var unused = where.all().stream()
-                .filter(restriction -> !isUsed(restriction))
-                .map(Restriction::column)
-                .toList();
-        boolean isFiltered = !unused.isEmpty()
-                || !where.filtered().isEmpty()
-                || (!access.hasKeys() && !where.filters().isEmpty());
-        check(select.allowsFiltering() || !isFiltered || hasIndex(unused), NEEDS_FILTERING);
+        var kinds = requested.stream().map(name -> table.column(name).kind()).toList();
+        return kinds.contains(Kind.STATIC) && !kinds.contains(Kind.CLUSTERING) && !kinds.contains(Kind.REGULAR);
     }
 
-    /** Whether an index finds the rows by itself. */
-    private boolean hasIndex(List<Column> unused) {
-        int restrictions = unused.size() + where.filtered().size();
-        return restrictions == 1
-                && (where.filtered().stream().allMatch(table.indexed()::contains)
-                        && unused.stream()
-                                .allMatch(column -> table.indexed().contains(column.name()) && isByIndex(column)));
-    }
-
-    private boolean isByIndex(Column column) {
-        boolean takesRanges = table.indexed().contains(column.name() + " ranges");
-        return takesRanges
-                || where.of(column)
-                        .filter(restriction -> !restriction.isRange() && !restriction.isIn())
-                        .isPresent();
-    }
-
-    /** Clustering columns are restricted from the first on, and only the last of them by a range. */
-    private void checkClustering() {
-        if (select.allowsFiltering()) {
-            return;
-        }
-        for (var begin : where.tupled()) {
-            for (var before : table.clustering().subList(0, begin.position())) {
-                check(
-                        where.of(before).isPresent() || !access.hasKeys(),
-                        "PRIMARY KEY column \"" + begin.name() + "\" cannot be restricted as preceding column \""
-                                + before.name() + "\" is not restricted");
-            }
-        }
-        Optional<Column> gap = Optional.empty();
-        Optional<Column> range = Optional.empty();
-        for (var column : table.clustering()) {
-            var restriction = where.of(column);
-            if (restriction.isEmpty()) {
-                gap = gap.or(() -> Optional.of(column));
-                continue;
-            }
-            if (range.isPresent()) {
-                throw invalid("Clustering column \"" + column.name() + "\" cannot be restricted (preceding column \""
-                        + range.get().name() + "\" is restricted by a non-EQ relation)");
-            }
-            if (gap.isPresent()
-                    && !table.indexed().contains(column.name())
-                    && where.filters().isEmpty()) {
-                throw invalid("PRIMARY KEY column \"" + column.name() + "\" cannot be restricted as preceding column \""
-                        + gap.get().name() + "\" is not restricted");
-            }
-            range = restriction.get().isRange() ? Optional.of(column) : range;
-        }
-    }
-
-    private List<Column> groupBy() {
+    private List<Expression> groupBy(Terms ofRows) {
         var keys = new ArrayList<>(table.partitionKey());
         keys.addAll(table.clustering());
-        var columns = new ArrayList<Column>();
         int next = 0;
+        boolean hasFunction = false;
         for (var term : select.groupBy()) {
-            if (!(term instanceof Term.ColumnOf of)) {
-                throw CqlError.unsupported("GROUP BY " + term);
-            }
-            var column = table.column(of.name());
-            check(
-                    column.isPrimaryKey(),
-                    "Group by is currently only supported on the columns of the PRIMARY KEY, got " + column.name());
+            check(!hasFunction, "Functions are only supported on the last element of the GROUP BY clause");
+            hasFunction = !(term instanceof Term.ColumnOf);
+            var column = grouped(term);
             while (next < keys.size() && !keys.get(next).equals(column) && isFixed(keys.get(next))) {
                 next++;
             }
@@ -254,9 +172,35 @@ final class SelectPlanner {
                     "Group by currently only support groups of columns following their declared order in the PRIMARY"
                             + " KEY");
             next++;
-            columns.add(column);
         }
-        return columns;
+        int ofPartition = table.partitionKey().size();
+        check(next == 0 || next >= ofPartition, "Group by is not supported on only a part of the partition key");
+        check(
+                next <= ofPartition || !select.isDistinct(),
+                "Grouping on clustering columns is not allowed for SELECT DISTINCT queries");
+        return select.groupBy().stream().map(ofRows::infer).toList();
+    }
+
+    /** The column of a term of GROUP BY. Of functions only {@code floor} keeps the order of the rows. */
+    private Column grouped(Term term) {
+        if (term instanceof Term.ColumnOf of) {
+            var column = table.column(of.name());
+            check(
+                    column.isPrimaryKey(),
+                    "Group by is currently only supported on the columns of the PRIMARY KEY, got " + column.name());
+            return column;
+        }
+        if (!(term instanceof Term.Call call) || !call.function().equals("floor")) {
+            throw CqlError.unsupported("GROUP BY " + term);
+        }
+        var names = new TreeSet<String>();
+        Term.columns(term, names);
+        check(names.size() == 1, "GROUP BY functions must have one clustering column name as parameter");
+        var column = table.column(names.first());
+        check(
+                column.kind() == Kind.CLUSTERING,
+                "Group by functions are only supported on clustering columns, got " + column.name());
+        return column;
     }
 
     private boolean isFixed(Column column) {
@@ -273,10 +217,8 @@ final class SelectPlanner {
         var columns = select.orderBy().stream()
                 .map(ordering -> table.column(ordering.column()))
                 .toList();
-        boolean byIndex = where.all().stream()
-                .anyMatch(each -> table.indexed().contains(each.column().name()));
-        check(!byIndex, "ORDER BY with 2ndary indexes is not supported, except for ANN queries.");
-        check(access.hasKeys(), "ORDER BY is only supported when the partition key is restricted by an EQ or an IN.");
+        check(!rules.usesIndex(), "ORDER BY with 2ndary indexes is not supported, except for ANN queries.");
+        check(!rules.isScan(), "ORDER BY is only supported when the partition key is restricted by an EQ or an IN.");
         for (var column : columns) {
             check(
                     column.kind() == Kind.CLUSTERING,

@@ -13,7 +13,6 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Row;
-import io.ringsim.data.Slice;
 import io.ringsim.node.ClientCommand;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -48,14 +47,17 @@ final class SelectRun {
         this.plan = plan;
         this.request = request;
         this.scope = request.scope();
+        plan.where().checkValues(scope);
+        this.limit = limit(plan.limit());
         check(
-                plan.sorting().isEmpty() || request.pageSize() == Integer.MAX_VALUE,
+                plan.sorting().isEmpty()
+                        || request.pageSize() == Integer.MAX_VALUE
+                        || plan.access().keys(scope).isEmpty(),
                 "Cannot page queries with both ORDER BY and a IN restriction on the partition key; you must either"
                         + " remove the ORDER BY or the IN and sort client side, or disable paging for this query");
         this.groups = new Groups(plan.selection().with(plan.sorting()), plan.groupBy());
         this.perPartition = plan.isOfPartitions() ? 1 : limit(plan.perPartitionLimit());
         var last = request.pagingState().map(PagingState::of);
-        this.limit = limit(plan.limit());
         this.remaining =
                 plan.sorting().isEmpty() ? last.map(PagingState::remaining).orElse(limit) : Integer.MAX_VALUE;
         this.place = last.map(state -> new Place(state.key(), state.clustering()));
@@ -83,7 +85,7 @@ final class SelectRun {
             return done(false);
         }
         if (!plan.access().hasKeys()) {
-            return TokenBounds.of(plan.token(), scope)
+            return TokenBounds.of(plan.where().token(), scope)
                     .map(range -> RangeQuery.all(
                                     plan.table().id(), request.moment().partitioner(), chunk())
                             .within(range))
@@ -107,7 +109,8 @@ final class SelectRun {
     }
 
     private RangeQuery.Place placeIn(Place last) {
-        return new RangeQuery.Place(Key.of(request.moment().partitioner(), last.key()), last.clustering(), inPartition);
+        return new RangeQuery.Place(
+                Key.of(request.moment().partitioner(), last.key()), last.clustering(), Math.max(1, inPartition));
     }
 
     private void queryPartitions() {
@@ -215,9 +218,7 @@ final class SelectRun {
 
     /** Takes the rows of a partition; false when one is left for which the page has no place. */
     private boolean take(Partition partition) {
-        if (place.filter(last -> last.key().equals(partition.key().bytes())).isEmpty()) {
-            inPartition = 0;
-        }
+        boolean isBegun = isBegun(partition);
         boolean isEmpty = true;
         int count = partition.rowCount();
         for (int i = 0; i < count; i++) {
@@ -230,10 +231,15 @@ final class SelectRun {
             }
         }
         boolean isStatic = isEmpty
-                && inPartition == 0
-                && partition.staticRow().isLive(request.nowSeconds())
-                && plan.access().slices(scope, plan.table().order()).equals(List.of(Slice.ALL));
+                && !isBegun
+                && plan.takesEmptyPartitions()
+                && partition.staticRow().isLive(request.nowSeconds());
         return !isStatic || take(partition, Row.empty(Bytes.EMPTY));
+    }
+
+    /** Whether the last row that was looked at is of this partition. */
+    private boolean isBegun(Partition partition) {
+        return place.filter(last -> last.key().equals(partition.key().bytes())).isPresent();
     }
 
     /** Whether a row of a made-up table was in the page before. */
@@ -247,11 +253,15 @@ final class SelectRun {
 
     private boolean take(Partition partition, Row row) {
         var read = RowScope.of(scope, request.nowSeconds(), plan.table(), partition, row);
-        if (plan.filters().stream().allMatch(filter -> filter.accepts(read))) {
-            boolean begins = groups.begins(read);
-            if (begins && isFull()) {
-                return false;
-            }
+        boolean isWanted = plan.filters().stream().allMatch(filter -> filter.accepts(read));
+        boolean begins = isWanted && groups.begins(read);
+        if (begins && isFull()) {
+            return false; // the next page goes on from the row before, with the count of that row's partition
+        }
+        if (!isBegun(partition)) {
+            inPartition = 0;
+        }
+        if (isWanted) {
             boolean isTaken = plan.isOfPartitions() ? inPartition == 0 : !begins || inPartition < perPartition;
             if (isTaken) {
                 groups.add(read);

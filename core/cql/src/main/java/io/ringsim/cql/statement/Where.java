@@ -11,13 +11,12 @@ import io.ringsim.cql.syntax.Relation.Comparison;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Receiver;
+import io.ringsim.cql.term.Scope;
 import io.ringsim.cql.term.Terms;
 import io.ringsim.cql.term.Value;
-import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.Elements;
 import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
-import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.TupleType;
 import io.ringsim.cql.type.UserType;
@@ -27,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The relations of a WHERE, sorted by what they are about: single columns, the token, and what only a filter can tell. */
@@ -35,12 +35,14 @@ final class Where {
     private final Terms terms;
     private final Map<String, Restriction> byColumn = new LinkedHashMap<>();
     private final List<Filter> filters = new ArrayList<>();
-    private final List<String> filtered = new ArrayList<>();
+    private final WhereRules rules;
+    private final List<Consumer<Scope>> checks = new ArrayList<>();
     private final List<Column> tupled = new ArrayList<>();
     private final List<Restriction> tuples = new ArrayList<>();
     private Optional<Restriction> token = Optional.empty();
 
-    Where(Table table, Terms terms, List<Relation> relations) {
+    Where(Table table, Terms terms, List<Relation> relations, WhereRules rules) {
+        this.rules = rules;
         this.table = table;
         this.terms = terms;
         relations.forEach(this::add);
@@ -63,11 +65,6 @@ final class Where {
         return filters;
     }
 
-    /** The columns that those are about. */
-    List<String> filtered() {
-        return filtered;
-    }
-
     private void add(Relation relation) {
         if (relation instanceof Relation.Compares compares) {
             compares(compares);
@@ -76,6 +73,7 @@ final class Where {
             checkWhole(column, "IN");
             boolean isSingle =
                     in.values().marker().isEmpty() && in.values().terms().size() == 1;
+            note(column, isSingle ? RelationShape.Test.EQUAL : RelationShape.Test.IN);
             restrict(
                     isSingle
                             ? Restriction.equal(
@@ -88,6 +86,10 @@ final class Where {
         } else {
             isIn((Relation.TupleIsIn) relation);
         }
+    }
+
+    private void note(Column column, RelationShape.Test test) {
+        rules.add(new RelationShape(List.of(column), test, false));
     }
 
     private void restrict(Restriction restriction) {
@@ -112,6 +114,7 @@ final class Where {
             case CONTAINS, CONTAINS_KEY -> contains(column, relation);
             default -> {
                 checkWhole(column, relation.comparison().toString());
+                note(column, RelationShape.Test.of(relation.comparison()));
                 if (column.kind() == Kind.CLUSTERING && relation.comparison().isBound() && isNull(relation.value())) {
                     if (!relation.comparison().isLower()) {
                         restrict(Restriction.in(column, scope -> List.of())); // nothing is less than null
@@ -169,33 +172,10 @@ final class Where {
     }
 
     private void contains(Column column, Relation.Compares relation) {
-        boolean isOfKey = relation.comparison() == Comparison.CONTAINS_KEY;
-        boolean isMap = column.type() instanceof MapType;
-        check(!isOfKey || isMap, "Cannot use CONTAINS KEY on non-map column " + column.name());
-        var value = terms.of(
-                relation.value(),
-                new Receiver((isOfKey ? "key(" : "value(") + column.name() + ")", elementOf(column, isOfKey)));
-        filter(column, scope -> {
-            var elements = Elements.ofCollection(scope.column(column).bytes(), isMap ? 2 : 1);
-            var wanted = value.compute(scope).bytes();
-            for (int i = isMap && !isOfKey ? 1 : 0; i < elements.size(); i += isMap ? 2 : 1) {
-                if (elements.get(i).equals(wanted)) {
-                    return true;
-                }
-            }
-            return false;
-        });
-    }
-
-    private static CqlType elementOf(Column column, boolean isOfKey) {
-        if (column.type() instanceof MapType map) {
-            return isOfKey ? map.key() : map.value();
-        } else if (column.type() instanceof SetType set) {
-            return set.element();
-        } else if (column.type() instanceof ListType list) {
-            return list.element();
-        }
-        throw invalid("Cannot use CONTAINS on non-collection column " + column.name());
+        var contains = Contains.of(column, relation, terms);
+        note(column, RelationShape.Test.of(relation.comparison()));
+        checks.add(scope -> Restriction.required(column, contains.element().compute(scope)));
+        filters.add(contains);
     }
 
     private void entry(Column column, Relation.Compares relation) {
@@ -205,10 +185,18 @@ final class Where {
         if (!(column.type() instanceof MapType map)) {
             throw invalid("Column " + column.name() + " cannot be used as a map");
         }
+        check(
+                map.isMultiCell(),
+                "Map-entry equality predicates on frozen map column " + column.name() + " are not supported");
         check(relation.comparison() == Comparison.EQUAL, "Only EQ relations are supported on map entries");
         var key = terms.of(relation.part().key().orElseThrow(), new Receiver("key(" + column.name() + ")", map.key()));
         var value = terms.of(relation.value(), new Receiver("value(" + column.name() + ")", map.value()));
-        filter(column, scope -> {
+        note(column, RelationShape.Test.ENTRY);
+        checks.add(scope -> {
+            check(!key.compute(scope).isNull(), "Unsupported null map key for column " + column.name());
+            check(!value.compute(scope).isNull(), "Unsupported null map value for column " + column.name());
+        });
+        filters.add(scope -> {
             var elements = Elements.ofCollection(scope.column(column).bytes(), 2);
             for (int i = 0; i < elements.size(); i += 2) {
                 if (elements.get(i).equals(key.compute(scope).bytes())) {
@@ -219,9 +207,14 @@ final class Where {
         });
     }
 
-    private void filter(Column column, Filter filter) {
-        filters.add(filter);
-        filtered.add(column.name());
+    /** Refuses values that no column can be compared with, also when no row is read. */
+    void checkValues(Scope request) {
+        checks.forEach(check -> check.accept(request));
+        for (var restriction : byColumn.values()) {
+            if (!restriction.column().isPrimaryKey()) {
+                restriction.checkValues(request);
+            }
+        }
     }
 
     private void compares(Relation.ComparesToken relation) {
@@ -237,6 +230,7 @@ final class Where {
                 "The token function arguments must be in the partition key order: " + String.join(", ", key));
         var column = new Column("partition key token", Kind.PARTITION_KEY, 0, false, SimpleType.BIGINT);
         var next = compare(column, relation.comparison(), terms.of(relation.value(), Receiver.of(column)));
+        rules.addToken();
         token = Optional.of(
                 token.map(before -> before.and(next, String.join(", ", key))).orElse(next));
     }
@@ -288,11 +282,6 @@ final class Where {
         });
     }
 
-    /** The first columns of tuples: those before them have to be given too. */
-    List<Column> tupled() {
-        return tupled;
-    }
-
     /** The restrictions of tuples that begin with that column. */
     List<Restriction> tuples(Column begin) {
         var found = new ArrayList<Restriction>();
@@ -315,6 +304,7 @@ final class Where {
         check(
                 given == columns.size(),
                 "Expected " + columns.size() + " elements in value tuple, but got " + given + ": " + relation.value());
+        rules.add(new RelationShape(columns, RelationShape.Test.of(relation.comparison()), true));
         if (relation.value() instanceof Term.TupleOf tuple
                 && tuple.fields().size() == columns.size()
                 && (columns.size() == 1 || relation.comparison() == Comparison.EQUAL)) {
@@ -349,6 +339,7 @@ final class Where {
 
     private void isIn(Relation.TupleIsIn relation) {
         var columns = columns(relation.columns(), relation);
+        rules.add(new RelationShape(columns, RelationShape.Test.IN, true));
         var whole = whole(columns);
         var values = relation.values();
         var each = values.terms().stream().map(term -> tuple(columns, term)).toList();

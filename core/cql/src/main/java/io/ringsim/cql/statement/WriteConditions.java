@@ -18,6 +18,7 @@ import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.Elements;
 import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
+import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.cql.type.ValueText;
@@ -83,6 +84,7 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
         } else if (part.key().isPresent() && column.type() instanceof MapType map) {
             var key = terms.of(part.key().get(), new Receiver("key(" + column.name() + ")", map.key()));
             return Expression.of(map.value(), scope -> {
+                check(!key.compute(scope).isNull(), "Invalid null value for map element access");
                 var parts = Elements.ofCollection(scope.column(column).bytes(), 2);
                 for (int i = 0; i < parts.size(); i += 2) {
                     if (parts.get(i).equals(key.compute(scope).bytes())) {
@@ -95,26 +97,64 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
             var index = terms.of(part.key().get(), new Receiver("idx(" + column.name() + ")", SimpleType.INT));
             return Expression.of(list.element(), scope -> {
                 var elements = Elements.ofCollection(scope.column(column).bytes(), 1);
+                check(!index.compute(scope).isNull(), "Invalid null value for list element access");
                 int at = ValueText.intOf(index.compute(scope).bytes());
-                return at >= 0 && at < elements.size() ? Value.of(elements.get(at)) : Value.NULL;
+                check(at >= 0, "Invalid negative list index " + at);
+                return at < elements.size() ? Value.of(elements.get(at)) : Value.NULL;
             });
         }
-        throw invalid("Invalid element access syntax for column " + column.name() + " of type " + column.type());
+        throw invalid("Invalid element access syntax for "
+                + (column.type() instanceof SetType ? "set" : "non-collection") + " column " + column.name());
     }
 
     private static Filter compares(Column column, Relation.Compares relation, Terms terms) {
-        if (relation.comparison() == Comparison.CONTAINS || relation.comparison() == Comparison.CONTAINS_KEY) {
-            throw invalid("IF ... CONTAINS is not supported");
+        if (relation.comparison().isContains()) {
+            return contains(column, relation, terms);
         }
         var subject = subject(column, relation.part(), terms);
-        var value = terms.of(relation.value(), new Receiver(column.name(), subject.type()));
+        var value = terms.of(relation.value(), receiver(column, relation.part(), subject));
         return scope -> {
             var wanted = value.compute(scope);
             check(!wanted.isUnset(), "Invalid 'unset' value in condition");
             check(
                     !wanted.isNull() || !relation.comparison().isBound(),
                     "Invalid comparison with null for operator \"" + relation.comparison() + "\"");
-            return isMet(relation.comparison(), subject.type(), subject.compute(scope), wanted);
+            var stored = asStored(column, relation.part(), wanted);
+            check(
+                    stored.isPresent() || !relation.comparison().isBound(),
+                    "Invalid comparison with an empty "
+                            + column.type().toString().replaceFirst("<.*", "") + " for operator \""
+                            + relation.comparison() + "\"");
+            return isMet(relation.comparison(), subject.type(), subject.compute(scope), stored);
+        };
+    }
+
+    private static Receiver receiver(Column column, Relation.Part part, Expression subject) {
+        var name = part.key().isPresent()
+                ? "value(" + column.name() + ")"
+                : column.name() + part.field().map(field -> "." + field).orElse("");
+        return new Receiver(name, subject.type());
+    }
+
+    /** A collection that has a cell for each element is null when it has none. */
+    private static Value asStored(Column column, Relation.Part part, Value value) {
+        boolean isEmpty = part.isAll()
+                && column.type().isMultiCell()
+                && !(column.type() instanceof UserType)
+                && value.isPresent()
+                && Elements.ofCollection(value.bytes(), column.type() instanceof MapType ? 2 : 1)
+                        .isEmpty();
+        return isEmpty ? Value.NULL : value;
+    }
+
+    private static Filter contains(Column column, Relation.Compares relation, Terms terms) {
+        check(relation.part().isAll(), "IF ... CONTAINS is not supported on a part of column " + column.name());
+        var contains = Contains.of(column, relation, terms);
+        return scope -> {
+            check(
+                    contains.element().compute(scope).isPresent(),
+                    "Invalid comparison with null for operator \"" + relation.comparison() + "\"");
+            return contains.accepts(scope);
         };
     }
 
@@ -136,18 +176,26 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
 
     private static Filter isIn(Column column, Relation.IsIn relation, Terms terms) {
         var subject = subject(column, relation.part(), terms);
-        var receiver = new Receiver(column.name(), subject.type());
+        var receiver = receiver(column, relation.part(), subject);
         if (relation.values().marker().isPresent()) {
             Term marker = relation.values().marker().get();
             var list = terms.of(marker, new Receiver("in(" + column.name() + ")", new ListType(subject.type(), false)));
             return scope -> Elements.ofCollection(list.compute(scope).bytes(), 1).stream()
-                    .anyMatch(each -> isMet(Comparison.EQUAL, subject.type(), subject.compute(scope), Value.of(each)));
+                    .anyMatch(each -> isMet(
+                            Comparison.EQUAL,
+                            subject.type(),
+                            subject.compute(scope),
+                            asStored(column, relation.part(), Value.of(each))));
         }
         var values = relation.values().terms().stream()
                 .map(term -> terms.of(term, receiver))
                 .toList();
         return scope -> values.stream()
-                .anyMatch(each -> isMet(Comparison.EQUAL, subject.type(), subject.compute(scope), each.compute(scope)));
+                .anyMatch(each -> isMet(
+                        Comparison.EQUAL,
+                        subject.type(),
+                        subject.compute(scope),
+                        asStored(column, relation.part(), each.compute(scope))));
     }
 
     boolean hold(Scope row, boolean exists) {

@@ -33,6 +33,11 @@ public sealed interface Relation {
             throw new IllegalArgumentException("no comparison " + sign);
         }
 
+        /** Whether it looks for an element of a collection. */
+        public boolean isContains() {
+            return this == CONTAINS || this == CONTAINS_KEY;
+        }
+
         /** Whether it bounds a range. */
         public boolean isBound() {
             return this == LESS || this == AT_MOST || isLower();

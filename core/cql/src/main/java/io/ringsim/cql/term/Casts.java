@@ -32,8 +32,8 @@ final class Casts {
                             name,
                             List.of(from),
                             type,
-                            (arguments, scope) -> Value.of(Numbers.of(
-                                    type, Numbers.of(from, arguments.get(0).bytes()))))));
+                            (arguments, scope) ->
+                                    Value.of(Numbers.cast(from, arguments.get(0).bytes(), type)))));
         } else if (type == SimpleType.TEXT || type == SimpleType.ASCII) {
             for (var from : SimpleType.values()) {
                 if (from != type && from != SimpleType.BLOB) {

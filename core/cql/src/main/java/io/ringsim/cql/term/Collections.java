@@ -56,6 +56,8 @@ final class Collections {
             return fields(receiver, map.entries(), user);
         } else if (term instanceof Term.TupleOf tuple && type instanceof TupleType tupleType) {
             return tuple(receiver, tuple.fields(), tupleType);
+        } else if (term instanceof Term.TupleOf brackets && brackets.fields().size() == 1) {
+            return terms.of(brackets.fields().get(0), receiver);
         }
         check(
                 !(term instanceof Term.ListOf),

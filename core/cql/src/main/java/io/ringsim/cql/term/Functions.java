@@ -201,12 +201,7 @@ final class Functions {
     private static Expression arithmetic(char sign, SimpleType type, Expression left, Expression right) {
         var first = (SimpleType) left.type();
         var second = (SimpleType) right.type();
-        return both(
-                type,
-                left,
-                right,
-                (a, b) -> Numbers.calculate(
-                        sign, type, Numbers.operand(type, first, a), Numbers.operand(type, second, b)));
+        return both(type, left, right, (a, b) -> Numbers.calculate(sign, type, first, a, second, b));
     }
 
     private static Expression negative(Expression of) {

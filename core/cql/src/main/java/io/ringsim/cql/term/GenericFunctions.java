@@ -136,13 +136,9 @@ final class GenericFunctions {
         require(element instanceof SimpleType simple && Numbers.isOne(simple), "numeric set/list");
         var number = (SimpleType) element;
         return of(collection, number, value -> {
-            var elements = Elements.ofCollection(value, 1);
-            var sum = elements.stream()
-                    .reduce(Calculation.zero(number), (left, right) -> Calculation.sum(number, left, right));
-            return Value.of(
-                    name.equals("collection_sum") || elements.isEmpty()
-                            ? sum
-                            : Calculation.share(number, sum, elements.size()));
+            var sum = new Sum(number);
+            Elements.ofCollection(value, 1).forEach(sum::add);
+            return Value.of(name.equals("collection_sum") ? sum.total() : sum.average());
         });
     }
 

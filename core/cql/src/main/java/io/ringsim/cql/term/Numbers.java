@@ -33,7 +33,7 @@ final class Numbers {
         return type == SimpleType.VARINT || type == SimpleType.DECIMAL;
     }
 
-    private static boolean isFloating(SimpleType type) {
+    static boolean isFloating(SimpleType type) {
         return type == SimpleType.FLOAT || type == SimpleType.DOUBLE;
     }
 
@@ -57,10 +57,19 @@ final class Numbers {
                 || (WHOLE.contains(type) && WHOLE.indexOf(type) < WHOLE.indexOf(SimpleType.BIGINT));
     }
 
-    static Bytes calculate(char sign, SimpleType type, BigDecimal left, BigDecimal right) {
-        if (isFloating(type)) {
-            return of(type, floating(sign, left.doubleValue(), right.doubleValue()));
-        }
+    /** The result, of that type, of an operation on two numbers. Floating ones may be NaN or infinite. */
+    static Bytes calculate(char sign, SimpleType type, SimpleType ofLeft, Bytes left, SimpleType ofRight, Bytes right) {
+        return isFloating(type)
+                ? of(type, floating(sign, doubleOf(ofLeft, left), doubleOf(ofRight, right)))
+                : calculate(sign, type, operand(type, ofLeft, left), operand(type, ofRight, right));
+    }
+
+    /** A number as one of another type. Floating ones become whole ones as Java casts them. */
+    static Bytes cast(SimpleType from, Bytes value, SimpleType to) {
+        return isFloating(from) && to != SimpleType.DECIMAL ? of(to, doubleOf(from, value)) : of(to, of(from, value));
+    }
+
+    private static Bytes calculate(char sign, SimpleType type, BigDecimal left, BigDecimal right) {
         if (right.signum() == 0 && (sign == '/' || sign == '%')) {
             throw new CqlError(new FunctionFailure(
                     "the operation '" + type + " " + sign + " " + type + "' failed: / by zero",
@@ -106,7 +115,7 @@ final class Numbers {
     }
 
     /** The number as it goes into a calculation of that type: small whole numbers become decimals with one place. */
-    static BigDecimal operand(SimpleType result, SimpleType type, Bytes value) {
+    private static BigDecimal operand(SimpleType result, SimpleType type, Bytes value) {
         return result == SimpleType.DECIMAL && !isUnlimited(type)
                 ? BigDecimal.valueOf(doubleOf(type, value))
                 : of(type, value);
@@ -137,11 +146,13 @@ final class Numbers {
     }
 
     static Bytes of(SimpleType type, double number) {
-        return type == SimpleType.FLOAT
-                ? ValueText.ofInt(Float.floatToIntBits((float) number))
-                : type == SimpleType.DOUBLE
-                        ? Bytes.ofLong(Double.doubleToLongBits(number))
-                        : of(type, BigDecimal.valueOf(number));
+        return switch (type) {
+            case FLOAT -> ValueText.ofInt(Float.floatToIntBits((float) number));
+            case DOUBLE -> Bytes.ofLong(Double.doubleToLongBits(number));
+            case DECIMAL -> of(type, BigDecimal.valueOf(number));
+            case TINYINT, SMALLINT, INT -> of(type, BigDecimal.valueOf((int) number));
+            default -> of(type, BigDecimal.valueOf((long) number));
+        };
     }
 
     /** A date or a timestamp, so much later. */

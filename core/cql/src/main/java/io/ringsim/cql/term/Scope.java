@@ -5,7 +5,7 @@ import io.ringsim.ring.Partitioner;
 import java.util.List;
 import java.util.UUID;
 
-/** The surroundings in which a term is computed: a request with its values, and perhaps a row. */
+/** The context in which a term is computed: a request with its values, and perhaps a row. */
 public interface Scope {
     /** The value for a marker. */
     Value bound(int index);

@@ -3,6 +3,7 @@ package io.ringsim.cql.type;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * A type of CQL. It orders its values, checks them, and has the name that statements use, which is its text.
@@ -36,4 +37,7 @@ public sealed interface CqlType extends Comparator<Bytes>
     default CqlType frozen() {
         return this;
     }
+
+    /** The types of its elements, keys or fields; none of a simple type. */
+    List<CqlType> parts();
 }

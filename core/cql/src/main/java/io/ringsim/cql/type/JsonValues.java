@@ -145,6 +145,9 @@ public final class JsonValues {
         if (json instanceof String text) {
             return ValueText.parse(type, text);
         }
+        check(
+                type != SimpleType.VARINT || !(json instanceof Double),
+                "Value '" + json + "' is not a valid representation of a varint value");
         boolean fits = switch (type) {
             case BOOLEAN -> json instanceof Boolean;
             case TINYINT, SMALLINT, INT -> json instanceof Integer;
@@ -233,7 +236,9 @@ public final class JsonValues {
         if (type instanceof SimpleType simple) {
             var text = ValueText.print(simple, value);
             return switch (simple) {
-                case BIGINT, BOOLEAN, COUNTER, DECIMAL, DOUBLE, FLOAT, INT, SMALLINT, TINYINT, VARINT -> text;
+                case BIGINT, BOOLEAN, COUNTER, DECIMAL, INT, SMALLINT, TINYINT, VARINT -> text;
+                case DOUBLE, FLOAT -> text.equals("NaN") || text.endsWith("Infinity") ? "null" : text;
+                case BLOB -> quoted("0x" + value.toHex());
                 default -> quoted(text);
             };
         } else if (type instanceof MapType map) {

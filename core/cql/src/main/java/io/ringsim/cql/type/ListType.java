@@ -2,6 +2,7 @@ package io.ringsim.cql.type;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
+import java.util.List;
 
 /**
  * A list of values of one type.
@@ -32,5 +33,10 @@ public record ListType(CqlType element, boolean isFrozen) implements CqlType {
     @Override
     public String toString() {
         return isFrozen ? "frozen<list<" + element + ">>" : "list<" + element + ">";
+    }
+
+    @Override
+    public List<CqlType> parts() {
+        return List.of(element);
     }
 }

@@ -2,6 +2,7 @@ package io.ringsim.cql.type;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
+import java.util.List;
 
 /**
  * A map, in the order of its keys.
@@ -36,5 +37,10 @@ public record MapType(CqlType key, CqlType value, boolean isFrozen) implements C
     public String toString() {
         var map = "map<" + key + ", " + value + ">";
         return isFrozen ? "frozen<" + map + ">" : map;
+    }
+
+    @Override
+    public List<CqlType> parts() {
+        return List.of(key, value);
     }
 }

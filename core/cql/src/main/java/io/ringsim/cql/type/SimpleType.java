@@ -3,6 +3,7 @@ package io.ringsim.cql.type;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -97,5 +98,10 @@ public enum SimpleType implements CqlType {
     @Override
     public String toString() {
         return cql;
+    }
+
+    @Override
+    public List<CqlType> parts() {
+        return List.of();
     }
 }

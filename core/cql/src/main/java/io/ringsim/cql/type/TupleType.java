@@ -36,4 +36,9 @@ public record TupleType(List<CqlType> fields) implements CqlType {
         return "frozen<" + fields.stream().map(CqlType::toString).collect(Collectors.joining(", ", "tuple<", ">"))
                 + ">";
     }
+
+    @Override
+    public List<CqlType> parts() {
+        return fields;
+    }
 }

@@ -55,4 +55,9 @@ public record UserType(String keyspace, String name, List<Field> fields, boolean
     public String toString() {
         return isFrozen ? "frozen<" + CqlName.quoted(name) + ">" : CqlName.quoted(name);
     }
+
+    @Override
+    public List<CqlType> parts() {
+        return fields.stream().map(Field::type).toList();
+    }
 }

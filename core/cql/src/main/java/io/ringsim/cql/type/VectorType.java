@@ -77,4 +77,9 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
     public String toString() {
         return "vector<" + element + ", " + dimension + ">";
     }
+
+    @Override
+    public List<CqlType> parts() {
+        return List.of(element);
+    }
 }

@@ -1,0 +1,27 @@
+package io.ringsim.cql.schema;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * An index of a column, as far as it decides which statements need ALLOW FILTERING.
+ *
+ * @param isAttached whether it is a storage-attached index; these find ranges too, and work together
+ */
+public record ColumnIndex(String column, Target target, boolean isAttached) {
+    /** The part of a column that is indexed. */
+    public enum Target {
+        WHOLE,
+        KEYS,
+        VALUES,
+        ENTRIES;
+
+        /** The target of a text such as {@code keys(tags)}. */
+        public static Target of(String text) {
+            return Arrays.stream(values())
+                    .filter(each -> text.startsWith(each.name().toLowerCase(Locale.ROOT) + "("))
+                    .findFirst()
+                    .orElse(WHOLE);
+        }
+    }
+}

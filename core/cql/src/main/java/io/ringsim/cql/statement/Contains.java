@@ -1,0 +1,53 @@
+package io.ringsim.cql.statement;
+
+import static io.ringsim.cql.answer.CqlError.check;
+import static io.ringsim.cql.answer.CqlError.invalid;
+
+import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.syntax.Relation;
+import io.ringsim.cql.syntax.Relation.Comparison;
+import io.ringsim.cql.term.Expression;
+import io.ringsim.cql.term.Receiver;
+import io.ringsim.cql.term.Scope;
+import io.ringsim.cql.term.Terms;
+import io.ringsim.cql.type.CqlType;
+import io.ringsim.cql.type.Elements;
+import io.ringsim.cql.type.ListType;
+import io.ringsim.cql.type.MapType;
+import io.ringsim.cql.type.SetType;
+
+/** The test of CONTAINS or CONTAINS KEY: whether a collection has an element. */
+record Contains(Column column, boolean isOfKey, Expression element) implements Filter {
+    static Contains of(Column column, Relation.Compares relation, Terms terms) {
+        boolean isOfKey = relation.comparison() == Comparison.CONTAINS_KEY;
+        check(
+                !isOfKey || column.type() instanceof MapType,
+                "Cannot use CONTAINS KEY on non-map column " + column.name());
+        var receiver = new Receiver((isOfKey ? "key(" : "value(") + column.name() + ")", elementOf(column, isOfKey));
+        return new Contains(column, isOfKey, terms.of(relation.value(), receiver));
+    }
+
+    private static CqlType elementOf(Column column, boolean isOfKey) {
+        if (column.type() instanceof MapType map) {
+            return isOfKey ? map.key() : map.value();
+        } else if (column.type() instanceof SetType set) {
+            return set.element();
+        } else if (column.type() instanceof ListType list) {
+            return list.element();
+        }
+        throw invalid("Cannot use CONTAINS on non-collection column " + column.name());
+    }
+
+    @Override
+    public boolean accepts(Scope row) {
+        int parts = column.type() instanceof MapType ? 2 : 1;
+        var elements = Elements.ofCollection(row.column(column).bytes(), parts);
+        var wanted = element.compute(row).bytes();
+        for (int i = isOfKey ? 0 : parts - 1; i < elements.size(); i += parts) {
+            if (elements.get(i).equals(wanted)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,109 @@
+package io.ringsim.cql.statement;
+
+import static io.ringsim.cql.answer.CqlError.check;
+
+import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.schema.ColumnIndex;
+import io.ringsim.cql.syntax.Relation.Comparison;
+import io.ringsim.cql.type.SimpleType;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A relation of WHERE without its values: which columns it tests, and how. That decides whether a statement is allowed.
+ *
+ * @param columns one, or clustering columns in their order
+ * @param isTuple whether they are written in brackets
+ */
+record RelationShape(List<Column> columns, Test test, boolean isTuple) {
+    /** Types of which a storage-attached index finds no ranges. */
+    private static final List<SimpleType> UNORDERED =
+            List.of(SimpleType.TEXT, SimpleType.ASCII, SimpleType.BOOLEAN, SimpleType.UUID);
+
+    enum Test {
+        EQUAL,
+        IN,
+        LOWER_BOUND,
+        UPPER_BOUND,
+        CONTAINS,
+        CONTAINS_KEY,
+        ENTRY;
+
+        static Test of(Comparison comparison) {
+            return switch (comparison) {
+                case EQUAL -> EQUAL;
+                case GREATER, AT_LEAST -> LOWER_BOUND;
+                case LESS, AT_MOST -> UPPER_BOUND;
+                case CONTAINS -> CONTAINS;
+                case CONTAINS_KEY -> CONTAINS_KEY;
+                case NOT_EQUAL, LIKE -> throw new IllegalArgumentException(comparison + " restricts nothing");
+            };
+        }
+    }
+
+    Column first() {
+        return columns.get(0);
+    }
+
+    boolean isRange() {
+        return test == Test.LOWER_BOUND || test == Test.UPPER_BOUND;
+    }
+
+    /** Whether it names the values that the columns may have. */
+    boolean isChoice() {
+        return test == Test.EQUAL || test == Test.IN;
+    }
+
+    /** Whether it looks into a collection. */
+    boolean isOfElements() {
+        return !isRange() && !isChoice();
+    }
+
+    boolean isServedBy(ColumnIndex index) {
+        var target = index.target();
+        return columns.stream().anyMatch(column -> column.name().equals(index.column()))
+                && switch (test) {
+                    case EQUAL -> target == ColumnIndex.Target.WHOLE;
+                    case IN -> false;
+                    case LOWER_BOUND, UPPER_BOUND ->
+                        index.isAttached() && first().type() instanceof SimpleType type && !UNORDERED.contains(type);
+                    case CONTAINS -> target == ColumnIndex.Target.VALUES;
+                    case CONTAINS_KEY -> target == ColumnIndex.Target.KEYS;
+                    case ENTRY -> target == ColumnIndex.Target.ENTRIES;
+                };
+    }
+
+    /** Refuses a later relation of the same column, unless the two are the ends of a range, or both look into a collection. */
+    void checkWith(RelationShape later) {
+        var common = columns.stream()
+                .filter(later.columns::contains)
+                .map(Column::name)
+                .collect(Collectors.joining(" ,"));
+        if (common.isEmpty()) {
+            return;
+        }
+        if (isOfElements()) {
+            check(
+                    later.isOfElements(),
+                    "Collection column " + common
+                            + " can only be restricted by CONTAINS, CONTAINS KEY, or map-entry equality");
+            return;
+        }
+        check(
+                isRange(),
+                common + " cannot be restricted by more than one relation if it includes "
+                        + (test == Test.IN ? "a IN" : "an Equal"));
+        check(
+                later.isRange(),
+                "Column \"" + common + "\" cannot be restricted by both an equality and an inequality relation");
+        var second = first().position() > later.first().position() ? first() : later.first();
+        check(
+                first().equals(later.first()),
+                "Column \"" + second.name()
+                        + "\" cannot be restricted by two inequalities not starting with the same column");
+        check(
+                test != later.test,
+                "More than one restriction was found for the " + (test == Test.LOWER_BOUND ? "start" : "end")
+                        + " bound on " + common);
+    }
+}

@@ -1,0 +1,199 @@
+package io.ringsim.cql.statement;
+
+import static io.ringsim.cql.answer.CqlError.check;
+import static io.ringsim.cql.answer.CqlError.invalid;
+
+import io.ringsim.cql.answer.CqlError;
+import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.schema.Column.Kind;
+import io.ringsim.cql.schema.ColumnIndex;
+import io.ringsim.cql.schema.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The rules of Cassandra 5.0 for the relations of one WHERE: which go together, when an index is used, and what needs ALLOW
+ * FILTERING. [cql3/restrictions/StatementRestrictions]
+ */
+final class WhereRules {
+    private static final String NEEDS_FILTERING =
+            "Cannot execute this query as it might involve data filtering and thus may have unpredictable performance."
+                    + " If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING";
+
+    private final Table table;
+    private final List<ColumnIndex> indexes;
+    private final boolean mayFilter;
+    private final List<RelationShape> relations = new ArrayList<>();
+    private boolean hasToken;
+
+    private WhereRules(Table table, List<ColumnIndex> indexes, boolean mayFilter) {
+        this.table = table;
+        this.indexes = indexes;
+        this.mayFilter = mayFilter;
+    }
+
+    static WhereRules ofSelect(Table table, boolean mayFilter) {
+        return new WhereRules(table, table.indexes(), mayFilter);
+    }
+
+    static WhereRules ofWrite(Table table) {
+        return new WhereRules(table, List.of(), false);
+    }
+
+    void addToken() {
+        hasToken = true;
+    }
+
+    /** Takes the next relation, or refuses it because of an earlier one. */
+    void add(RelationShape next) {
+        relations.forEach(earlier -> earlier.checkWith(next));
+        if (next.first().kind() == Kind.CLUSTERING && !mayFilter && !isIndexed(next)) {
+            checkRangeIsLast(next);
+        }
+        relations.add(next);
+    }
+
+    private void checkRangeIsLast(RelationShape next) {
+        var earlier = of(Kind.CLUSTERING);
+        int position = next.first().position();
+        var behind = earlier.stream()
+                .filter(each -> each.first().position() > position)
+                .findFirst();
+        if (behind.isPresent() && next.isRange()) {
+            throw afterRange("PRIMARY KEY", behind.get(), next);
+        }
+        var last = earlier.isEmpty() ? next : earlier.get(earlier.size() - 1);
+        if (last.isRange() && last.first().position() < position) {
+            throw afterRange("Clustering", next, last);
+        }
+    }
+
+    private static CqlError afterRange(String kind, RelationShape behind, RelationShape range) {
+        return invalid(kind + " column \"" + behind.first().name() + "\" cannot be restricted (preceding column \""
+                + range.first().name() + "\" is restricted by a non-EQ relation)");
+    }
+
+    /** The relations of these kinds of columns, in the order of the columns. */
+    List<RelationShape> of(Kind... kinds) {
+        return relations.stream()
+                .filter(each -> List.of(kinds).contains(each.first().kind()))
+                .sorted(Comparator.comparingInt(each -> table.columns().indexOf(each.first())))
+                .toList();
+    }
+
+    /** The restricted columns of these kinds, in their order. */
+    List<Column> columns(Kind... kinds) {
+        return of(kinds).stream()
+                .flatMap(each -> each.columns().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Refuses a restricted clustering column behind one that is not restricted. */
+    void checkNoGap() {
+        var restricted = columns(Kind.CLUSTERING);
+        for (int i = 0; i < restricted.size(); i++) {
+            check(
+                    restricted.get(i).position() == i,
+                    "PRIMARY KEY column \"" + restricted.get(i).name()
+                            + "\" cannot be restricted as preceding column \""
+                            + table.clustering().get(i).name() + "\" is not restricted");
+        }
+    }
+
+    /** The checks of a SELECT that come before those of its other clauses. */
+    void checkSelect(boolean isOfStatics) {
+        boolean mustUseKeys = !mayFilter && relations.stream().noneMatch(this::isIndexed);
+        check(!mustUseKeys || !filtersPartitions(), NEEDS_FILTERING);
+        check(
+                !isOfStatics || of(Kind.CLUSTERING).isEmpty(),
+                "Cannot restrict clustering columns when selecting only static columns");
+        if (mustUseKeys) {
+            check(
+                    of(Kind.CLUSTERING).stream().noneMatch(RelationShape::isOfElements),
+                    "Clustering columns can only be restricted with CONTAINS with a secondary index or filtering");
+            checkNoGap();
+            check(of(Kind.STATIC, Kind.REGULAR).isEmpty(), NEEDS_FILTERING);
+        }
+        check(
+                !usesIndex() || of(Kind.PARTITION_KEY).stream().noneMatch(each -> each.test() == RelationShape.Test.IN),
+                "Select on indexed columns and with IN clause for the PRIMARY KEY are not supported");
+    }
+
+    /** The last check of a SELECT: what the keys do not find, indexes find, or it may be filtered. */
+    void checkFiltering() {
+        var filtered = new ArrayList<>(of(Kind.STATIC, Kind.REGULAR));
+        if (filtersPartitions()) {
+            filtered.addAll(of(Kind.PARTITION_KEY));
+        }
+        boolean filtersRows = indexesKeys() || !outsideOfSlices().isEmpty();
+        if (filtersRows) {
+            filtered.addAll(of(Kind.CLUSTERING));
+        }
+        if (!mayFilter && (isScan() || usesIndex())) {
+            check(filtered.isEmpty() ? of(Kind.CLUSTERING).isEmpty() : areFoundByIndexes(filtered), NEEDS_FILTERING);
+        }
+        for (var each : filtered) {
+            if (each.isTuple() && (isIndexed(each) || outsideOfSlices().contains(each))) {
+                check(!each.isRange(), "Multi-column slice restrictions cannot be used for filtering.");
+                check(
+                        each.test() != RelationShape.Test.IN || each.columns().size() == 1,
+                        "Multicolumn IN filters are not supported");
+            }
+        }
+    }
+
+    /** An ordinary index finds one relation; storage-attached ones find any number together. */
+    private boolean areFoundByIndexes(List<RelationShape> all) {
+        return all.stream()
+                .allMatch(each -> indexes.stream()
+                        .anyMatch(index -> each.isServedBy(index)
+                                && ((all.size() == 1 && each.columns().size() == 1) || index.isAttached())));
+    }
+
+    /** Whether it reads a range of tokens, and not partitions that it names. */
+    boolean isScan() {
+        return of(Kind.PARTITION_KEY).isEmpty() || filtersPartitions();
+    }
+
+    boolean usesIndex() {
+        return indexesKeys()
+                || (relations.stream().anyMatch(this::isIndexed)
+                        && !of(Kind.STATIC, Kind.REGULAR).isEmpty());
+    }
+
+    /** Whether an index is used because the primary key alone does not find the rows. */
+    private boolean indexesKeys() {
+        boolean isOpen = filtersPartitions()
+                || (!hasToken && of(Kind.PARTITION_KEY).isEmpty())
+                || !outsideOfSlices().isEmpty();
+        return (isOpen && relations.stream().anyMatch(this::isIndexed))
+                || (isScan() && of(Kind.CLUSTERING).stream().anyMatch(this::isIndexed));
+    }
+
+    private boolean isIndexed(RelationShape relation) {
+        return indexes.stream().anyMatch(relation::isServedBy);
+    }
+
+    private boolean filtersPartitions() {
+        var keys = of(Kind.PARTITION_KEY);
+        return !keys.isEmpty()
+                && keys.stream().filter(RelationShape::isChoice).count()
+                        < table.partitionKey().size();
+    }
+
+    /** The relations of clustering columns that do not narrow which rows are read. */
+    private List<RelationShape> outsideOfSlices() {
+        var outside = new ArrayList<RelationShape>();
+        int next = 0;
+        for (var each : of(Kind.CLUSTERING)) {
+            if (each.isOfElements() || each.first().position() != next) {
+                outside.add(each);
+            } else if (each.isChoice()) {
+                next += each.columns().size();
+            }
+        }
+        return outside;
+    }
+}
