@@ -3,6 +3,7 @@ package io.ringsim.cli;
 import io.ringsim.deploy.HostConfig;
 import io.ringsim.deploy.HostProcess;
 import io.ringsim.deploy.StorageConfHost;
+import io.ringsim.input.BadInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -26,9 +27,13 @@ import picocli.CommandLine.Option;
             "A storage-conf.xml of Cassandra 0.6 starts a host with one node, called by its ListenAddress. What of the"
                     + " file has no effect is told, with the reason.",
             "",
+            "With --worker the host has no nodes. It runs seeds for ringsim run --seeds A..B --listen HOST:PORT, and then waits"
+                    + " for the next sweep there.",
+            "",
             "Examples:",
             "  ringsim node --config host1.conf",
-            "  ringsim node --storage-conf conf/storage-conf.xml"
+            "  ringsim node --storage-conf conf/storage-conf.xml",
+            "  ringsim node --worker 10.0.0.1:25600 --jobs 8"
         })
 final class NodeCommand implements Callable<Integer> {
     private static final String LOG = "ringsim.log";
@@ -49,9 +54,34 @@ final class NodeCommand implements Callable<Integer> {
                 description = "The configuration of a node of Cassandra 0.6, XML.")
         private Path storageConf = NONE;
 
+        @ArgGroup(exclusive = false)
+        private Worker worker = new Worker();
+
         private HostConfig read() {
             return config.equals(NONE) ? StorageConfHost.read(storageConf) : HostConfig.read(config);
         }
+    }
+
+    /** The options of a host that helps with sweeps. */
+    static final class Worker {
+        @Option(
+                names = "--worker",
+                required = true,
+                paramLabel = "HOST:PORT",
+                description = "Runs seeds for the sweep that listens there.")
+        private String sweep = "";
+
+        @Option(
+                names = "--listen",
+                paramLabel = "HOST:PORT",
+                description = "The worker's own address (default: a free port).")
+        private String self = "";
+
+        @Option(
+                names = "--jobs",
+                paramLabel = "N",
+                description = "Seeds that the worker runs at the same time (default: one per core).")
+        private int jobs = Runtime.getRuntime().availableProcessors();
     }
 
     private static final Path NONE = Path.of("");
@@ -70,6 +100,19 @@ final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        return configuration.worker.sweep.isEmpty() ? host() : work(configuration.worker);
+    }
+
+    private int work(Worker worker) {
+        if (check) {
+            throw BadInput.in("--check", "a worker has no configuration", "leave it out");
+        }
+        System.getProperties().putIfAbsent(LOG, "OFF"); // simulated nodes would report what each seed does to them
+        SweepWorkers.work(shell, worker.sweep, worker.self, worker.jobs);
+        return ExitCode.OK;
+    }
+
+    private int host() {
         if (System.getProperty(LOG) == null) {
             // before anything logs: a process that runs long has news for its operator
             System.setProperty(LOG, "WARN");

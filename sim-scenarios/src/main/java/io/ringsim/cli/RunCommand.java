@@ -5,6 +5,7 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Units;
+import io.ringsim.report.Amounts;
 import io.ringsim.report.RunFolder;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Scenario;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Parameters;
             "  ringsim run cassandra-pitfalls",
             "  ringsim run scenario.yaml --seed 7 --set model.ring_delay=10s",
             "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first",
+            "  ringsim run chaos --seeds 1..10000 --listen 10.0.0.1:25600",
             "  ringsim run scenario.yaml --dry-run"
         })
 final class RunCommand implements Callable<Integer> {
@@ -75,6 +77,13 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "Runs at the same time in a sweep (default: one per core).")
     private int jobs;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description =
+                    "Lets other machines help with the sweep: ringsim node --worker HOST:PORT. For trusted networks only.")
+    private String listen = "";
 
     @Option(names = "--stop-at-first", description = "Ends the sweep at the first seed that fails.")
     private boolean stopsAtFirst;
@@ -126,6 +135,9 @@ final class RunCommand implements Callable<Integer> {
         }
         if (stopsAtFirst && range.isEmpty()) {
             throw BadInput.in("--stop-at-first", "one seed is no sweep", "write --seeds 1..200 --stop-at-first");
+        }
+        if (!listen.isEmpty() && range.isEmpty()) {
+            throw BadInput.in("--listen", "one seed is no sweep", "write --seeds 1..10000 --listen " + listen);
         }
         if (dryRun) {
             scenarios.forEach(
@@ -213,9 +225,20 @@ final class RunCommand implements Callable<Integer> {
     private List<SweepResult> sweeps(
             List<Scenario> scenarios, SeedRange range, ProgressStyle style, Interrupt interrupt) {
         var worlds = new Worlds(shell.runner(), jobs, interrupt::isRequested);
+        if (listen.isEmpty()) {
+            return sweeps(scenarios, range, style, worlds);
+        }
+        try (var host = SweepWorkers.listen(shell, listen)) {
+            var sweeps = sweeps(scenarios, range, style, worlds.sharedWith(host::share));
+            shell.say("workers ran " + Amounts.count(host.resultsOfWorkers(), "seed"));
+            return sweeps;
+        }
+    }
+
+    private List<SweepResult> sweeps(List<Scenario> scenarios, SeedRange range, ProgressStyle style, Worlds worlds) {
         var sweeps = new ArrayList<SweepResult>();
         for (Scenario scenario : scenarios) {
-            if (!interrupt.isRequested()) {
+            if (!worlds.isInterrupted()) {
                 sweeps.add(new ScenarioSweep(shell, style, Path.of(out), worlds, scenario, range).run(stopsAtFirst));
             }
         }

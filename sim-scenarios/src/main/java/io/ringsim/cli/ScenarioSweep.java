@@ -101,16 +101,10 @@ final class ScenarioSweep {
                             ? result
                             : shell.runner()
                                     .get()
-                                    .run(scenario, seed, new Listeners(List.of(folder, untilInterrupted()))));
+                                    .run(
+                                            scenario,
+                                            seed,
+                                            new Listeners(List.of(folder, RunListener.until(worlds::isInterrupted)))));
         }
-    }
-
-    private RunListener untilInterrupted() {
-        return new RunListener() {
-            @Override
-            public boolean onProgress(Progress progress) {
-                return !worlds.isInterrupted();
-            }
-        };
     }
 }

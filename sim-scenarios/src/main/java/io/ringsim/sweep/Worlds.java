@@ -6,12 +6,9 @@ import io.ringsim.scenario.run.RunResult;
 import io.ringsim.scenario.run.ScenarioRunner;
 import java.util.Collections;
 import java.util.NavigableMap;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -29,6 +26,7 @@ public final class Worlds {
     private final Supplier<ScenarioRunner> runner;
     private final int jobs;
     private final BooleanSupplier isInterrupted;
+    private final Consumer<TrialQueue> workers;
 
     /**
      * For attempts of this runner.
@@ -36,9 +34,20 @@ public final class Worlds {
      * @param jobs how many run at the same time; 0 for one on each core
      */
     public Worlds(Supplier<ScenarioRunner> runner, int jobs, BooleanSupplier isInterrupted) {
+        this(runner, jobs, isInterrupted, queue -> {});
+    }
+
+    private Worlds(
+            Supplier<ScenarioRunner> runner, int jobs, BooleanSupplier isInterrupted, Consumer<TrialQueue> workers) {
+        this.workers = workers;
         this.runner = runner;
         this.jobs = jobs > 0 ? jobs : Runtime.getRuntime().availableProcessors();
         this.isInterrupted = isInterrupted;
+    }
+
+    /** The same with other machines that help: they are given each queue, to borrow trials from it. */
+    public Worlds sharedWith(Consumer<TrialQueue> others) {
+        return new Worlds(runner, jobs, isInterrupted, others);
     }
 
     public int jobs() {
@@ -58,13 +67,14 @@ public final class Worlds {
      */
     public NavigableMap<Long, RunResult> run(
             LongFunction<Trial> attempts, long count, Predicate<RunResult> ends, Consumer<RunResult> done) {
-        var batch = new Batch(attempts, count, ends, done);
+        var queue = new TrialQueue(attempts, count, ends, done, isInterrupted);
+        workers.accept(queue);
         var pool = Executors.newFixedThreadPool(jobs);
         try {
-            for (var worker : pool.invokeAll(Collections.nCopies(jobs, (Callable<Boolean>) batch::work))) {
+            for (var worker : pool.invokeAll(Collections.nCopies(jobs, (Callable<Boolean>) () -> work(queue)))) {
                 worker.get();
             }
-            return batch.results();
+            return queue.results();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while worlds were running", stopped);
@@ -77,71 +87,25 @@ public final class Worlds {
         }
     }
 
-    /** The state that the threads share. */
-    private final class Batch {
-        private final LongFunction<Trial> attempts;
-        private final Predicate<RunResult> ends;
-        private final Consumer<RunResult> done;
-        private final AtomicLong next = new AtomicLong();
-        private final AtomicLong last;
-        private final SortedMap<Long, RunResult> results = new TreeMap<>();
-
-        Batch(LongFunction<Trial> attempts, long count, Predicate<RunResult> ends, Consumer<RunResult> done) {
-            this.attempts = attempts;
-            this.ends = ends;
-            this.done = done;
-            this.last = new AtomicLong(count - 1);
+    private boolean work(TrialQueue queue) {
+        for (var next = queue.take(); next.isPresent(); next = queue.take()) {
+            run(queue, next.getAsLong());
         }
+        return true;
+    }
 
-        boolean work() {
-            for (long number = next.getAndIncrement(); isWanted(number); number = next.getAndIncrement()) {
-                long mine = number;
-                var attempt = attempts.apply(mine);
-                var result = finish(mine, attempt);
-                add(mine, result);
+    private void run(TrialQueue queue, long number) {
+        boolean isDone = false;
+        try {
+            var trial = queue.trial(number);
+            queue.add(
+                    number,
+                    runner.get().run(trial.scenario(), trial.seed(), RunListener.until(() -> !queue.isWanted(number))));
+            isDone = true;
+        } finally {
+            if (!isDone) { // a bug: the others need not go on
+                queue.abandon();
             }
-            return true;
-        }
-
-        private RunResult finish(long number, Trial attempt) {
-            boolean isDone = false;
-            try {
-                var result = runner.get().run(attempt.scenario(), attempt.seed(), new RunListener() {
-                    @Override
-                    public boolean onProgress(Progress progress) {
-                        return isWanted(number);
-                    }
-                });
-                isDone = true;
-                return result;
-            } finally {
-                if (!isDone) { // a bug: the others need not go on
-                    endAt(-1);
-                }
-            }
-        }
-
-        private boolean isWanted(long number) {
-            return number <= last.get() && !isInterrupted();
-        }
-
-        private void endAt(long number) {
-            last.accumulateAndGet(number, Math::min);
-        }
-
-        private synchronized void add(long number, RunResult result) {
-            if (number > last.get()) {
-                return;
-            }
-            results.put(number, result);
-            if (ends.test(result)) {
-                endAt(number);
-            }
-            done.accept(result);
-        }
-
-        synchronized NavigableMap<Long, RunResult> results() {
-            return new TreeMap<>(results.headMap(last.get() + 1));
         }
     }
 }

@@ -1,0 +1,151 @@
+package io.ringsim.sweep.cluster;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.delivery.WorkPullingProducerController;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.cluster.ClusterEvent;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Down;
+import akka.cluster.typed.Subscribe;
+import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.sweep.TrialQueue;
+import io.ringsim.sweep.cluster.SweepMessage.Assignment;
+import io.ringsim.sweep.cluster.SweepMessage.Finished;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The actor of a sweep's host that gives trials to workers whenever they have room, by Akka's work pulling. It removes a worker that
+ * cannot be reached; Akka then gives its trials to the others.
+ */
+final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
+    sealed interface Command permits Share, Demand, Joined, Unreachable, Finished {}
+
+    /** Takes trials from this queue from now on. */
+    record Share(TrialQueue queue) implements Command {}
+
+    private record Demand(ActorRef<Assignment> next) implements Command {}
+
+    private record Joined(Address member) implements Command {}
+
+    private record Unreachable(Address member) implements Command {}
+
+    private final String build;
+    private final Consumer<String> say;
+    private final Runnable counted;
+    private final Cluster cluster;
+    private @Nullable TrialQueue queue;
+    private int queues;
+    private @Nullable ActorRef<Assignment> demand;
+
+    /**
+     * A producer without trials.
+     *
+     * @param say is told when workers come and go
+     * @param counted is run for each result of a worker that the sweep keeps
+     */
+    static Behavior<Command> create(String build, Consumer<String> say, Runnable counted) {
+        return Behaviors.setup(context -> new TrialProducer(context, build, say, counted));
+    }
+
+    private TrialProducer(ActorContext<Command> context, String build, Consumer<String> say, Runnable counted) {
+        super(context);
+        this.build = build;
+        this.say = say;
+        this.counted = counted;
+        this.cluster = Cluster.get(context.getSystem());
+        cluster.subscriptions()
+                .tell(Subscribe.create(
+                        context.messageAdapter(
+                                ClusterEvent.MemberUp.class,
+                                up -> new Joined(up.member().address())),
+                        ClusterEvent.MemberUp.class));
+        cluster.subscriptions()
+                .tell(Subscribe.create(
+                        context.messageAdapter(
+                                ClusterEvent.UnreachableMember.class,
+                                lost -> new Unreachable(lost.member().address())),
+                        ClusterEvent.UnreachableMember.class));
+        var demands = context.messageAdapter(
+                WorkPullingProducerController.<Assignment>requestNextClass(), next -> new Demand(next.sendNextTo()));
+        context.spawn(
+                        WorkPullingProducerController.create(
+                                Assignment.class, "trials", SweepSystem.WORKERS, Optional.empty()),
+                        "delivery")
+                .tell(new WorkPullingProducerController.Start<>(demands));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Share.class, this::onShare)
+                .onMessage(Demand.class, this::onDemand)
+                .onMessage(Finished.class, this::onFinished)
+                .onMessage(Joined.class, this::onJoined)
+                .onMessage(Unreachable.class, this::onUnreachable)
+                .build();
+    }
+
+    private Behavior<Command> onShare(Share share) {
+        queue = share.queue();
+        queues++;
+        return assign();
+    }
+
+    private Behavior<Command> onDemand(Demand asked) {
+        demand = asked.next();
+        return assign();
+    }
+
+    private Behavior<Command> assign() {
+        if (queue == null || demand == null) {
+            return this;
+        }
+        var number = queue.borrow();
+        if (number.isEmpty()) {
+            return this;
+        }
+        var trial = queue.trial(number.getAsLong());
+        String text = ScenarioWriter.write(trial.scenario());
+        if (text.length() > SweepSystem.MESSAGE_BYTES_MAX / 2) {
+            say.accept(trial.scenario().name() + " is too large to be sent to workers: it runs on this machine alone");
+            queue = null;
+        } else {
+            demand.tell(new Assignment(queues, number.getAsLong(), text, trial.seed(), build));
+            demand = null;
+        }
+        return this;
+    }
+
+    private Behavior<Command> onFinished(Finished finished) {
+        if (queue != null && finished.queue() == queues && queue.add(finished.number(), finished.result())) {
+            counted.run();
+        }
+        return this;
+    }
+
+    private Behavior<Command> onJoined(Joined joined) {
+        if (isWorker(joined.member())) {
+            say.accept("worker " + SweepSystem.text(joined.member()) + " joined");
+        }
+        return this;
+    }
+
+    private Behavior<Command> onUnreachable(Unreachable lost) {
+        if (isWorker(lost.member())) {
+            say.accept("worker " + SweepSystem.text(lost.member()) + " is lost: others run its seeds");
+            cluster.manager().tell(new Down(lost.member()));
+        }
+        return this;
+    }
+
+    private boolean isWorker(Address member) {
+        return !member.equals(getContext().getSystem().address());
+    }
+}
