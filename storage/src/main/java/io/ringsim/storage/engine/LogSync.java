@@ -1,5 +1,6 @@
 package io.ringsim.storage.engine;
 
+import io.ringsim.data.Key;
 import io.ringsim.runtime.Clock;
 import io.ringsim.storage.commitlog.CommitLog;
 import io.ringsim.storage.commitlog.CommitLogPosition;
@@ -11,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Acknowledges logged writes when the {@link SyncMode} allows it. At most one sync is under way; those that come meanwhile
@@ -25,6 +27,10 @@ final class LogSync {
     private final SyncMode mode;
     private final DiskWork work;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+    /** The last write of each partition that may be in a memtable and is not synced yet. Empty if the log is synced periodically. */
+    private final ConcurrentSkipListMap<Key, CommitLogPosition> unsynced = new ConcurrentSkipListMap<>();
+
     private boolean syncing;
     private long lastSyncBegan;
     private volatile boolean closed;
@@ -38,6 +44,25 @@ final class LogSync {
         this.lastSyncBegan = clock.nanos();
         if (mode instanceof SyncMode.Periodic periodic) {
             again(periodic.period());
+        }
+    }
+
+    /** Notes a write that is logged, before readers can see it. */
+    void logged(Key key, CommitLogPosition position) {
+        if (!(mode instanceof SyncMode.Periodic)) {
+            unsynced.merge(key, position, (one, other) -> one.isAfter(other) ? one : other);
+        }
+    }
+
+    /**
+     * Syncs the writes to a partition that was just read, so that no crash takes back what the reader is told. Cassandra gets the same by
+     * syncing before it applies.
+     */
+    void syncWritesTo(Key key) throws IOException {
+        var position = unsynced.get(key);
+        if (position != null) {
+            log.sync(position);
+            unsynced.remove(key, position);
         }
     }
 
@@ -81,6 +106,7 @@ final class LogSync {
             @Override
             public void succeeded(CommitLogPosition durable) {
                 work.syncEnded();
+                unsynced.values().removeIf(position -> !position.isAfter(durable));
                 release(durable).forEach(each -> each.outcome().acknowledged());
                 goOn();
             }

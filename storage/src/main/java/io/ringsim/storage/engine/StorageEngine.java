@@ -177,6 +177,7 @@ public final class StorageEngine implements Closeable {
             checkTables(mutation);
             tracing.step("Appending to commitlog");
             var position = append(mutation);
+            sync.logged(mutation.key(), position);
             for (var update : mutation.updates()) {
                 if (tracing.isListening()) {
                     tracing.step("Adding to " + update.table().table() + " memtable");
@@ -275,12 +276,18 @@ public final class StorageEngine implements Closeable {
 
     /** The same, and tells the steps. */
     public Partition read(PartitionQuery query, Tracing tracing) throws IOException {
-        return tables.known(query.table()).read(query, tracing);
+        var partition = tables.known(query.table()).read(query, tracing);
+        sync.syncWritesTo(query.key());
+        return partition;
     }
 
     /** What is known of a range, as much as a page holds. */
     public RangePage read(RangeQuery query) throws IOException {
-        return tables.known(query.table()).read(query);
+        var page = tables.known(query.table()).read(query);
+        for (var partition : page.partitions()) {
+            sync.syncWritesTo(partition.key());
+        }
+        return page;
     }
 
     public Partitioner partitioner() {
