@@ -18,6 +18,9 @@ import java.util.List;
  * the batch is written from here, again and again until every replica has it. [batchlog/BatchlogManager]
  */
 final class KeptBatch {
+    /** After so many timeouts the hints that they left are trusted. A node that has left the ring never learns that a replica is dead. */
+    private static final int TIMEOUTS_MAX = 20;
+
     sealed interface Command {}
 
     /** It is written. */
@@ -60,6 +63,7 @@ final class KeptBatch {
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final Setup setup;
+    private int timeouts;
 
     private KeptBatch(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         this.context = context;
@@ -135,7 +139,9 @@ final class KeptBatch {
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, this::forget)
                 .onMessage(Replayed.class, replayed -> {
-                    if (!(replayed.outcome() instanceof Written)) {
+                    boolean isLeftToHints =
+                            replayed.outcome() instanceof WriteOutcome.WriteTimedOut && ++timeouts > TIMEOUTS_MAX;
+                    if (!(replayed.outcome() instanceof Written) && !isLeftToHints) {
                         failed.add(next);
                     }
                     return replay(left.subList(1, left.size()), failed);

@@ -15,7 +15,7 @@ import io.ringsim.spi.LocalStore;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -103,10 +103,10 @@ final class SchemaKeeper {
     private final ActorContext<Command> context;
     private final StashBuffer<Command> stash;
     private final Setup setup;
-    private final SortedMap<Long, Spreading> spreading = new TreeMap<>();
+    private final NavigableMap<Long, Spreading> spreading = new TreeMap<>();
 
     /** The number of the question that each peer has yet to answer. */
-    private final SortedMap<NodeId, Long> unanswered = new TreeMap<>();
+    private final NavigableMap<NodeId, Long> unanswered = new TreeMap<>();
 
     private Schema schema;
     private long nextChange;

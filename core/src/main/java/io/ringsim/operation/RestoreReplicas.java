@@ -16,11 +16,12 @@ import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * One node's part in the removal of a dead one, Cassandra's {@code StorageService.restoreReplicaCount}: fetches what the
  * node gains from replicas that are alive, then tells the coordinator of the removal, with what it could not fetch, and
- * again until that is acknowledged or the coordinator is seen dead.
+ * again until that is acknowledged. It is silent while the coordinator is down.
  */
 final class RestoreReplicas {
     /** How long an answer may take (Cassandra: the request time-out). */
@@ -76,7 +77,7 @@ final class RestoreReplicas {
 
     private Behavior<Command> begin(RingKnowledge now) {
         if (!isCoordinatorUp(now)) {
-            return notBegun();
+            return awaitingCoordinator(this::begin);
         }
         var movement = movement(now);
         var gained = movement.transfers().stream()
@@ -93,16 +94,18 @@ final class RestoreReplicas {
         return streaming(now, gained, missing);
     }
 
-    /** Waiting to see the coordinator, as a node does that starts. Next: the beginning, or the end as it is all over. */
-    private Behavior<Command> notBegun() {
+    /** Waiting to see the coordinator, after a start or a partition. Next: what is given, or the end as it is all over. */
+    private Behavior<Command> awaitingCoordinator(Function<RingKnowledge, Behavior<Command>> next) {
         return Behaviors.receive(Command.class)
                 .onMessage(
                         RingChanged.class,
-                        change -> change.now().view().ring().isMember(setup.dead())
-                                ? begin(change.now())
-                                : Behaviors.stopped())
-                .onAnyMessage(early -> Behaviors.same())
+                        change -> isOver(change.now()) ? Behaviors.stopped() : next.apply(change.now()))
+                .onAnyMessage(meanwhile -> Behaviors.same())
                 .build();
+    }
+
+    private boolean isOver(RingKnowledge now) {
+        return !now.view().ring().isMember(setup.dead());
     }
 
     private boolean isCoordinatorUp(RingKnowledge now) {
@@ -110,7 +113,9 @@ final class RestoreReplicas {
     }
 
     private RangeMovement movement(RingKnowledge now) {
-        var sources = new SourceChoice(false, now.alive(setup.node()), Proximity.BY_LOCATION, false);
+        // the news of the removal may come before this node has found the dead one down
+        var alive = now.alive(setup.node()).and(node -> !node.equals(setup.dead()));
+        var sources = new SourceChoice(false, alive, Proximity.BY_LOCATION, false);
         return RangeMovement.remove(now.view(), now.keyspaces(), setup.dead(), sources)
                         instanceof RangeMovement movement
                 ? movement
@@ -146,7 +151,7 @@ final class RestoreReplicas {
 
     private Behavior<Command> confirm(RingKnowledge now, List<MissingData> missing) {
         if (!isCoordinatorUp(now)) {
-            return Behaviors.stopped();
+            return isOver(now) ? Behaviors.stopped() : awaitingCoordinator(later -> confirm(later, missing));
         }
         setup.network()
                 .send(

@@ -68,6 +68,15 @@ final class SessionLife {
                 .onSignal(PostStop.class, stop -> failed(setup.wire().self() + " stops", tally, true));
     }
 
+    /** A state in which the peer does not know of the session yet: it would refuse a keep-alive, and it is not waited for. */
+    BehaviorBuilder<Command> unconnected() {
+        var state = Behaviors.receive(Command.class).onMessageEquals(Tick.INSTANCE, () -> {
+            var stalled = timeouts.whyStalled();
+            return stalled.isEmpty() ? Behaviors.same() : failed("choosing files: " + stalled, Tally.NOTHING, false);
+        });
+        return always(state, Tally.NOTHING);
+    }
+
     private Behavior<Command> onTick(Tally tally) {
         var hopeless = timeouts.whyHopeless(content.isApart());
         if (!hopeless.isEmpty()) {

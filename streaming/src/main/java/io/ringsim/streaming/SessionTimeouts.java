@@ -38,6 +38,12 @@ final class SessionTimeouts {
         if (apart && isPast(movedAt, patience.streamingSocketTimeout())) {
             return "no content moved for " + patience.streamingSocketTimeout() + " (streaming_socket_timeout_in_ms)";
         }
+        return whyStalled();
+    }
+
+    /** Why the session has stood still for too long, whoever it waits for; empty when it has not. */
+    String whyStalled() {
+        var patience = settings.patience();
         return isPast(movedAt, patience.streamTransferTaskTimeout())
                 ? "no progress for " + patience.streamTransferTaskTimeout() + " (stream_transfer_task_timeout)"
                 : "";

@@ -191,12 +191,14 @@ final class StreamSession implements Handshake.Session {
 
     /** Initialized; waiting for the files this end is to send. Next: preparing, streaming, or complete. */
     private Behavior<Command> choosing() {
-        return state().onMessage(Chosen.class, chosen -> connect(chosen.files()))
+        return life.unconnected()
+                .onMessage(Chosen.class, chosen -> connect(chosen.files()))
                 .onAnyMessage(message -> life.unexpected(message, "choosing files", Tally.NOTHING))
                 .build();
     }
 
     private Behavior<Command> connect(List<StreamableFile> files) {
+        life.moved();
         return files.isEmpty() && requests.isEmpty()
                 ? life.completed(Tally.NOTHING)
                 : handshake.initiate(requests, files);
@@ -379,11 +381,6 @@ final class StreamSession implements Handshake.Session {
     /** The state of an end that has tasks left. */
     private Behavior<Command> busy(OpenTasks work, boolean peerComplete) {
         return peerComplete ? waitComplete(work, true) : streaming(work);
-    }
-
-    /** A state before files move: nothing was done yet. */
-    private BehaviorBuilder<Command> state() {
-        return life.always(Behaviors.receive(Command.class), Tally.NOTHING);
     }
 
     @Override
