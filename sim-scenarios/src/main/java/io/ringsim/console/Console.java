@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /**
  * Takes what a person types, or a script has, one line after the other: statements, which end with a semicolon, and commands of
- * its own, which fill a line. What fails is told, and the next line is taken all the same.
+ * its own, which end with one or with their line. What fails is told, and the next line is taken all the same.
  */
 public final class Console {
     static final List<String> LEVELS = List.of(
@@ -111,13 +111,15 @@ public final class Console {
 
     /** Takes a line. */
     public void take(String line) {
-        if (begun.isEmpty() && isCommand(line)) {
-            return;
-        }
         var script = CqlScript.of(begun + line + "\n");
         begun.setLength(0);
-        script.statements().forEach(this::execute);
-        if (!script.rest().isEmpty()) {
+        for (var statement : script.statements()) {
+            if (!isOver && !isCommand(statement)) {
+                execute(statement);
+            }
+        }
+        boolean isOneLine = script.rest().strip().lines().count() == 1;
+        if (!isOver && !script.rest().isEmpty() && !(isOneLine && isCommand(script.rest()))) {
             begun.append(script.rest()).append('\n');
         }
     }

@@ -76,10 +76,7 @@ public final class SimulatedTarget implements Target {
     private SimulatedTarget(SimulatedRing ring) {
         this.ring = ring;
         var simulation = ring.simulation();
-        this.moments = new Moments(
-                simulation.clock(),
-                simulation.randomness().fork("console"),
-                ring.design().partitioner());
+        this.moments = new Moments(simulation.clock(), simulation.randomness().fork("console"));
         this.coordinator = ring.nodes().iterator().next().id();
     }
 

@@ -32,6 +32,15 @@ class SimulatedCqlTest {
         assertThat(ran.exitCode()).isEqualTo(ExitCode.FAILED);
     }
 
+    @Test
+    void commandsAndStatementsMayShareALine() {
+        var ran = Ran.piped(
+                "CONSISTENCY ALL; USE ringsim; EXPAND ON\nEXIT; nonsense;\n", "cql", "--simulated", "bootstrap");
+
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out()).contains("Consistency level is ALL", "Expanded output is on");
+    }
+
     private static List<String> stepsOn(String node, String out) {
         return out.lines()
                 .map(line -> line.split("\\|", -1))

@@ -245,8 +245,7 @@ public final class EmbeddedRing implements AutoCloseable {
     public void execute(String statement, String keyspace) {
         try {
             var state = state();
-            var moments = new Moments(
-                    system, "execute", state.knowledge().view().ring().partitioner());
+            var moments = new Moments(system, "execute");
             var request = new io.ringsim.cql.statement.Execution(
                     List.of(),
                     Levels.codeOf(ConsistencyLevel.QUORUM),

@@ -50,6 +50,7 @@ final class IndexChanges {
         var found = tables.find(id);
         check(found.isPresent(), "Table '" + id.table() + "' doesn't exist");
         var table = found.orElseThrow();
+        ConfiguredTables.checkIsNot(table);
         var columns = SchemaCatalog.columnsOf(schema, table);
         check(
                 columns.stream().noneMatch(column -> column.type() == SimpleType.COUNTER),

@@ -7,6 +7,7 @@ import io.ringsim.cql.schema.Types;
 import io.ringsim.cql.syntax.CqlText;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.TableId;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
 import java.util.List;
@@ -19,10 +20,24 @@ public final class SchemaCatalog {
     public static final String DROPPED = "dropped/";
 
     private final Schema schema;
+    private final Partitioner partitioner;
     private final ConcurrentSkipListMap<TableId, Table> tables = new ConcurrentSkipListMap<>();
 
-    public SchemaCatalog(Schema schema) {
+    public SchemaCatalog(Schema schema, Partitioner partitioner) {
         this.schema = schema;
+        this.partitioner = partitioner;
+    }
+
+    public Partitioner partitioner() {
+        return partitioner;
+    }
+
+    /** The tables of a keyspace that clients can use, as they see them. */
+    public List<TableDefinition> definitions(String keyspace) {
+        return schema.tables(keyspace).stream()
+                .map(ConfiguredTables::forClients)
+                .filter(table -> !table.columns().isEmpty())
+                .toList();
     }
 
     public Schema schema() {
@@ -46,19 +61,19 @@ public final class SchemaCatalog {
         if (known.isPresent()) {
             return known;
         }
-        var found = schema.table(id).map(definition -> tableOf(schema, definition));
+        var found = schema.table(id).map(ConfiguredTables::forClients).map(this::tableOf);
         found.ifPresent(table -> tables.put(id, table));
         return found;
     }
 
-    private static Table tableOf(Schema schema, TableDefinition definition) {
+    private Table tableOf(TableDefinition definition) {
         var indexes = definition.indexes().stream()
                 .map(index -> new ColumnIndex(
                         IndexChanges.columnOf(index),
                         ColumnIndex.Target.of(index.options().getOrDefault("target", "")),
                         index.kind().equals("CUSTOM")))
                 .toList();
-        return new Table(definition.metadata(), columnsOf(schema, definition), indexes);
+        return new Table(definition.metadata(), columnsOf(schema, definition), indexes, partitioner);
     }
 
     /** When a column of that name was dropped: the first word of what is kept of it. */

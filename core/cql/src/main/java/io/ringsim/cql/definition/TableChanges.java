@@ -100,6 +100,7 @@ final class TableChanges {
             return SchemaChange.NOTHING;
         }
         var table = before.get();
+        ConfiguredTables.checkIsNot(table);
         var columns = new ArrayList<>(SchemaCatalog.columnsOf(schema, table));
         var properties = table.properties();
         var alteration = alter.alteration();

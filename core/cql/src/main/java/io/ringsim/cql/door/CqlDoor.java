@@ -136,8 +136,8 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
     }
 
     private void bind(NodeService first, Node.State state) {
-        var partitioner = state.knowledge().view().ring().partitioner();
-        var moments = new Moments(getContext().getSystem(), state.node().value(), partitioner);
+
+        var moments = new Moments(getContext().getSystem(), state.node().value());
         var bound = connections()
                 .toMat(
                         Sink.foreach(client -> client.handleWith(conversation(client, first, moments), materializer)),

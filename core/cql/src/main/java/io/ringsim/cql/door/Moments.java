@@ -2,7 +2,6 @@ package io.ringsim.cql.door;
 
 import akka.actor.typed.ActorSystem;
 import io.ringsim.cql.term.Scope;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import java.util.UUID;
@@ -14,19 +13,19 @@ public final class Moments implements Scope.Moment {
     private static final long VARIANT = Long.MIN_VALUE;
 
     private final Clock clock;
-    private final Partitioner partitioner;
+
     private final Randomness chance;
     private final long node;
     private long lastMicros;
     private long lastTime;
 
-    public Moments(ActorSystem<?> system, String name, Partitioner partitioner) {
-        this(Clock.of(system), Randomness.of(system, "cql " + name), partitioner);
+    public Moments(ActorSystem<?> system, String name) {
+        this(Clock.of(system), Randomness.of(system, "cql " + name));
     }
 
-    public Moments(Clock clock, Randomness chance, Partitioner partitioner) {
+    public Moments(Clock clock, Randomness chance) {
         this.clock = clock;
-        this.partitioner = partitioner;
+
         this.chance = chance;
         this.node = VARIANT | chance.nextLong() >>> 2;
     }
@@ -52,10 +51,5 @@ public final class Moments implements Scope.Moment {
         lastTime = Math.max(lastTime + 1, now() * 10 + GREGORIAN);
         return new UUID(
                 lastTime << 32 | (lastTime & 0xFFFF_0000_0000L) >>> 16 | 0x1000 | (lastTime >>> 48 & 0x0FFF), node);
-    }
-
-    @Override
-    public Partitioner partitioner() {
-        return partitioner;
     }
 }

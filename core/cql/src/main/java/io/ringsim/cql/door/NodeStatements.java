@@ -43,15 +43,17 @@ public final class NodeStatements {
     public NodeStatements(NodeFacts facts, Node.State state) {
         this.systemTables = new SystemTables(facts);
         this.clusterName = facts.clusterName();
-        this.known = new Known(state, new SchemaCatalog(state.schema()));
+        this.known = new Known(state, catalog(state));
+    }
+
+    private static SchemaCatalog catalog(Node.State state) {
+        return new SchemaCatalog(state.schema(), state.knowledge().view().ring().partitioner());
     }
 
     /** Prepares for this state from now on. */
     public void learn(Node.State state) {
         var before = known;
-        known = new Known(
-                state,
-                before.state().schema().equals(state.schema()) ? before.schema() : new SchemaCatalog(state.schema()));
+        known = new Known(state, before.state().schema().equals(state.schema()) ? before.schema() : catalog(state));
     }
 
     /** The node's last state. */

@@ -29,7 +29,12 @@ public interface Catalog {
     default Table table(QualifiedName name, Optional<String> inUse) {
         var keyspace = keyspaceOf(name, inUse);
         CqlError.check(hasKeyspace(keyspace), "keyspace " + keyspace + " does not exist");
-        return table(keyspace, name.name())
+        var table = table(keyspace, name.name())
                 .orElseThrow(() -> CqlError.invalid("table " + name.name() + " does not exist"));
+        if (table.columns().isEmpty()) {
+            throw CqlError.invalid(
+                    table + " is a super column family or has a custom comparator; CQL does not support these");
+        }
+        return table;
     }
 }

@@ -4,9 +4,11 @@ import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.SimpleType;
+import io.ringsim.data.ComparatorType;
 import io.ringsim.data.CompositeType;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.ring.Partitioner;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
  *
  *  @param metadata as the store knows it
  */
-public record Table(TableMetadata metadata, List<Column> columns, List<ColumnIndex> indexes) {
+public record Table(TableMetadata metadata, List<Column> columns, List<ColumnIndex> indexes, Partitioner partitioner) {
     private static final Comparator<Column> ORDER =
             Comparator.comparing(Column::kind).thenComparing(Column::position).thenComparing(Column::name);
 
@@ -33,8 +35,14 @@ public record Table(TableMetadata metadata, List<Column> columns, List<ColumnInd
     }
 
     /** The order of its rows. */
-    public CompositeType order() {
-        return (CompositeType) metadata.comparator();
+    public ComparatorType order() {
+        return metadata.comparator();
+    }
+
+    public RowNames rowNames() {
+        return order() instanceof CompositeType composite
+                ? new RowNames.Composite(composite)
+                : new RowNames.Single(order());
     }
 
     public List<Column> columns(Kind kind) {

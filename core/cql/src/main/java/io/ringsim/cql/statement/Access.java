@@ -103,9 +103,7 @@ record Access(
 
     /** The clusterings of the rows, in the order of the table; it must name single ones. */
     List<Bytes> clusterings(Scope scope) {
-        return beginnings(scope).stream()
-                .map(parts -> parts.isEmpty() ? Bytes.EMPTY : CompositeType.of(parts))
-                .toList();
+        return beginnings(scope).stream().map(table.rowNames()::of).toList();
     }
 
     /** The values that the clusterings begin with, in the order of the table. */
@@ -114,12 +112,13 @@ record Access(
         return all.size() < 2
                 ? all
                 : all.stream()
-                        .sorted(Comparator.comparing(parts -> CompositeType.of(parts), table.order()))
+                        .sorted(Comparator.comparing(table.rowNames()::of, table.order()))
                         .toList();
     }
 
     /** The rows within a partition, in the order of the table. */
-    List<Slice> slices(Scope scope, CompositeType order) {
+    List<Slice> slices(Scope scope) {
+        var names = table.rowNames();
         if (isOfPartitions()) {
             return List.of(Slice.ALL);
         } else if (!tuples.isEmpty()) {
@@ -131,9 +130,9 @@ record Access(
         }
         return beginnings(scope).stream()
                 .flatMap(parts -> range
-                        .map(between -> order.between(
+                        .map(between -> names.between(
                                 parts, bound(between, between.lower(), scope), bound(between, between.upper(), scope)))
-                        .orElseGet(() -> Optional.of(CompositeType.startingWith(parts)))
+                        .orElseGet(() -> Optional.of(names.startingWith(parts)))
                         .stream())
                 .toList();
     }

@@ -2,13 +2,13 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.answer.CqlError.check;
 
+import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Receiver;
 import io.ringsim.cql.term.Terms;
 import io.ringsim.cql.term.Value;
-import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.CompositeType;
 import io.ringsim.data.Key;
@@ -22,6 +22,15 @@ final class KeyTokens {
     /** The bytes of a key: those of its one part, or of all of them. */
     static Bytes keyOf(List<Bytes> parts) {
         return parts.size() == 1 ? parts.get(0) : CompositeType.of(parts);
+    }
+
+    /** A key with its token. Bytes that the partitioner does not take are an invalid request. */
+    static Key onRing(Table table, Bytes key) {
+        try {
+            return Key.of(table.partitioner(), key);
+        } catch (IllegalArgumentException noToken) {
+            throw CqlError.invalid("Invalid partition key: " + noToken.getMessage());
+        }
     }
 
     static List<Bytes> partsOf(Bytes key, Table table) {
@@ -41,7 +50,8 @@ final class KeyTokens {
                     arguments.get(i),
                     new Receiver("arg" + i + "(system.token)", columns.get(i).type())));
         }
-        return Expression.of(SimpleType.BIGINT, scope -> {
+        var tokens = TokenType.of(table.partitioner());
+        return Expression.of(tokens.type(), scope -> {
             var values = new ArrayList<Bytes>();
             for (var part : parts) {
                 var value = part.compute(scope);
@@ -50,8 +60,7 @@ final class KeyTokens {
                 }
                 values.add(value.bytes());
             }
-            var token = Key.of(scope.moment().partitioner(), keyOf(values)).token();
-            return Value.of(Bytes.ofLong(Long.parseLong(token.toString())));
+            return Value.of(tokens.value(onRing(table, keyOf(values)).token()));
         });
     }
 }

@@ -80,7 +80,7 @@ record Modification(
         return access.keys(request.scope()).stream()
                 .map(bytes -> {
                     check(!bytes.isEmpty(), "Key may not be empty");
-                    return Key.of(request.moment().partitioner(), bytes);
+                    return KeyTokens.onRing(table, bytes);
                 })
                 .toList();
     }
@@ -180,7 +180,7 @@ record Modification(
                             .map(clustering -> Row.deleted(clustering, deletion))
                             .toList());
         }
-        var ranges = access.slices(scope, table.order()).stream()
+        var ranges = access.slices(scope).stream()
                 .map(slice -> new RangeTombstone(slice, deletion))
                 .toList();
         return Partition.of(key, Deletion.LIVE, Row.empty(Bytes.EMPTY), List.of(), ranges);

@@ -8,7 +8,6 @@ import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
-import io.ringsim.data.CompositeType;
 import io.ringsim.data.Partition;
 import io.ringsim.data.Row;
 import java.util.List;
@@ -32,7 +31,7 @@ final class RowScope implements Scope {
     }
 
     static RowScope of(Scope request, long nowSeconds, Table table, Partition partition, Row row) {
-        var clustering = row.clustering().isEmpty() ? List.<Bytes>of() : CompositeType.split(row.clustering());
+        var clustering = table.rowNames().split(row.clustering());
         var key = KeyTokens.partsOf(partition.key().bytes(), table);
         return new RowScope(request, nowSeconds, key, clustering, partition.staticRow(), row);
     }

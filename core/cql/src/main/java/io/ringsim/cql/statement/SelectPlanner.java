@@ -126,15 +126,20 @@ final class SelectPlanner {
                 filters.add(row -> restriction.accepts(row.column(restriction.column()), row));
             }
         }
-        where.token().filter(token -> access.hasKeys()).ifPresent(token -> {
-            var own = KeyTokens.of(
-                    table,
-                    new Terms(values.types(), variables, columnsOnly()),
-                    table.partitionKey().stream()
-                            .map(column -> (Term) new Term.ColumnOf(column.name()))
-                            .toList());
-            filters.add(row -> token.accepts(own.compute(row), row));
-        });
+        where.token()
+                .filter(token -> access.hasKeys() || table.partitioner().preservesOrder())
+                .ifPresent(token -> {
+                    var own = KeyTokens.of(
+                            table,
+                            new Terms(values.types(), variables, columnsOnly()),
+                            table.partitionKey().stream()
+                                    .map(column -> (Term) new Term.ColumnOf(column.name()))
+                                    .toList());
+                    filters.add(row -> access.hasKeys()
+                            ? token.accepts(own.compute(row), row)
+                            : TokenBounds.of(table.partitioner(), Optional.of(token), row)
+                                    .contains(own.compute(row).bytes()));
+                });
         return filters;
     }
 

@@ -8,7 +8,6 @@ import io.ringsim.cql.term.Scope;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
-import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
@@ -85,9 +84,9 @@ final class SelectRun {
             return done(false);
         }
         if (!plan.access().hasKeys()) {
-            return TokenBounds.of(plan.where().token(), scope)
-                    .map(range -> RangeQuery.all(
-                                    plan.table().id(), request.moment().partitioner(), chunk())
+            return TokenBounds.of(plan.table().partitioner(), plan.where().token(), scope)
+                    .range()
+                    .map(range -> RangeQuery.all(plan.table().id(), plan.table().partitioner(), chunk())
                             .within(range))
                     .map(query -> place.map(last -> query.from(placeIn(last))).orElse(query))
                     .map(this::read)
@@ -110,14 +109,14 @@ final class SelectRun {
 
     private RangeQuery.Place placeIn(Place last) {
         return new RangeQuery.Place(
-                Key.of(request.moment().partitioner(), last.key()), last.clustering(), Math.max(1, inPartition));
+                KeyTokens.onRing(plan.table(), last.key()), last.clustering(), Math.max(1, inPartition));
     }
 
     private void queryPartitions() {
-        var slices = plan.access().slices(scope, plan.table().order());
+        var slices = plan.access().slices(scope);
         for (var bytes : slices.isEmpty() ? List.<Bytes>of() : plan.access().keys(scope)) {
             check(!bytes.isEmpty(), "Key may not be empty");
-            var key = Key.of(request.moment().partitioner(), bytes);
+            var key = KeyTokens.onRing(plan.table(), bytes);
             partitions.add(new PartitionQuery(
                     plan.table().id(), key, slices, List.of(), plan.isReversed(), Integer.MAX_VALUE));
         }

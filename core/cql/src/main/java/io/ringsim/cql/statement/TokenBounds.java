@@ -1,36 +1,64 @@
 package io.ringsim.cql.statement;
 
 import io.ringsim.cql.term.Scope;
+import io.ringsim.data.Bytes;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import java.util.Optional;
 
-/** The tokens that a WHERE asks for, as a range of the ring. Only numbers can be asked for. */
-final class TokenBounds {
-    private TokenBounds() {}
+/**
+ * The tokens that a WHERE asks for. An upper bound that is the minimum token means the end of the ring: that is how drivers write the
+ * last range of a full scan.
+ */
+record TokenBounds(Partitioner partitioner, End lower, End upper) {
 
-    /** Nothing when there can be no such token. */
-    static Optional<TokenRange> of(Optional<Restriction> token, Scope scope) {
-        long left = Long.MIN_VALUE;
-        long right = Long.MAX_VALUE;
-        if (token.isPresent() && !token.get().isRange()) {
-            right = token.get().values(scope).first().longAt(0);
-            left = right - 1;
-        } else if (token.isPresent()) {
-            var restriction = token.get();
-            var lower = restriction.lower();
-            var upper = restriction.upper();
-            left = lower.map(bound -> below(restriction.value(bound, scope).longAt(0), bound.isInclusive()))
-                    .orElse(left);
-            right = upper.map(bound -> below(restriction.value(bound, scope).longAt(0), !bound.isInclusive()))
-                    .orElse(right);
+    private record End(Token token, boolean isInclusive) {}
+
+    static TokenBounds of(Partitioner partitioner, Optional<Restriction> restriction, Scope scope) {
+        var open = new End(partitioner.minimum(), true);
+        if (restriction.isEmpty()) {
+            return new TokenBounds(partitioner, open, open);
         }
-        return left < right
-                ? Optional.of(new TokenRange(new Token.LongToken(left), new Token.LongToken(right)))
-                : Optional.empty();
+        var asked = restriction.get();
+        if (!asked.isRange()) {
+            var only = end(partitioner, asked.values(scope).first(), true);
+            return new TokenBounds(partitioner, only, only);
+        }
+        return new TokenBounds(
+                partitioner,
+                asked.lower()
+                        .map(bound -> end(partitioner, asked.value(bound, scope), bound.isInclusive()))
+                        .orElse(open),
+                asked.upper()
+                        .map(bound -> end(partitioner, asked.value(bound, scope), bound.isInclusive()))
+                        .orElse(open));
     }
 
-    private static long below(long token, boolean isBefore) {
-        return isBefore && token > Long.MIN_VALUE ? token - 1 : token;
+    private static End end(Partitioner partitioner, Bytes value, boolean isInclusive) {
+        return new End(
+                value.isEmpty()
+                        ? partitioner.minimum()
+                        : TokenType.of(partitioner).token(value),
+                isInclusive);
+    }
+
+    /** The range to read; nothing when there can be no such token. It may hold more than is asked for if the partitioner keeps the order of keys. */
+    Optional<TokenRange> range() {
+        var type = TokenType.of(partitioner);
+        var left = lower.isInclusive() && !lower.token().isMinimum() ? type.below(lower.token()) : lower.token();
+        if (upper.token().isMinimum()) {
+            return Optional.of(new TokenRange(left, upper.token()));
+        }
+        var right = upper.isInclusive() || partitioner.preservesOrder() ? upper.token() : type.below(upper.token());
+        return left.compareTo(right) < 0 ? Optional.of(new TokenRange(left, right)) : Optional.empty();
+    }
+
+    /** Whether a value of {@code token(...)} is asked for. */
+    boolean contains(Bytes value) {
+        var token = TokenType.of(partitioner).token(value);
+        int above = token.compareTo(lower.token());
+        int below = upper.token().isMinimum() ? 1 : upper.token().compareTo(token);
+        return (above > 0 || (above == 0 && lower.isInclusive())) && (below > 0 || (below == 0 && upper.isInclusive()));
     }
 }

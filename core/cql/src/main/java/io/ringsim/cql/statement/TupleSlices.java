@@ -61,7 +61,7 @@ final class TupleSlices {
         } else if (upper.filter(end -> end.values().size() == next).isPresent()) {
             addWithin(prefix, upper.get(), lower, Optional.empty());
         } else if (lower.isEmpty() && upper.isEmpty()) {
-            slices.add(CompositeType.startingWith(prefix));
+            slices.add(table.rowNames().startingWith(prefix));
         } else {
             addFrom(prefix, lower, upper, next);
         }
@@ -84,7 +84,7 @@ final class TupleSlices {
             add(with(prefix, low.orElseThrow()), lower, upper);
         } else if (order < 0) {
             low.ifPresent(value -> add(with(prefix, value), lower, Optional.empty()));
-            table.order()
+            table.rowNames()
                     .between(prefix, low.map(TupleSlices::open), high.map(TupleSlices::open))
                     .ifPresent(slices::add);
             high.ifPresent(value -> add(with(prefix, value), Optional.empty(), upper));

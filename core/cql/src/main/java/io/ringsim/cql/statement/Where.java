@@ -228,7 +228,12 @@ final class Where {
         check(
                 relation.columns().equals(key),
                 "The token function arguments must be in the partition key order: " + String.join(", ", key));
-        var column = new Column("partition key token", Kind.PARTITION_KEY, 0, false, SimpleType.BIGINT);
+        var column = new Column(
+                "partition key token",
+                Kind.PARTITION_KEY,
+                0,
+                false,
+                TokenType.of(table.partitioner()).type());
         var next = compare(column, relation.comparison(), terms.of(relation.value(), Receiver.of(column)));
         rules.addToken();
         token = Optional.of(

@@ -63,7 +63,7 @@ public final class Describing {
         return Value.of(Bytes.utf8(text));
     }
 
-    private static Answer cluster(String clusterName, SortedMap<String, String> owners) {
+    private Answer cluster(String clusterName, SortedMap<String, String> owners) {
         CqlType ownership = new MapType(SimpleType.TEXT, new ListType(SimpleType.TEXT, true), true);
         var columns = List.of(
                 new ResultColumn(TABLE, "cluster", SimpleType.TEXT),
@@ -75,7 +75,7 @@ public final class Describing {
                 parts.addAll(List.of(Bytes.utf8(token), Elements.toCollection(List.of(Bytes.utf8(owner)), 1))));
         var row = List.of(
                 text(clusterName),
-                text("Murmur3Partitioner"),
+                text(catalog.partitioner().name()),
                 text("DynamicEndpointSnitch"),
                 Value.of(Elements.toCollection(parts, 2)));
         return RowsAnswer.of(columns, List.of(row), Optional.empty(), List.of());
@@ -111,7 +111,7 @@ public final class Describing {
     }
 
     private List<TableDefinition> tables(String keyspace) {
-        return catalog.schema().tables(keyspace);
+        return catalog.definitions(keyspace);
     }
 
     private void describe(Statement.Describe describe) {
@@ -136,7 +136,9 @@ public final class Describing {
                 .orElseThrow(() -> CqlError.invalid("No keyspace specified and no current keyspace"));
         boolean isAny = describe.what().equals("any");
         if (isAny || describe.what().equals("table")) {
-            catalog.schema().table(new TableId(keyspace, name.name())).ifPresent(this::table);
+            tables(keyspace).stream()
+                    .filter(table -> table.metadata().id().table().equals(name.name()))
+                    .forEach(this::table);
         }
         if (isAny || describe.what().equals("index")) {
             tables(keyspace).forEach(table -> indexes(table, name.name()));

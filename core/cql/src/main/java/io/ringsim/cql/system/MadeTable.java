@@ -18,7 +18,6 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Liveness;
 import io.ringsim.data.Partition;
 import io.ringsim.data.Row;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,7 +89,7 @@ final class MadeTable {
         var partitions = new ArrayList<Partition>();
         rows.forEach((bytes, those) -> {
             those.sort((one, other) -> table.order().compare(one.clustering(), other.clustering()));
-            var key = isStored ? Key.of(Partitioner.MURMUR3, bytes) : new Key(new Token.LongToken(0), bytes);
+            var key = isStored ? Key.of(table.partitioner(), bytes) : new Key(new Token.LongToken(0), bytes);
             partitions.add(Partition.of(key, those));
         });
         partitions.sort(Comparator.comparing(Partition::key));

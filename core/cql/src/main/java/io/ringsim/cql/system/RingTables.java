@@ -64,7 +64,10 @@ final class RingTables {
         row.put("cql_version", "3.4.7");
         row.put("gossip_generation", member.generation());
         row.put("native_protocol_version", "5");
-        row.put("partitioner", "org.apache.cassandra.dht.Murmur3Partitioner");
+        row.put(
+                "partitioner",
+                "org.apache.cassandra.dht."
+                        + node.knowledge().view().ring().partitioner().name());
         row.put("rpc_address", host);
         row.put("rpc_port", address.getPort());
         for (var kind : new String[] {"broadcast", "listen"}) {

@@ -51,9 +51,7 @@ final class SchemaTables {
             } else if (table.equals("types")) {
                 catalog.userTypes(name).forEach(type -> rows.add(type(type)));
             } else {
-                catalog.schema().tables(name).stream()
-                        .filter(definition -> !definition.columns().isEmpty()) // configured for actors, who need none
-                        .forEach(definition -> fill(table, definition, rows));
+                catalog.definitions(name).forEach(definition -> fill(table, definition, rows));
             }
         }
     }

@@ -12,6 +12,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.node.Node;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,7 +51,8 @@ public final class SystemTables {
     private static Table read(TableId id, String text) {
         var create = (Statement.CreateTable) CqlText.read(text);
         var columns = TableColumns.of(create, new Types(id.keyspace(), name -> Optional.empty()));
-        return new Table(TableMetadata.standard(id, TableColumns.orderOf(columns)), columns, List.of());
+        return new Table(
+                TableMetadata.standard(id, TableColumns.orderOf(columns)), columns, List.of(), Partitioner.MURMUR3);
     }
 
     private static String text() {

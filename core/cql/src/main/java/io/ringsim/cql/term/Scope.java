@@ -1,7 +1,6 @@
 package io.ringsim.cql.term;
 
 import io.ringsim.cql.schema.Column;
-import io.ringsim.ring.Partitioner;
 import java.util.List;
 import java.util.UUID;
 
@@ -37,8 +36,6 @@ public interface Scope {
 
         /** A UUID of version 1, greater than any before. */
         UUID timeUuid();
-
-        Partitioner partitioner();
     }
 
     /** A request without a row. */
