@@ -22,7 +22,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,12 +105,13 @@ class LivePageTest {
         assertThat(page().errors()).isEmpty();
     }
 
-    @Disabled("on a busy machine the second click on Heal was not seen; the cause is open")
     @Test
     void aClickHurtsNodesAndHealsThem() throws Exception {
         awaitText("#live-whom", "n3");
         page().click("live-go");
         choose("live-whom", "n2");
+        page().evaluate(
+                        "window.places = new Set(); setInterval(() => places.add(document.getElementById('live-heal').offsetTop), 20)");
         page().click("live-restart");
         awaitText("#live-says", "n2 is running.");
         page().click("live-crash");
@@ -132,6 +132,9 @@ class LivePageTest {
         choose("live-from", "");
         page().click("live-cut");
         awaitText("#story", "n2 is cut off from n1, n3");
+        assertThat(page().evaluate("[...places]"))
+                .as("a button that moves is missed")
+                .hasSize(1);
         assertThat(page().errors()).isEmpty();
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Makes a {@link Recording} of the events of a run, also while it goes on. */
 public final class RunRecorder {
@@ -26,6 +27,11 @@ public final class RunRecorder {
 
     /** A load that never comes so far keeps nobody waiting. */
     private static final long PERCENT_SHOWN = 10;
+
+    /** How often clients tell of their requests. */
+    private static final long REQUESTS_MILLIS = 5_000;
+
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     private final List<StateChange> states = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
@@ -38,6 +44,7 @@ public final class RunRecorder {
     private final Map<Key, Talk> talks = new LinkedHashMap<>();
     private final Map<Integer, Key> talksOf = new LinkedHashMap<>();
     private SortedMap<String, String> scenario = new TreeMap<>();
+    private long requestsAt;
 
     /** The next event. */
     public void onEvent(Event event) {
@@ -75,7 +82,7 @@ public final class RunRecorder {
     }
 
     private static boolean isNumber(String text) {
-        return text.matches("\\d{1,18}");
+        return NUMBER.matcher(text).matches();
     }
 
     /** What is no number, as in a file that was damaged, counts as nothing. */
@@ -91,9 +98,18 @@ public final class RunRecorder {
     }
 
     private void onRequests(long at, Event event) {
-        figure(at, "Client requests", "in 5 s", number(event, "succeeded"));
-        figure(at, "Failed requests", "in 5 s", number(event, "failed"));
-        figure(at, "Slowest request", "ms", number(event, "longest_ms"));
+        if (at - requestsAt > 2 * REQUESTS_MILLIS) { // clients that rest tell nothing
+            requests(requestsAt + REQUESTS_MILLIS, 0, 0, 0);
+            requests(at - REQUESTS_MILLIS, 0, 0, 0);
+        }
+        requestsAt = at;
+        requests(at, number(event, "succeeded"), number(event, "failed"), number(event, "longest_ms"));
+    }
+
+    private void requests(long at, long succeeded, long failed, long longestMillis) {
+        figure(at, "Client requests", "in 5 s", succeeded);
+        figure(at, "Failed requests", "in 5 s", failed);
+        figure(at, "Slowest request", "ms", longestMillis);
     }
 
     private void onLoad(long at, Event event) {

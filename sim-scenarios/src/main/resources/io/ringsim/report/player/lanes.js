@@ -61,13 +61,14 @@ export function fitted(text, room, measure = widthOf) {
   return shown;
 }
 
-/** Within its bar, or behind it if the next one leaves room; else only its sign. */
-function inside(text, x, w, y, bad, next) {
+/** Within its bar, or behind or before it where there is room; else only its sign. */
+function inside(text, x, w, y, bad, next, freeFrom = x) {
   const need = (bad ? widthOfBold : widthOf)(text);
   const sign = /^[✔✖]/.exec(text)?.[0] ?? '';
   const put = (what, at) => `<text class="halo${bad ? ' faulty' : ''}" x="${at}" y="${y}">${escape(what)}</text>`;
   if (need + 10 < w) return put(text, x + 6);
   if (x + w + need + 10 < next) return put(text, x + w + 5);
+  if (x - need - 10 > freeFrom) return put(text, x - need - 5);
   return sign && w > 16 ? put(sign, x + 4) : '';
 }
 
@@ -121,7 +122,7 @@ function addOperations(lanes) {
       const next = own[k + 1] ? lanes.x(own[k + 1].start) : lanes.width;
       lanes.out.push(`<g class="bar" data-t="${o.start}"><title>${escape(about)}</title>`
         + `<rect x="${x}" y="${lanes.y}" width="${w}" height="24" rx="4" fill="${paint.faint}" stroke="${good ? paint.soft : paint.fault}"${good ? '' : ' stroke-dasharray="5 3"'}/>`
-        + `${inside(words, x, w, lanes.y + 16, !good, next)}</g>`);
+        + `${inside(words, x, w, lanes.y + 16, !good, next, k ? x : lanes.left)}</g>`);
     });
     lanes.y += 30;
   }

@@ -44,7 +44,7 @@ const SMALL = 6.5;
 /** What comes first when it falls into one millisecond: the cause. */
 const CAUSE = { ring: 0, completed: 1, fault: 2, failed: 3, begun: 4, overAtOnce: 5 };
 
-const NOUNS = { remove: 'removal', replace: 'replacement', resume: 'second try' };
+const NOUNS = { remove: 'removal', replace: 'replacement', resume: 'second try', assassinate: 'assassination' };
 const OUTCOMES = { refused: 'is refused', incomplete: 'leaves data missing', failed: 'fails' };
 
 /** In the order of time; small things are told with what happens in the same second. */
@@ -58,14 +58,22 @@ export function momentsOf(run) {
   run.operations.forEach((operation, i) => tellOperation(run, operation, i, tell));
   run.sessions.forEach((session, i) => tellSession(run, session, i, tell));
   for (const fault of together(run.faults)) tellFault(run, fault, tell);
-  for (const [t, name, detail] of run.violations) {
-    if (!run.operations.some(operation => tellsOf(operation, t, detail))) tell(t, 9.5, `Broken: ${name}`, detail, { fault: true });
-  }
+  tellViolations(run, tell);
   for (const [t, name, detail] of run.unmet ?? []) {
     if (!run.operations.some(operation => tellsOf(operation, t, name))) tell(t, 9.4, `Not met: ${name}`, detail, { fault: true });
   }
   tellEnd(run, tell);
   return merged(told.sort((a, b) => a.t - b.t || !!a.last - !!b.last || a.cause - b.cause || b.weight - a.weight));
+}
+
+/** Each invariant is told once, where it broke first. */
+function tellViolations(run, tell) {
+  const all = run.violations.filter(([t, , detail]) => !run.operations.some(operation => tellsOf(operation, t, detail)));
+  const broken = run.outcome === 'passed' ? 'Broken, as expected' : 'Broken';
+  for (const name of new Set(all.map(([, invariant]) => invariant))) {
+    const [[t, , detail], ...others] = all.filter(([, invariant]) => invariant === name);
+    tell(t, 9.5, `${broken}: ${name}`, others.length ? `${sentence(detail)} And ${others.length} more like it` : detail, { fault: true });
+  }
 }
 
 /** Whether all that is broken is that this operation did not complete. */
@@ -143,7 +151,8 @@ function tellFault(run, fault, tell) {
   tell(fault.start, 7, begins, means || '', { fault: true, cause: CAUSE.fault, session: hit < 0 ? undefined : hit });
   if (fault.kind === 'crash') tellNoticing(run, fault, tell);
   if (fault.end > fault.start && isBack) {
-    tell(fault.end, isCut(fault) ? 6 : 5.5, ends, hit >= 0 && fault.kind === 'partition' ? 'Their stream goes on when TCP tries again' : '');
+    const weight = run.live ? SMALL : isCut(fault) ? 6 : 5.5; // whoever ended it by a click looks for its sentence
+    tell(fault.end, weight, ends, hit >= 0 && fault.kind === 'partition' ? 'Their stream goes on when TCP tries again' : '');
   }
 }
 

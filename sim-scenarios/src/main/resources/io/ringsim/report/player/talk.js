@@ -5,6 +5,7 @@ import { faultNote } from './faults.js';
 /** The messages of a stream, or of all streams of a node, as a sequence diagram. */
 
 const ROW = 31;
+const LINE = 16;
 const TIMES = 88;
 const LIVES_SHOWN = 5;
 const ROWS_SHOWN = 400;
@@ -15,7 +16,7 @@ const WORDS = {
   File: (count, bytes) => `${count > 1 ? `${count} files` : 'File'}, ${size(bytes)}`,
   Received: count => count > 1 ? `${count} received` : 'Received',
   Retry: () => 'Retry: file is corrupt',
-  SessionFailed: (count, bytes, text) => text || 'Session failed',
+  SessionFailed: () => 'Session failed',
 };
 const worded = (kind, count, bytes, text) => WORDS[kind]?.(count, bytes, text) ?? (text ? `${kind}: ${text}` : kind);
 
@@ -50,15 +51,22 @@ export function talkOf(run, chosen, paint, width) {
   const lives = heard.slice(0, LIVES_SHOWN).sort((a, b) => run.index.get(a) - run.index.get(b));
   const rows = rowsOf(run, own, lives);
   const x = id => TIMES + 34 + (width - TIMES - 76) * lives.indexOf(id) / Math.max(1, lives.length - 1);
-  const height = 10 + rows.length * ROW;
+  const [left, right] = [x(lives[0]) - 30, x(lives.at(-1)) + 30];
+  let bottom = 4;
+  for (const row of rows) {
+    row.lines = row.note ? wrapped(row.note, right - left - 16) : [row.words];
+    row.y = bottom;
+    bottom += ROW + (row.lines.length - 1) * LINE;
+  }
+  const height = bottom + 6;
   const lines = lives.map(id => `<line x1="${x(id)}" x2="${x(id)}" y1="0" y2="${height}" stroke="${paint.hue(run, run.index.get(id))}" stroke-width="4"/>`);
   let last = '';
   const drawn = rows.map((row, k) => {
-    const y = 4 + k * ROW;
+    const { y } = row;
     const time = clock(row.t, true);
     const stamp = time === last ? '' : `<text class="soft" x="${TIMES - 10}" y="${y + 20}" text-anchor="end">${time}</text>`;
     last = time;
-    const body = row.note ? note(row, y, x(lives[0]) - 12, x(lives.at(-1)) + 12, paint) : arrow(row, y, x(row.from), x(row.to), paint);
+    const body = row.note ? note(row, y, left, right, paint) : arrow(row, y, x(row.from), x(row.to), paint);
     return `<g class="row" data-t="${row.t}" data-k="${k}"><rect class="hit" x="0" y="${y}" width="${TIMES - 4}" height="${ROW}" fill="transparent"/>${stamp}${body}</g>`;
   });
   const more = heard.length > lives.length ? `<p class="soft">With ${list(lives)}; ${heard.length - lives.length} more are left out.</p>` : '';
@@ -79,8 +87,18 @@ function head(run, id, x, paint) {
 }
 
 function note(row, y, from, to, paint) {
-  return `<title>${escape(row.note)}</title><rect x="${from}" y="${y + 3}" width="${to - from}" height="${ROW - 6}" rx="4" fill="${paint.panel}" stroke="${paint.fault}"/>`
-    + `<text class="faulty" x="${(from + to) / 2}" y="${y + 20}" text-anchor="middle">${escape(fitted(row.note, to - from - 16, bold))}</text>`;
+  return `<title>${escape(row.note)}</title><rect x="${from}" y="${y + 3}" width="${to - from}" height="${ROW - 6 + (row.lines.length - 1) * LINE}" rx="4" fill="${paint.panel}" stroke="${paint.fault}"/>`
+    + row.lines.map((line, i) => `<text class="faulty" x="${(from + to) / 2}" y="${y + 20 + i * LINE}" text-anchor="middle">${escape(line)}</text>`).join('');
+}
+
+/** A text in as many lines as it needs. */
+function wrapped(text, room) {
+  const lines = [];
+  for (const word of text.split(' ')) {
+    if (lines.length && bold(`${lines.at(-1)} ${word}`) <= room) lines[lines.length - 1] += ` ${word}`;
+    else lines.push(fitted(word, room, bold));
+  }
+  return lines;
 }
 
 function arrow(row, y, from, to, paint) {
