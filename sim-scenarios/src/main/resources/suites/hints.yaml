@@ -1,7 +1,7 @@
 # What a node missed while it was down is kept by the nodes that wrote it. One of those leaves before it can deliver.
 ringsim: 1
 name: hints
-description: A node is down, and another that keeps writes for it leaves the ring; then the first comes back.
+description: A node is down, and another that keeps writes for it leaves the ring, a third restarts; then the first comes back.
 profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
@@ -26,6 +26,7 @@ workload:
 timeline:
   - { at: 10s, fault: crash, node: n3, restart_after: 50s }
   - { at: 25s, do: decommission, node: n4 }
+  - { at: 52s, fault: crash, node: n1, restart_after: 2s }
 expect:
   - { operation: decommission n4, outcome: completed }
   - { acknowledged_writes_lost: 0 }

@@ -20,7 +20,7 @@ model:
 workload:
   clients: 4
   rate: 8/s
-  mix: { writes: 50%, deletes: 15%, batches: 10% }
+  mix: { writes: 50%, deletes: 15%, batches: 10%, scans: 50% }
   keys: { count: 60, spread: zipf }
   value: 30B
   for: 90s

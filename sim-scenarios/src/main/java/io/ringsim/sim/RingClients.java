@@ -1,6 +1,7 @@
 package io.ringsim.sim;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.ring.NodeId;
 import io.ringsim.workload.Anomaly;
 import io.ringsim.workload.Attempt;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The clients of a simulated ring as its driver handles them. They write and read until they are told to finish. */
 public final class RingClients {
+    /** A client that gives up sooner cannot tell whether the node would have answered. */
+    private static final Duration LONGEST_TIMEOUT =
+            CoordinatorSettings.defaults().rangeRequestTimeout();
+
     private final Workload workload;
     private final TableRequests table;
     private final Function<RingClients, History> history;
@@ -89,6 +94,7 @@ public final class RingClients {
     public List<String> unanswered() {
         return history().attempts().stream()
                 .filter(attempt -> attempt.result() == Attempt.Silence.INSTANCE && !isExcused(attempt))
+                .filter(attempt -> attempt.ended().minus(attempt.began()).compareTo(LONGEST_TIMEOUT) > 0)
                 .map(attempt -> attempt.through() + " never answered what client " + attempt.client() + " asked at "
                         + attempt.began())
                 .toList();

@@ -240,6 +240,7 @@ public final class SimulatedRing implements AutoCloseable {
 
     private void onEnded(SimulatedNode node, String how) {
         workloads.crashed(node.id());
+        streams.processEnded(node.id());
         operations.gone(node, how);
     }
 

@@ -2,13 +2,16 @@ package io.ringsim.sim;
 
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The results of all stream sessions, as reported by each of their two ends. */
 public final class StreamLedger {
@@ -17,8 +20,31 @@ public final class StreamLedger {
 
     private final List<Entry> entries = new ArrayList<>();
 
+    /** The sessions that are prepared and have not ended, for each node. */
+    private final SortedMap<NodeId, SortedSet<String>> open = new TreeMap<>();
+
+    /** The sessions of which one end never reported, since its process ended first. */
+    private final SortedSet<String> cutShort = new TreeSet<>();
+
+    void processEnded(NodeId node) {
+        cutShort.addAll(openAt(node));
+        open.remove(node);
+    }
+
+    private SortedSet<String> openAt(NodeId node) {
+        return open.computeIfAbsent(node, any -> new TreeSet<>());
+    }
+
+    private static String session(String plan, NodeId node, NodeId peer) {
+        return plan + " between " + (node.compareTo(peer) < 0 ? node + " and " + peer : peer + " and " + node);
+    }
+
     void add(Node.Streamed streamed) {
-        if (streamed.event() instanceof SessionEnded ended) {
+        var node = streamed.node();
+        if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
+            openAt(node).add(session(prepared.plan(), node, prepared.peer()));
+        } else if (streamed.event() instanceof SessionEnded ended) {
+            openAt(node).remove(session(ended.plan(), node, ended.result().peer()));
             entries.add(new Entry(ended.plan(), streamed.node(), ended.result()));
         }
     }
@@ -43,16 +69,15 @@ public final class StreamLedger {
                 .sum();
     }
 
-    /** The sessions that contradict themselves: completed by both ends with different bytes, or with one end only. */
+    /** The sessions that contradict themselves: completed by both ends with different bytes, or with one end only though the other did not crash. */
     public List<String> contradictions() {
         var ends = new TreeMap<String, List<Entry>>();
         for (var entry : entries) {
-            var pair = entry.node().compareTo(entry.result().peer()) < 0
-                    ? entry.node() + " and " + entry.result().peer()
-                    : entry.result().peer() + " and " + entry.node();
-            ends.computeIfAbsent(entry.plan() + " between " + pair, any -> new ArrayList<>())
+            ends.computeIfAbsent(
+                            session(entry.plan(), entry.node(), entry.result().peer()), any -> new ArrayList<>())
                     .add(entry);
         }
+        ends.keySet().removeAll(cutShort);
         return contradictions(ends);
     }
 

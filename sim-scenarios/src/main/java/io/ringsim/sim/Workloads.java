@@ -105,13 +105,14 @@ final class Workloads {
 
     /** The running members, which clients find by themselves. */
     private List<Contact> contacts() {
-        return ring.nodes().stream()
+        var serving = ring.nodes().stream()
                 .filter(node -> node.isRunning() && SERVING.contains(node.mode()))
-                .map(this::contact)
                 .toList();
+        var members = serving.stream().map(SimulatedNode::id).toList();
+        return serving.stream().map(node -> contact(node, members)).toList();
     }
 
-    private Contact contact(SimulatedNode node) {
+    private Contact contact(SimulatedNode node, List<NodeId> members) {
         var known = news.of(node.id());
         return new Contact(
                 node.id(),
@@ -119,6 +120,7 @@ final class Workloads {
                 node.process(),
                 known.view(),
                 known.changes(),
+                members,
                 node.clockAhead());
     }
 

@@ -8,13 +8,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.coordinator.RequestWatch;
-import io.ringsim.ring.RingView;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.workload.Attempt.Open;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     /** The other writes of the batch that is open. */
     private final List<Attempt> together = new ArrayList<>();
 
-    private @Nullable RingView view;
+    private @Nullable Contact asked;
 
     private Client(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         super(context);
@@ -128,7 +128,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     }
 
     private Behavior<Command> ask(WorkloadRequest request, Contact contact) {
-        view = contact.view();
+        asked = contact;
         open = attempt(setup.number(), request, contact);
         together.clear();
         if (request instanceof WorkloadRequest.Write write) {
@@ -165,6 +165,12 @@ final class Client extends AbstractBehavior<Client.Command> {
         if (answered.line() != lines || open == null) {
             return this;
         }
+        var nextPage = setup.table().nextPage(open.request(), answered.outcome(), line);
+        if (nextPage.isPresent()) {
+            Objects.requireNonNull(asked).actor().tell(nextPage.get());
+            timers.startSingleTimer(TimedOut.INSTANCE, setup.timeout());
+            return this;
+        }
         timers.cancel(TimedOut.INSTANCE);
         return ended(
                 open,
@@ -187,6 +193,7 @@ final class Client extends AbstractBehavior<Client.Command> {
 
     private Behavior<Command> ended(Attempt attempt, Attempt.Result result) {
         open = null;
+        var view = Objects.requireNonNull(asked).view();
         setup.clients().tell(new Clients.Ended(attempt.ended(now(), result), view));
         together.forEach(other -> setup.clients().tell(new Clients.Ended(other.ended(now(), result), view)));
         return isFinishing ? Behaviors.stopped() : goOn(attempt.request(), result.isSuccess());

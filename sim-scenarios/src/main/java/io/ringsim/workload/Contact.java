@@ -5,12 +5,14 @@ import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * A node that clients can ask.
  *
  * @param view the ring as the node knows it
  * @param changes how many changes of the ring it has heard of
+ * @param members the nodes that really serve now
  * @param clockAhead by how much its clock is ahead of the true time
  */
 public record Contact(
@@ -19,4 +21,10 @@ public record Contact(
         ActorRef<Node.Command> actor,
         RingView view,
         int changes,
-        Duration clockAhead) {}
+        List<NodeId> members,
+        Duration clockAhead) {
+    /** The members of which the node knows nothing, not even that they join. */
+    List<NodeId> unheardOf() {
+        return members.stream().filter(member -> !view.knows(member)).toList();
+    }
+}

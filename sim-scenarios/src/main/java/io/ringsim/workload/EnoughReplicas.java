@@ -31,7 +31,9 @@ record EnoughReplicas(ReplicationStrategy replication) {
         }
         return attempt.result() instanceof Acknowledged
                 ? judge(attempt, key, view.ring(), false)
-                        .or(() -> NaiveReplicas.after(view).flatMap(after -> judge(attempt, key, after, true)))
+                        .or(() -> NaiveReplicas.after(view)
+                                .filter(after -> count(after, key) >= count(view.ring(), key))
+                                .flatMap(after -> judge(attempt, key, after, true)))
                 : Optional.empty();
     }
 
@@ -45,6 +47,11 @@ record EnoughReplicas(ReplicationStrategy replication) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Where fewer replicas remain, reads ask a larger part of them; writes need not. */
+    private int count(TokenRing ring, Key key) {
+        return NaiveReplicas.of(replication, ring, key.token()).size();
     }
 
     /** The replicas that count, by datacenter where the level asks for some of each. */

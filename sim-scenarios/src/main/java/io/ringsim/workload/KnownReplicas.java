@@ -8,10 +8,17 @@ import java.util.List;
  *
  * @param changes how many changes of the ring the node had heard of
  * @param nodes for a write also those that are about to become replicas
+ * @param unheardOf members of the ring that the node did not know at all, not even as joining
  */
-record KnownReplicas(int changes, List<NodeId> nodes) {
+record KnownReplicas(int changes, List<NodeId> nodes, List<NodeId> unheardOf) {
     KnownReplicas {
         nodes = List.copyOf(nodes);
+        unheardOf = List.copyOf(unheardOf);
+    }
+
+    /** As a node knows them that has heard of every member. */
+    KnownReplicas(int changes, List<NodeId> nodes) {
+        this(changes, nodes, List.of());
     }
 
     /**
@@ -20,5 +27,13 @@ record KnownReplicas(int changes, List<NodeId> nodes) {
      */
     boolean areOlderThan(KnownReplicas others) {
         return changes < others.changes && !others.nodes.containsAll(nodes);
+    }
+
+    /**
+     * Whether the node did not know one of the others' replicas at all. In Cassandra a node that was cut off forgets a joiner, and
+     * does not listen to news of it for a minute.
+     */
+    boolean lackOneOf(KnownReplicas others) {
+        return others.nodes.stream().anyMatch(unheardOf::contains);
     }
 }

@@ -118,8 +118,13 @@ final class Register {
         for (var entry : certain.entrySet()) {
             var known = entry.getValue();
             int common = overlap.of(entry.getKey(), reach(read));
-            if (common > 0 && read.known().areOlderThan(known.proof().known())) {
+            if (common > 0
+                    && (read.known().areOlderThan(known.proof().known())
+                            || read.known().lackOneOf(known.proof().known()))) {
                 weak = later(weak, known.forgottenBy(OLD_NEWS.formatted(read.through())));
+            } else if (common > 0 && known.proof().known().lackOneOf(read.known())) {
+                weak = later(
+                        weak, known.forgottenBy(OLD_NEWS.formatted(known.proof().through())));
             } else if (common > 0) {
                 weak = later(weak, known);
                 firm = common > known.forgotten() ? later(firm, known) : firm;

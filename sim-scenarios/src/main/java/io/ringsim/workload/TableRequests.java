@@ -52,7 +52,9 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
     private static final String MARK = "write ";
     private static final int WAYS_TO_DELETE = 4;
     private static final int WAYS_TO_READ = 5;
-    private static final int PAGE_ROWS = 1_000;
+
+    /** The sizes of the pages of range reads, in keys. */
+    private static final List<Integer> PAGE_KEYS = List.of(2, 5, 300);
 
     public TableRequests {
         keys = List.copyOf(keys);
@@ -103,8 +105,24 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
         }
         var range = new TokenRange(keys.get(read.from().getAsInt()).token(), key.token());
         var query = new RangeQuery(
-                table, range, Optional.empty(), List.of(ALL_NAMES), List.of(), Integer.MAX_VALUE, PAGE_ROWS);
+                table,
+                range,
+                Optional.empty(),
+                List.of(ALL_NAMES),
+                List.of(),
+                Integer.MAX_VALUE,
+                NAMES.size() * PAGE_KEYS.get((int) (read.number() % PAGE_KEYS.size())));
         return new ClientCommand.ReadRange(query, read.level(), replyTo);
+    }
+
+    /** The request for the next page, if a range read has not come to its key yet. */
+    Optional<Node.Command> nextPage(
+            WorkloadRequest request, RequestWatch.Outcome outcome, ActorRef<RequestWatch.Outcome> replyTo) {
+        if (outcome instanceof ReadOutcome.Page page
+                && find(keys.get(request.key()), page).isEmpty()) {
+            return page.next().map(query -> new ClientCommand.ReadRange(query, request.level(), replyTo));
+        }
+        return Optional.empty();
     }
 
     /** A query for the rows that have the value. There are several ways to ask for the same. */
@@ -124,7 +142,8 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
                 contact.changes(),
                 request instanceof Write
                         ? contact.view().writeTargets(replication, token)
-                        : replication.replicas(contact.view().ring(), token));
+                        : replication.replicas(contact.view().ring(), token),
+                contact.unheardOf());
     }
 
     /** A deletion is one of the partition, of the rows, of all between two of them, or of the values. To a reader all look the same. */
@@ -183,7 +202,8 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
             return new Found(number(found.partition(), nowSeconds), found.replicas());
         }
         if (outcome instanceof ReadOutcome.Page page) {
-            return found(keys.get(request.key()), page, nowSeconds);
+            var partition = find(keys.get(request.key()), page);
+            return new Found(partition.map(any -> number(any, nowSeconds)).orElse(Found.NOTHING), page.replicas());
         }
         boolean isPart = request instanceof Write write && !write.together().isEmpty(); // others may have been sent
         return !isPart && (outcome instanceof Unavailable || outcome instanceof NotCoordinated)
@@ -191,12 +211,8 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
                 : new Attempt.Unsure(outcome.toString());
     }
 
-    private Attempt.Result found(Key key, ReadOutcome.Page page, long nowSeconds) {
-        var partition =
-                page.partitions().stream().filter(any -> any.key().equals(key)).findFirst();
-        return partition.isEmpty() && page.next().isPresent()
-                ? new Attempt.Unsure("the page ended before the key")
-                : new Found(partition.map(any -> number(any, nowSeconds)).orElse(Found.NOTHING), page.replicas());
+    private static Optional<Partition> find(Key key, ReadOutcome.Page page) {
+        return page.partitions().stream().filter(any -> any.key().equals(key)).findFirst();
     }
 
     /** The number of the write whose value is there, {@link Found#NOTHING} or {@link Found#UNKNOWN}. */

@@ -20,15 +20,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Nodes are operated while clients write and read at QUORUM, and while another node crashes or is cut off for a moment. An operation
  * that fails is asked for again. In the end all replicas are repaired, and are the same then. More seeds: {@code -Dringsim.seeds=1..1000}.
  */
+@Tag("seeds")
 class OperationsUnderWritesTest {
-    private static final int SEEDS = 2;
+    private static final int SEEDS = 20;
     private static final int TRIES = 20;
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration MOMENT = Duration.ofSeconds(8);
@@ -55,22 +58,34 @@ class OperationsUnderWritesTest {
     void nothingAcknowledgedIsLost(String operation) {
         var failures = new ArrayList<String>(); // of many seeds it is good to know all that fail
         for (long seed : Seeds.upTo(SEEDS)) {
-            var settings = RingSettings.defaults()
-                    .with(SyncMode.batch())
-                    .with(seed % 2 == 0 ? MembershipKind.CLUSTER : MembershipKind.GOSSIP)
-                    .with(OPERATIONS);
-            try (var ring = SimulatedRing.of(5)
-                    .tokens(1)
-                    .rows(60, 100)
-                    .seed(seed)
-                    .settings(settings)
-                    .start()) {
-                new Trial(ring, operation, seed).run();
+            try {
+                losesNothing(operation, seed);
             } catch (AssertionError failed) {
                 failures.add(operation + " with seed " + seed + ": " + failed.getMessage());
             }
         }
         assertThat(failures).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "move, 313", // a source crashed after its last file, before it could report the session
+        "remove, 22", // a replica took the coordinator for down for a moment, and never confirmed
+        "remove, 27" // a replica still took the dead node for alive, fetched nothing, and confirmed
+    })
+    void losesNothing(String operation, long seed) {
+        var settings = RingSettings.defaults()
+                .with(SyncMode.batch())
+                .with(seed % 2 == 0 ? MembershipKind.CLUSTER : MembershipKind.GOSSIP)
+                .with(OPERATIONS);
+        try (var ring = SimulatedRing.of(5)
+                .tokens(1)
+                .rows(60, 100)
+                .seed(seed)
+                .settings(settings)
+                .start()) {
+            new Trial(ring, operation, seed).run();
+        }
     }
 
     private static final class Trial {
@@ -105,7 +120,7 @@ class OperationsUnderWritesTest {
             ring.runUntil(running::isDone, HOUR);
             for (int tries = 1; !isOver(running, subject) && tries < TRIES; tries++) {
                 ring.runFor(MOMENT);
-                running = operation.equals("remove")
+                running = operation.equals("remove") || operation.equals("assassinate")
                         ? begin(subject, asked)
                         : ring.node(running.node()).resume();
                 ring.runUntil(running::isDone, HOUR);
@@ -164,7 +179,7 @@ class OperationsUnderWritesTest {
         private boolean isOver(RunningOperation running, SimulatedNode subject) {
             return switch (operation) {
                 case "bootstrap", "replace", "decommission" -> running.isCompleted();
-                case "remove" -> running.isCompleted() || !isMember(subject);
+                case "remove", "assassinate" -> running.isCompleted() || !isMember(subject);
                 default -> true;
             };
         }

@@ -14,6 +14,7 @@ import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * and while the ring grows. {@code -Dringsim.seeds=N} or
  * {@code -Dringsim.seeds=A..B} says which seeds, {@code -Dringsim.seed=N} that it is one only.
  */
+@Tag("seeds")
 class QuorumTest {
     private static final int SEEDS = 50;
     private static final int FAULTS = 2;

@@ -78,7 +78,9 @@ final class Operator {
         }
         var node = known.orElseGet(() -> ring.add(
                 replace.node(), replace.location(), ring.node(replace.dead()).tokens()));
-        return node.replace(replace.dead().value());
+        return node.isRunning()
+                ? node.replace(replace.dead().value())
+                : refused(replace, Refusal.down(node.id()).reason());
     }
 
     private RunningOperation askOthers(OperatorAction.Asked asked) {

@@ -184,7 +184,8 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 tiers.maxThreshold(),
                 tiers.bucketLow(),
                 tiers.bucketHigh(),
-                tiers.minSSTableSize());
+                Math.min(tiers.minSSTableSize(), storage.memtable())); // or small memtables would make one tier only
+
         return usual.with(model.commitLogSync())
                 .with(memtables)
                 .with(usual.commitLog().withSegmentSize(storage.segment()))

@@ -18,13 +18,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The suite {@code chaos}: whatever the seed draws, the ring settles with all of its data. */
+@Tag("seeds")
 class ChaosTest {
-    private static final int SEEDS = Integer.getInteger("ringsim.seeds", 60);
+    private static final int SEEDS = Integer.getInteger("ringsim.seeds", 200);
     private static final Path SUITES =
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/src/main/resources/suites");
     private static final Scenario CHAOS =

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The suite {@code chaos} finds each of these bugs within 200 seeds. {@link #main} prints the table of SCENARIOS.md that says how,
  * with what is left of each failure when it is shrunk.
  */
+@Tag("seeds")
 class PlantedBugsTest {
     private static final int SEEDS = 200;
     private static final Path SUITES =

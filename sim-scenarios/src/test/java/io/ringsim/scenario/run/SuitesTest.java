@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The suites that ship pass, with their own seed and with others. */
+@Tag("seeds")
 class SuitesTest {
     private static final Path SUITES =
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/src/main/resources/suites");
@@ -45,6 +47,10 @@ class SuitesTest {
         "one-replica, 1",
         "read-repair, 1",
         "upkeep, 42",
+        "disks, 10", // a reader saw a write that the commit log had refused, and a crash took it back
+        "rebuild, 1",
+        "transactions, 1",
+        "datacenters, 8", // a node that left replayed a batch for ever to a dead replica
         "story-join, 42",
         "story-leave, 42",
         "story-partition, 42",

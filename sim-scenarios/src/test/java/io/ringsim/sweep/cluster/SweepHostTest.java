@@ -90,10 +90,12 @@ class SweepHostTest {
                 said::add);
         var other = new SweepWorker(new RingRunner(), "a", said::add);
         var first = start(lost);
-        var second = hasSeed.thenApply(seed -> {
+        var second = new FutureTask<>(() -> {
+            hasSeed.get();
             lost.stop();
-            return start(other);
+            return start(other).get();
         });
+        new Thread(second).start();
         var done = new AtomicLong();
 
         try (var host = new SweepHost(address, "a", said::add)) {
@@ -110,7 +112,7 @@ class SweepHostTest {
             other.stop();
         }
         assertThat(first.get()).isZero();
-        assertThat(second.get().get()).isGreaterThanOrEqualTo(SEEDS - 1);
+        assertThat(second.get()).isGreaterThanOrEqualTo(SEEDS - 1);
         assertThat(said).anyMatch(line -> line.endsWith("is lost: others run its seeds"));
     }
 

@@ -1,0 +1,23 @@
+# A node that joins without streaming serves ranges that it does not have, until it is rebuilt.
+ringsim: 1
+name: rebuild
+description: A node joins without its data and fetches it afterwards; then it moves to another token.
+profile: "2.1"
+ring:
+  partitioner: Murmur3Partitioner
+  datacenters:
+    dc1: { nodes: 4, num_tokens: 1, tokens: even }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 3 }
+    tables:
+      orders: { rows: 200, row: 100B }
+timeline:
+  - { at: 10s, do: bootstrap, node: n5, tokens: [1000000000000000000], auto_bootstrap: false }
+  - { at: 1m, do: rebuild, node: n5 }
+  - { at: 2m, do: move, node: n5, token: 6000000000000000000 }
+expect:
+  - { operation: rebuild n5, outcome: completed }
+  - { operation: move n5, outcome: completed }
+  - { replicas_agree: true }
+limits: { virtual: 1h, events: 5M }
