@@ -69,6 +69,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <jsonschema.version>2.0.1</jsonschema.version>
     <snakeyaml.version>3.2</snakeyaml.version>
+    <springdata.version>4.5.4</springdata.version>
     <zstd.version>1.5.7-9</zstd.version>
   </properties>
 
@@ -245,6 +246,17 @@
         <groupId>org.apache.cassandra</groupId>
         <artifactId>java-driver-core</artifactId>
         <version>${javadriver.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.cassandra</groupId>
+        <artifactId>java-driver-query-builder</artifactId>
+        <version>${javadriver.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.data</groupId>
+        <artifactId>spring-data-cassandra</artifactId>
+        <version>${springdata.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>

@@ -14,6 +14,7 @@
 
   <properties>
     <ringsim.module>io.ringsim.scenarios</ringsim.module>
+    <ringsim.processes.phase>none</ringsim.processes.phase>
   </properties>
 
   <dependencies>
@@ -174,21 +175,30 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>packaged | processes | agent</excludedGroups>
+              <excludedGroups>packaged | processes | agent | seeds</excludedGroups>
             </configuration>
           </execution>
           <execution>
-            <!-- Tests of what users get, the jars, used as the pages say; tests that mostly wait for processes which they started; and
-                 tests with the agent, which compute meanwhile. -->
-            <id>packaged</id>
-            <phase>integration-test</phase>
+            <!-- Tests that compute for so long that the optimizing compiler pays: whole hosts with the agent, and many seeds. -->
+            <id>seeds</id>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>packaged | processes | agent</groups>
-              <forkCount>4</forkCount>
-              <argLine>${ringsim.test.jvm} -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+              <groups>agent | seeds</groups>
+              <forkCount>2</forkCount>
+              <argLine>-XX:+UseSerialGC -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- With -Pprocesses: the jars used as the pages say, and rings of real processes. -->
+            <id>packaged</id>
+            <phase>${ringsim.processes.phase}</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>packaged | processes</groups>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.config.fixed.parallelism = 3
@@ -264,4 +274,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>processes</id>
+      <properties>
+        <ringsim.processes.phase>integration-test</ringsim.processes.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

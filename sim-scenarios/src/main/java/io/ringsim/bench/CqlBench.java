@@ -1,20 +1,30 @@
 package io.ringsim.bench;
 
+import io.ringsim.embedded.EmbeddedRing;
+import io.ringsim.runtime.RealWorld;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Writes and reads of rows of 1 KiB through the Java driver, with a ring of one node and one of three. */
+@RealWorld("it measures")
 public final class CqlBench implements Bench {
-    private static final int ROWS = Effort.of(50_000, 200);
+    private static final int ROWS = Effort.of(30_000, 200);
     private static final List<Integer> IN_FLIGHT = List.of(1, 32, 128);
 
-    /** Twice what one node of Cassandra 5.0.5 did on a machine of two cores, a figure for each number in flight. */
-    private static final List<Double> INSERTS = List.of(3_000.0, 19_200.0, 40_000.0);
+    private static final int ROUNDS = Effort.of(3, 1);
+    private static final int WARMING = Effort.of(4, 0);
 
-    private static final List<Double> READS = List.of(3_200.0, 46_000.0, 50_000.0);
-
-    private static final String AIM = "twice Cassandra 5.0.5, one node";
+    /** Names the port of another server on this machine, such as Cassandra, which is then measured in the same way. */
+    private static final String PEER_PORT = "ringsim.bench.cql.port";
 
     @Override
     public String name() {
@@ -29,28 +39,61 @@ public final class CqlBench implements Bench {
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
-        for (int nodes : List.of(1, 3)) {
-            try (var load = CqlLoad.on(nodes)) {
-                progress.accept(nodes + (nodes == 1 ? " node" : " nodes") + ", " + ROWS + " rows to warm up");
+        try {
+            for (int nodes : List.of(1, 3)) {
+                try (var ring = EmbeddedRing.ofNodes(nodes)) {
+                    results.addAll(measure(ring.contactPoints(), nodes == 1 ? "" : "/3-nodes", progress));
+                }
+            }
+            results.add(firstQuery());
+        } catch (IOException noPort) {
+            throw new UncheckedIOException(noPort);
+        }
+        Optional.ofNullable(Integer.getInteger(PEER_PORT))
+                .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .ifPresent(peer -> results.addAll(measure(List.of(peer), "/peer", progress)));
+        return results;
+    }
+
+    private static List<BenchResult> measure(List<InetSocketAddress> nodes, String suffix, Consumer<String> progress) {
+        var results = new ArrayList<BenchResult>();
+        try (var load = new CqlLoad(nodes, nodes.size())) {
+            progress.accept("warming up " + nodes);
+            for (int round = 0; round < WARMING; round++) {
                 load.insert(ROWS, 128);
                 load.read(ROWS, 128);
-                for (int i = 0; i < IN_FLIGHT.size(); i++) {
-                    int inFlight = IN_FLIGHT.get(i);
-                    int rows = inFlight == 1 ? ROWS / 10 : ROWS;
-                    var of = "-" + inFlight + "/" + nodes + "-nodes";
-                    progress.accept(nodes + (nodes == 1 ? " node, " : " nodes, ") + inFlight + " in flight");
-                    add(results, "insert" + of, load.insert(rows, inFlight), INSERTS.get(i));
-                    add(results, "read" + of, load.read(rows, inFlight), READS.get(i));
-                }
+            }
+            for (int inFlight : IN_FLIGHT) {
+                int rows = inFlight == 1 ? ROWS / 10 : ROWS;
+                progress.accept(inFlight + " in flight");
+                results.addAll(rounds("insert-" + inFlight + suffix, () -> load.insert(rows, inFlight)));
+                results.addAll(rounds("select-" + inFlight + suffix, () -> load.read(rows, inFlight)));
             }
         }
         return results;
     }
 
-    private static void add(List<BenchResult> results, String name, CqlLoad.Measured measured, double aim) {
-        results.add(new BenchResult(
-                name, "rows/s", Figures.exactly(measured.perSecond()), Figures.exactly(aim), AIM, true));
-        results.add(BenchResult.alone(name + "/half-within", "ms", Figures.exactly(measured.millisWithin(0.5))));
-        results.add(BenchResult.alone(name + "/99%-within", "ms", Figures.exactly(measured.millisWithin(0.99))));
+    private static List<BenchResult> rounds(String name, Supplier<CqlLoad.Measured> round) {
+        var all = Stream.generate(round).limit(ROUNDS).toList();
+        Function<Function<CqlLoad.Measured, Double>, Figures> figures =
+                figure -> Figures.of(all.stream().map(figure).toList());
+        return List.of(
+                BenchResult.alone(name, "rows/s", figures.apply(CqlLoad.Measured::perSecond)),
+                BenchResult.alone(name + "/p50", "ms", figures.apply(each -> each.millisWithin(0.5))),
+                BenchResult.alone(name + "/p99", "ms", figures.apply(each -> each.millisWithin(0.99))));
+    }
+
+    /** From the start of three nodes in a warm JVM to the driver's first answer. */
+    private static BenchResult firstQuery() throws IOException {
+        var seconds = new ArrayList<Double>();
+        for (int round = 0; round < ROUNDS; round++) {
+            long began = System.nanoTime();
+            try (var ring = EmbeddedRing.ofNodes(3);
+                    var session = CqlLoad.connect(ring.contactPoints())) {
+                session.execute("SELECT key FROM system.local");
+                seconds.add((System.nanoTime() - began) / 1e9);
+            }
+        }
+        return BenchResult.alone("first-query", "s", Figures.of(seconds));
     }
 }

@@ -4,10 +4,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
-import io.ringsim.embedded.EmbeddedRing;
 import io.ringsim.runtime.RealWorld;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -16,7 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A client of a ring in this process that keeps so many requests under way, and takes the time of each. */
+/** A client that keeps so many requests under way, and takes the time of each. */
 @RealWorld("it measures")
 final class CqlLoad implements AutoCloseable {
     private static final int BYTES = 1_024;
@@ -33,36 +31,35 @@ final class CqlLoad implements AutoCloseable {
         }
     }
 
-    private final EmbeddedRing ring;
     private final CqlSession session;
     private final PreparedStatement insert;
     private final PreparedStatement read;
 
-    private CqlLoad(EmbeddedRing ring, int nodes) {
-        this.ring = ring;
+    /** Connects, and makes the keyspace {@code ringsim_bench} with so many replicas. */
+    CqlLoad(List<InetSocketAddress> contacts, int nodes) {
+        this.session = connect(contacts);
+        session.execute(
+                "CREATE KEYSPACE ringsim_bench WITH replication = {'class': 'SimpleStrategy', 'replication_factor': "
+                        + nodes + "}");
+        session.execute("CREATE TABLE ringsim_bench.rows (k bigint PRIMARY KEY, v blob)");
+        this.insert = session.prepare("INSERT INTO ringsim_bench.rows (k, v) VALUES (?, ?)");
+        this.read = session.prepare("SELECT v FROM ringsim_bench.rows WHERE k = ?");
+    }
+
+    static CqlSession connect(List<InetSocketAddress> contacts) {
         var config = DriverConfigLoader.programmaticBuilder()
+                .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(1))
+                .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
+                .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, PATIENCE)
                 .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, PATIENCE)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, PATIENCE)
                 .build();
-        this.session = CqlSession.builder()
-                .addContactPoints(ring.contactPoints())
+        return CqlSession.builder()
+                .addContactPoints(contacts)
                 .withLocalDatacenter("datacenter1")
                 .withConfigLoader(config)
                 .build();
-        session.execute("CREATE KEYSPACE bench WITH replication = {'class': 'SimpleStrategy', 'replication_factor': "
-                + nodes + "}");
-        session.execute("CREATE TABLE bench.rows (k bigint PRIMARY KEY, v blob)");
-        this.insert = session.prepare("INSERT INTO bench.rows (k, v) VALUES (?, ?)");
-        this.read = session.prepare("SELECT v FROM bench.rows WHERE k = ?");
-    }
-
-    static CqlLoad on(int nodes) {
-        try {
-            return new CqlLoad(EmbeddedRing.ofNodes(nodes), nodes);
-        } catch (IOException noPort) {
-            throw new UncheckedIOException(noPort);
-        }
     }
 
     Measured insert(int rows, int inFlight) {
@@ -103,7 +100,8 @@ final class CqlLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        session.close();
-        ring.close();
+        try (session) {
+            session.execute("DROP KEYSPACE ringsim_bench");
+        }
     }
 }

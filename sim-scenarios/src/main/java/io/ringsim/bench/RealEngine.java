@@ -2,6 +2,7 @@ package io.ringsim.bench;
 
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.storage.disk.RealDisk;
@@ -114,6 +115,15 @@ final class RealEngine implements AutoCloseable {
 
     void compact() {
         await(then -> table().compactAll(then));
+    }
+
+    void validate() {
+        var minimum = Partitioner.MURMUR3.minimum();
+        try {
+            table().merkleTree(new TokenRange(minimum, minimum));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     private static void await(Consumer<Io.Outcome<Long>> work) {

@@ -6,7 +6,7 @@ import io.ringsim.storage.table.MemtableLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 
-/** Writing SSTables: a flush of a full memtable, and a compaction of four SSTables, in bytes of rows per second. */
+/** A flush of a full memtable, and a compaction and a validation of four SSTables, in bytes of rows per second. */
 record SSTableCase(SampleRows rows) {
     private static final int TABLES = 4;
 
@@ -23,22 +23,35 @@ record SSTableCase(SampleRows rows) {
             var engine = RealEngine.open(BY_HAND);
             engine.put(rows, 0, rows.count());
             engine.syncLog();
-            return work(engine, engine::flush);
+            return work(engine, engine::flush, 1);
         };
     }
 
     Alternation.Load compact() {
         return () -> {
-            var engine = RealEngine.open(BY_HAND);
-            for (int i = 0; i < TABLES; i++) {
-                engine.put(rows, rows.count() * i / TABLES, rows.count() * (i + 1) / TABLES);
-                engine.flush();
-            }
-            return work(engine, engine::compact);
+            var engine = filled();
+            return work(engine, engine::compact, 1);
         };
     }
 
-    private Alternation.Work work(RealEngine engine, Runnable task) {
+    /** The Merkle tree of the SSTables that {@link #compact} merges. */
+    Alternation.Load validate() {
+        return () -> {
+            var engine = filled();
+            return work(engine, engine::validate, TABLES);
+        };
+    }
+
+    private RealEngine filled() {
+        var engine = RealEngine.open(BY_HAND);
+        for (int i = 0; i < TABLES; i++) {
+            engine.put(rows, rows.count() * i / TABLES, rows.count() * (i + 1) / TABLES);
+            engine.flush();
+        }
+        return engine;
+    }
+
+    private Alternation.Work work(RealEngine engine, Runnable task, int sstablesAfter) {
         return new Alternation.Work() {
             @Override
             public long run() {
@@ -48,8 +61,9 @@ record SSTableCase(SampleRows rows) {
 
             @Override
             public void finish() {
-                if (engine.table().sstableCount() != 1) {
-                    throw new IllegalStateException(engine.table().sstableCount() + " SSTables instead of one");
+                if (engine.table().sstableCount() != sstablesAfter) {
+                    throw new IllegalStateException(
+                            engine.table().sstableCount() + " SSTables instead of " + sstablesAfter);
                 }
                 engine.close();
             }

@@ -103,6 +103,7 @@ public final class StorageBench implements Bench {
                 tables::compact,
                 tables::plainCopy,
                 "the same with the rows read, checked and decompressed from four such files"));
+        results.add(bytes("validate/compact", tables::validate, tables::compact, "a compaction of the same SSTables"));
     }
 
     private static BenchResult bytes(

@@ -1,5 +1,6 @@
 package io.ringsim.deploy;
 
+import static io.ringsim.deploy.TestHost.awaitUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.storage.disk.RealDisk;
@@ -82,7 +83,7 @@ class DeployedRingTest {
         }
 
         for (var operation : List.of("rebuild", "repair", "cleanup")) {
-            operate(hosts.get(0), operation);
+            hosts.get(0).operate(operation + "?node=" + hosts.get(0).name() + "-1");
         }
 
         verify();
@@ -120,13 +121,6 @@ class DeployedRingTest {
         hosts.remove(host);
         departed.add(host);
         awaitUp(hosts, 3 * NODES);
-    }
-
-    private static void operate(TestHost host, String operation) throws IOException {
-        var said = host.post("/admin/" + operation + "?node=" + host.name() + "-1");
-        assertThat(said.lines().reduce("", (before, last) -> last))
-                .as(operation)
-                .contains("\"completed\"");
     }
 
     private void killAndStartAgain(TestHost host) throws Exception {
@@ -185,14 +179,6 @@ class DeployedRingTest {
 
     private static void write(TestHost host) throws IOException {
         assertThat(host.tell("write")).isEqualTo("writing");
-    }
-
-    private static void awaitUp(List<TestHost> hosts, int nodes) {
-        for (var host : hosts) {
-            TestHost.await(
-                    host.name() + " is ready and sees " + nodes + " nodes up",
-                    () -> host.isReady() && host.nodesUp() == nodes);
-        }
     }
 
     private void verify() throws IOException {

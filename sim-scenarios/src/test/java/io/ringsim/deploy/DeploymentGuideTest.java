@@ -41,7 +41,7 @@ class DeploymentGuideTest {
 
     private static boolean isRun(Guide.Block block) {
         return switch (block.section()) {
-            case "TLS" -> false;
+            case "TLS", StorageConfGuideTest.SECTION -> false;
             case "Backup and restore" -> Boolean.getBoolean("ringsim.guide.whole");
             default -> true;
         };

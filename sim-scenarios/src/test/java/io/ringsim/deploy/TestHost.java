@@ -1,6 +1,7 @@
 package io.ringsim.deploy;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.runtime.OtherJvm;
 import java.io.BufferedReader;
@@ -243,6 +244,21 @@ final class TestHost {
     /** How many nodes it sees up. */
     long nodesUp() {
         return page("/status").lines().filter(line -> line.contains("\"Up\"")).count();
+    }
+
+    /** Asks for an operation, as {@code repair?node=h1-1}, and waits until it is completed. */
+    void operate(String request) throws IOException {
+        assertThat(post("/admin/" + request).lines().reduce("", (before, last) -> last))
+                .as(request)
+                .contains("\"completed\"");
+    }
+
+    static void awaitUp(List<TestHost> hosts, int nodes) {
+        for (var host : hosts) {
+            await(
+                    host.name() + " is ready and sees " + nodes + " nodes up",
+                    () -> host.isReady() && host.nodesUp() == nodes);
+        }
     }
 
     /** Waits until something holds. */
