@@ -1,7 +1,7 @@
 package io.ringsim.cql.definition;
 
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.ColumnIndex;
+import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.schema.Types;
 import io.ringsim.cql.syntax.CqlText;
@@ -68,9 +68,9 @@ public final class SchemaCatalog {
 
     private Table tableOf(TableDefinition definition) {
         var indexes = definition.indexes().stream()
-                .map(index -> new ColumnIndex(
+                .map(index -> new IndexedColumn(
                         IndexChanges.columnOf(index),
-                        ColumnIndex.Target.of(index.options().getOrDefault("target", "")),
+                        IndexedColumn.Target.of(index.options().getOrDefault("target", "")),
                         index.kind().equals("CUSTOM")))
                 .toList();
         return new Table(definition.metadata(), columnsOf(schema, definition), indexes, partitioner);

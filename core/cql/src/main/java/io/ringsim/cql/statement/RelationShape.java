@@ -3,7 +3,7 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.answer.CqlError.check;
 
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.ColumnIndex;
+import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.Relation.Comparison;
 import io.ringsim.cql.type.SimpleType;
 import java.util.List;
@@ -59,17 +59,17 @@ record RelationShape(List<Column> columns, Test test, boolean isTuple) {
         return !isRange() && !isChoice();
     }
 
-    boolean isServedBy(ColumnIndex index) {
+    boolean isServedBy(IndexedColumn index) {
         var target = index.target();
         return columns.stream().anyMatch(column -> column.name().equals(index.column()))
                 && switch (test) {
-                    case EQUAL -> target == ColumnIndex.Target.WHOLE;
+                    case EQUAL -> target == IndexedColumn.Target.WHOLE;
                     case IN -> false;
                     case LOWER_BOUND, UPPER_BOUND ->
                         index.isAttached() && first().type() instanceof SimpleType type && !UNORDERED.contains(type);
-                    case CONTAINS -> target == ColumnIndex.Target.VALUES;
-                    case CONTAINS_KEY -> target == ColumnIndex.Target.KEYS;
-                    case ENTRY -> target == ColumnIndex.Target.ENTRIES;
+                    case CONTAINS -> target == IndexedColumn.Target.VALUES;
+                    case CONTAINS_KEY -> target == IndexedColumn.Target.KEYS;
+                    case ENTRY -> target == IndexedColumn.Target.ENTRIES;
                 };
     }
 

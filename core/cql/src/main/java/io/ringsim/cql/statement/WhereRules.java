@@ -6,7 +6,7 @@ import static io.ringsim.cql.answer.CqlError.invalid;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
-import io.ringsim.cql.schema.ColumnIndex;
+import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.schema.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,12 +22,12 @@ final class WhereRules {
                     + " If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING";
 
     private final Table table;
-    private final List<ColumnIndex> indexes;
+    private final List<IndexedColumn> indexes;
     private final boolean mayFilter;
     private final List<RelationShape> relations = new ArrayList<>();
     private boolean hasToken;
 
-    private WhereRules(Table table, List<ColumnIndex> indexes, boolean mayFilter) {
+    private WhereRules(Table table, List<IndexedColumn> indexes, boolean mayFilter) {
         this.table = table;
         this.indexes = indexes;
         this.mayFilter = mayFilter;

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * An index of a column, as far as it decides which statements need ALLOW FILTERING.
+ * A column with an index, as far as the index decides which statements need ALLOW FILTERING.
  *
- * @param isAttached whether it is a storage-attached index; these find ranges too, and work together
+ * @param isAttached whether the index is a storage-attached index; these find ranges too, and work together
  */
-public record ColumnIndex(String column, Target target, boolean isAttached) {
+public record IndexedColumn(String column, Target target, boolean isAttached) {
     /** The part of a column that is indexed. */
     public enum Target {
         WHOLE,
