@@ -101,6 +101,8 @@ final class ThreadRules {
             for (String method : new String[] {
                 "lock()V",
                 "lockInterruptibly()V",
+                "tryLock()Z",
+                "unlock()V",
                 "tryLock(J" + UNIT + ")Z",
                 "newCondition()L" + CONCURRENT + "locks/Condition;"
             }) {

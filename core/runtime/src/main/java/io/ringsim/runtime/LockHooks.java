@@ -23,7 +23,7 @@ public final class LockHooks {
             lock.lock();
             return;
         }
-        while (!lock.tryLock()) {
+        while (!world.locks.take(lock)) {
             world.await(() -> isFree(lock), "Lock.lock");
         }
     }
@@ -33,7 +33,8 @@ public final class LockHooks {
         if (world == null) {
             lock.lockInterruptibly();
         } else {
-            WaitHooks.tryFor(world, lock::tryLock, () -> isFree(lock), Long.MAX_VALUE, "Lock.lockInterruptibly");
+            WaitHooks.tryFor(
+                    world, () -> world.locks.take(lock), () -> isFree(lock), Long.MAX_VALUE, "Lock.lockInterruptibly");
         }
     }
 
@@ -41,7 +42,22 @@ public final class LockHooks {
         var world = World.current();
         return world == null
                 ? lock.tryLock(timeout, unit)
-                : WaitHooks.tryFor(world, lock::tryLock, () -> isFree(lock), unit.toNanos(timeout), "Lock.tryLock");
+                : WaitHooks.tryFor(
+                        world, () -> world.locks.take(lock), () -> isFree(lock), unit.toNanos(timeout), "Lock.tryLock");
+    }
+
+    public static boolean tryLock(Lock lock) {
+        var world = World.current();
+        return world == null ? lock.tryLock() : world.locks.take(lock);
+    }
+
+    public static void unlock(Lock lock) {
+        var world = World.current();
+        if (world == null) {
+            lock.unlock();
+        } else {
+            world.locks.giveBack(lock);
+        }
     }
 
     public static Condition newCondition(Lock lock) {

@@ -64,7 +64,7 @@ final class WorldCondition implements Condition {
     private int giveBack() {
         int holds = holds();
         for (int i = 0; i < holds; i++) {
-            lock.unlock();
+            LockHooks.unlock(lock);
         }
         return holds;
     }

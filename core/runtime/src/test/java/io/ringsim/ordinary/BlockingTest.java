@@ -181,6 +181,45 @@ class BlockingTest {
         }
     }
 
+    /** As when two worlds run side by side, and both fill a cache of Jackson. */
+    @Test
+    void aWorldStandsStillWhileAThreadOutsideHoldsALock() throws Exception {
+        var lock = new ReentrantLock();
+        var outside = new Thread(() -> {
+            lock.lock();
+            try {
+                while (!lock.hasQueuedThreads()) {
+                    Thread.onSpinWait();
+                }
+            } finally {
+                lock.unlock();
+            }
+        });
+        outside.setDaemon(true);
+        outside.start();
+        while (!lock.isLocked()) {
+            Thread.onSpinWait();
+        }
+
+        try (var simulation = Simulation.seeded(1)) {
+            var log = new ArrayList<String>();
+            var pool = Executors.newCachedThreadPool();
+            pool.submit(() -> {
+                log.add("asks");
+                lock.lock();
+                try {
+                    log.add("has it");
+                } finally {
+                    lock.unlock();
+                }
+            });
+            pool.submit(() -> log.add("another"));
+            simulation.run();
+
+            assertThat(log).containsSequence("asks", "has it");
+        }
+    }
+
     @Test
     void aConditionGivesItsLockBackWhileItIsAwaited() throws Exception {
         try (var simulation = Simulation.seeded(1)) {

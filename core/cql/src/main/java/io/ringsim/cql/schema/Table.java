@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
  *
  *  @param metadata as the store knows it
  */
-public record Table(TableMetadata metadata, List<Column> columns, List<IndexedColumn> indexes, Partitioner partitioner) {
+public record Table(
+        TableMetadata metadata, List<Column> columns, List<IndexedColumn> indexes, Partitioner partitioner) {
     private static final Comparator<Column> ORDER =
             Comparator.comparing(Column::kind).thenComparing(Column::position).thenComparing(Column::name);
 
