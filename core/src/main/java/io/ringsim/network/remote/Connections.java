@@ -42,9 +42,11 @@ final class Connections {
         line.offer(connection.next(message));
     }
 
-    /** No host is known for the receiver. */
-    void refuse(PostOffice.Dispatch message) {
-        var reason = "no host is known to run " + message.to();
+    /** The message cannot be sent. If it is a reliable one, its connection is lost. */
+    void refuse(PostOffice.Dispatch message, String reason) {
+        if (!message.isReliable()) {
+            return;
+        }
         var known = connections.get(new Name(message.from(), message.to(), message.channel()));
         if (known != null && known.isOpen()) {
             lose(known, reason);

@@ -52,6 +52,25 @@ sealed interface Frame extends PostOffice.Command {
         Envelope on(long number) {
             return new Envelope(number, connection, sequence, from, to, channel, kind, body);
         }
+
+        Envelope with(Bytes other) {
+            return new Envelope(line, connection, sequence, from, to, channel, kind, other);
+        }
+    }
+
+    /**
+     * A part of a message that is larger than a frame.
+     *
+     * @param message its number among such messages of the line, from 1
+     * @param offset bytes of its body before this part
+     * @param total bytes of its whole body
+     * @param piece the message, with this part for a body
+     */
+    record Part(long message, long offset, long total, Envelope piece) implements Frame {
+        @Override
+        public long line() {
+            return piece.line();
+        }
     }
 
     /** {@code from} no longer has an end in that connection. */

@@ -42,6 +42,8 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
     public String manifest(Object frame) {
         if (frame instanceof Frame.Envelope) {
             return "E";
+        } else if (frame instanceof Frame.Part) {
+            return "T";
         } else if (frame instanceof Frame.Pulse) {
             return "P";
         } else if (frame instanceof Frame.Reset) {
@@ -58,8 +60,9 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
 
     @Override
     public byte[] toBinary(Object frame) {
+        var message = frame instanceof Frame.Part part ? part.piece() : frame;
         int guess = FIRST_GUESS_BYTES
-                + (frame instanceof Frame.Envelope envelope ? envelope.body().size() : 0);
+                + (message instanceof Frame.Envelope envelope ? envelope.body().size() : 0);
         while (true) {
             var buffer = ByteBuffer.allocate(guess);
             try {
@@ -77,13 +80,12 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         out.put((byte) Frame.VERSION);
         putNumber(out, frame.line());
         if (frame instanceof Frame.Envelope envelope) {
-            putNumber(out, envelope.connection());
-            putNumber(out, envelope.sequence());
-            putText(out, envelope.from().value());
-            putText(out, envelope.to().value());
-            putText(out, envelope.channel());
-            putText(out, envelope.kind());
-            envelope.body().writeTo(out);
+            putEnvelope(out, envelope);
+        } else if (frame instanceof Frame.Part part) {
+            putNumber(out, part.message());
+            putNumber(out, part.offset());
+            putNumber(out, part.total());
+            putEnvelope(out, part.piece());
         } else if (frame instanceof Frame.Pulse pulse) {
             putNumber(out, pulse.sent());
             putNumber(out, pulse.received());
@@ -102,6 +104,28 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         } else {
             throw new IllegalArgumentException("not a frame that is sent: " + frame);
         }
+    }
+
+    private static void putEnvelope(ByteBuffer out, Frame.Envelope envelope) {
+        putNumber(out, envelope.connection());
+        putNumber(out, envelope.sequence());
+        putText(out, envelope.from().value());
+        putText(out, envelope.to().value());
+        putText(out, envelope.channel());
+        putText(out, envelope.kind());
+        envelope.body().writeTo(out);
+    }
+
+    private static Frame.Envelope envelope(long line, ByteBuffer in) {
+        return new Frame.Envelope(
+                line,
+                getNumber(in),
+                getNumber(in),
+                new NodeId(getText(in)),
+                new NodeId(getText(in)),
+                getText(in),
+                getText(in),
+                Bytes.read(in, in.remaining()));
     }
 
     private void putGreeting(ByteBuffer out, int version, long number, ActorRef<Frame> office) {
@@ -135,16 +159,8 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
 
     private Frame read(long line, ByteBuffer in, String manifest) {
         return switch (manifest) {
-            case "E" ->
-                new Frame.Envelope(
-                        line,
-                        getNumber(in),
-                        getNumber(in),
-                        new NodeId(getText(in)),
-                        new NodeId(getText(in)),
-                        getText(in),
-                        getText(in),
-                        Bytes.read(in, in.remaining()));
+            case "E" -> envelope(line, in);
+            case "T" -> new Frame.Part(getNumber(in), getNumber(in), getNumber(in), envelope(line, in));
             case "P" -> new Frame.Pulse(line, getNumber(in), getNumber(in));
             case "R" ->
                 new Frame.Reset(

@@ -39,15 +39,15 @@ public final class HostNetwork implements Network, AutoCloseable {
     private final DirectNetwork direct = new DirectNetwork();
     private final Address here;
     private final Hosts hosts;
-    private final int frameBytesMax;
+
     private final WireCodec codec;
     private final ActorRef<PostOffice.Command> office;
 
-    private HostNetwork(Address here, Hosts hosts, int frameBytesMax, ActorRef<PostOffice.Command> office) {
+    private HostNetwork(Address here, Hosts hosts, int messageBytesMax, ActorRef<PostOffice.Command> office) {
         this.here = here;
         this.hosts = hosts;
-        this.frameBytesMax = frameBytesMax;
-        this.codec = new WireCodec(frameBytesMax);
+
+        this.codec = new WireCodec(messageBytesMax);
         this.office = office;
     }
 
@@ -65,9 +65,10 @@ public final class HostNetwork implements Network, AutoCloseable {
         }
         boolean watches = config.getString("akka.actor.provider").contains("luster")
                 || config.getBoolean("akka.remote.use-unsafe-remote-features-outside-cluster");
-        var office = system.systemActorOf(PostOffice.create(settings, watches), PostOffice.NAME, Props.empty());
-        int frameBytesMax = (int) Math.min(Integer.MAX_VALUE, config.getBytes(FRAME_MAX));
-        return new HostNetwork(here, hosts, frameBytesMax, office);
+        int bodyBytesMax = (int) Math.min(Integer.MAX_VALUE, config.getBytes(FRAME_MAX)) - FRAME_HEADER_BYTES;
+        var office = system.systemActorOf(
+                PostOffice.create(settings, watches, bodyBytesMax), PostOffice.NAME, Props.empty());
+        return new HostNetwork(here, hosts, settings.messageBytesMax(), office);
     }
 
     /** Settings of Akka that suit this network, to be put before one's own fallbacks. */
@@ -94,10 +95,9 @@ public final class HostNetwork implements Network, AutoCloseable {
     }
 
     /**
-     * Sends a message; returns at once.
+     * Sends a message; returns at once. One that is larger than a frame of Artery goes in several.
      *
-     * @throws IllegalArgumentException when it goes to another host and is larger than a frame may be, or has no form
-     *     on the wire
+     * @throws IllegalArgumentException when it goes to another host and has no form on the wire
      */
     @Override
     public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
@@ -113,22 +113,13 @@ public final class HostNetwork implements Network, AutoCloseable {
         direct.count(from, to, message);
         boolean isReliable = channel.promise() == Channel.Promise.RELIABLE;
         var kind = message.getClass().getSimpleName();
-        office.tell(new PostOffice.Dispatch(from, to, channel.name(), isReliable, kind, body(message), host));
+        office.tell(new PostOffice.Dispatch(
+                from, to, channel.name(), isReliable, kind, Bytes.wrap(codec.write(message)), host));
     }
 
     @Override
     public void carried(NodeId from, NodeId to, String kind, long bytes) {
         direct.carried(from, to, kind, bytes);
-    }
-
-    private Bytes body(WireMessage message) {
-        var body = codec.write(message);
-        if (body.length > frameBytesMax - FRAME_HEADER_BYTES) {
-            throw new IllegalArgumentException(message.getClass().getSimpleName() + " takes " + body.length
-                    + " bytes and " + FRAME_HEADER_BYTES + " around it, but a frame has at most " + frameBytesMax
-                    + ": raise " + FRAME_MAX + " on every host, or send less in one message");
-        }
-        return Bytes.wrap(body);
     }
 
     /** What this host's nodes sent so far, as {@link DirectNetwork#traffic()}. */

@@ -28,6 +28,11 @@ public record HostNetworkSettings(Duration keepAlive, Duration patience, int win
         return new HostNetworkSettings(Duration.ofSeconds(1), Duration.ofSeconds(10), 1024, 256L << 20);
     }
 
+    /** The largest message: half of what may wait. */
+    int messageBytesMax() {
+        return (int) Math.min(queueBytesMax / 2, 1 << 30);
+    }
+
     /** The signs of life a host may miss. */
     int missable() {
         return (int) patience.dividedBy(keepAlive);

@@ -21,6 +21,8 @@ final class Line {
     /** What the other office calls this line when it speaks to this one. */
     final long number;
 
+    final Parts parts;
+
     private final HostNetworkSettings settings;
     private final Queue<Frame> waiting = new ArrayDeque<>();
     private long waitingBytes;
@@ -32,7 +34,8 @@ final class Line {
     private long reported;
     private int missed;
 
-    Line(Address host, long number, HostNetworkSettings settings) {
+    Line(Address host, long number, HostNetworkSettings settings, Parts parts) {
+        this.parts = parts;
         this.host = host;
         this.number = number;
         this.settings = settings;
@@ -131,7 +134,7 @@ final class Line {
             sent++;
         }
         if (frame instanceof Frame.Envelope envelope) {
-            to.tell(envelope.on(theirNumber));
+            parts.cut(envelope.on(theirNumber)).forEach(to::tell);
         } else if (frame instanceof Frame.Reset reset) {
             to.tell(reset.on(theirNumber));
         } else {

@@ -63,6 +63,7 @@ final class PostOffice extends AbstractBehavior<PostOffice.Command> {
 
     private final HostNetworkSettings settings;
     private final boolean watches;
+    private final int bodyBytesMax;
     private final Connections connections;
     private final Map<Address, Line> byHost = new LinkedHashMap<>();
     private final Map<Long, Line> byNumber = new LinkedHashMap<>();
@@ -75,16 +76,18 @@ final class PostOffice extends AbstractBehavior<PostOffice.Command> {
      * An office.
      *
      * @param watches whether Akka lets it watch an office of another host
+     * @param bodyBytesMax the most bytes of a message in one frame
      */
-    static Behavior<Command> create(HostNetworkSettings settings, boolean watches) {
+    static Behavior<Command> create(HostNetworkSettings settings, boolean watches, int bodyBytesMax) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.keepAlive());
-            return new PostOffice(context, settings, watches);
+            return new PostOffice(context, settings, watches, bodyBytesMax);
         }));
     }
 
-    private PostOffice(ActorContext<Command> context, HostNetworkSettings settings, boolean watches) {
+    private PostOffice(ActorContext<Command> context, HostNetworkSettings settings, boolean watches, int bodyBytesMax) {
         super(context);
+        this.bodyBytesMax = bodyBytesMax;
         this.settings = settings;
         this.watches = watches;
         this.connections = new Connections(context.getLog());
@@ -95,6 +98,7 @@ final class PostOffice extends AbstractBehavior<PostOffice.Command> {
         return newReceiveBuilder()
                 .onMessage(Dispatch.class, this::onDispatch)
                 .onMessage(Frame.Envelope.class, this::onEnvelope)
+                .onMessage(Frame.Part.class, this::onPart)
                 .onMessage(Frame.Pulse.class, this::onPulse)
                 .onMessage(Frame.Reset.class, this::onReset)
                 .onMessage(Frame.Hello.class, this::onHello)
@@ -121,11 +125,17 @@ final class PostOffice extends AbstractBehavior<PostOffice.Command> {
     }
 
     private Behavior<Command> onDispatch(Dispatch message) {
+        if (message.body().size() > settings.messageBytesMax()) {
+            var reason = message.kind() + " takes " + message.body().size()
+                    + " bytes, but a message between hosts has at most " + settings.messageBytesMax()
+                    + ": ask for fewer rows at once";
+            getContext().getLog().warn("not sent from {} to {}: {}", message.from(), message.to(), reason);
+            connections.refuse(message, reason);
+            return this;
+        }
         var line = message.host() == null ? speakers.get(message.to()) : lineTo(message.host());
         if (line == null) {
-            if (message.isReliable()) {
-                connections.refuse(message);
-            }
+            connections.refuse(message, "no host is known to run " + message.to());
             return this;
         }
         if (message.isReliable()) {
@@ -152,6 +162,16 @@ final class PostOffice extends AbstractBehavior<PostOffice.Command> {
         if (line != null) {
             speakers.put(envelope.from(), line);
             connections.receive(line, envelope);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onPart(Frame.Part part) {
+        var line = heardOn(part);
+        if (line != null && part.total() > settings.messageBytesMax()) {
+            end(line, here() + " refused a message of " + part.total() + " bytes");
+        } else if (line != null) {
+            line.parts.join(part).ifPresent(this::onEnvelope);
         }
         return this;
     }
@@ -273,7 +293,7 @@ final class PostOffice extends AbstractBehavior<PostOffice.Command> {
     }
 
     private Line begin(Address host) {
-        var line = new Line(host, ++lines, settings);
+        var line = new Line(host, ++lines, settings, new Parts(bodyBytesMax));
         byHost.put(host, line);
         byNumber.put(line.number, line);
         return line;

@@ -1,7 +1,6 @@
 package io.ringsim.network.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.Address;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -293,11 +292,32 @@ class PostOfficeTest {
     }
 
     @Test
-    void aMessageLargerThanAFrameIsRefusedWithAdvice() {
-        assertThatThrownBy(() -> post("x".repeat(5_000_000)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("Letter takes 5")
-                .hasMessageContaining("at most 4194304: raise akka.remote.artery.advanced.maximum-frame-size");
+    void aMessageThatIsTooLargeLosesItsConnectionWithAdvice() {
+        post("x".repeat(600_000));
+
+        assertThat(told.receiveMessage())
+                .startsWith("lost b: Letter takes 600")
+                .endsWith("has at most 524288: ask for fewer rows at once");
+    }
+
+    @Test
+    void aMessageLargerThanAFrameOfArteryArrives() {
+        var text = "x".repeat(9_000_000);
+        try (var one = ArteryHost.start();
+                var other = ArteryHost.start()) {
+            var sender = HostNetwork.create(
+                    one.system(), node -> Optional.of(other.address()), HostNetworkSettings.defaults());
+            var receiver = HostNetwork.create(
+                    other.system(), node -> Optional.of(one.address()), HostNetworkSettings.defaults());
+            receiver.attach(
+                    B,
+                    Letter.RADIO,
+                    Inbox.ofDatagrams((from, letter) -> told.getRef().tell(letter.text())));
+
+            sender.send(A, B, Letter.RADIO, Letter.of(text));
+
+            assertThat(told.receiveMessage(Duration.ofSeconds(20))).isEqualTo(text);
+        }
     }
 
     private void post(String text) {
