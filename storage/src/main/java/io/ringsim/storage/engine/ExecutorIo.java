@@ -118,6 +118,10 @@ public final class ExecutorIo implements Io {
             Runnable outcome;
             try {
                 outcome = result(task, then);
+            } catch (RuntimeException bug) {
+                // whoever waits is told, and the lane goes on
+                tell(() -> then.failed(new IOException("this is a bug: " + bug, bug)), after);
+                throw bug;
             } finally {
                 over();
             }

@@ -1,6 +1,7 @@
 package io.ringsim.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.storage.table.Io;
 import java.io.IOException;
@@ -49,6 +50,19 @@ class ExecutorIoTest {
         }
 
         assertThat(told).containsExactly("read");
+    }
+
+    @Test
+    void aBugInOnePieceOfWorkIsToldAndDoesNotStopItsLane() {
+        ask(Io.Lane.FLUSH, () -> {
+            throw new IllegalStateException("wrong");
+        });
+        ask(Io.Lane.FLUSH, () -> "second");
+
+        assertThatThrownBy(asked.remove()::run).hasMessage("wrong");
+        asked.remove().run();
+
+        assertThat(told).containsExactly("this is a bug: java.lang.IllegalStateException: wrong", "second");
     }
 
     @Test
