@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.Behavior;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -18,6 +19,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.ringsim.network.WireMessage;
+import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -325,5 +327,26 @@ class ArchitectureTest {
             }
         }
         assertThat(unmarked).isEmpty();
+    }
+
+    /**
+     * Java initializes an interface that has default methods, also those that the compiler adds, before the classes that implement it. Its
+     * constants are null for good if it takes them from such a class and that class is used first: a host then failed after a restart.
+     */
+    @Test
+    void noInterfaceWithDefaultMethodsTakesConstantsFromItsImplementations() {
+        var cycles = new TreeSet<String>();
+        for (var ours : OURS) {
+            boolean hasDefaults = ours.isInterface()
+                    && Stream.of(ours.reflect().getDeclaredMethods()).anyMatch(Method::isDefault);
+            ours.getStaticInitializer().filter(any -> hasDefaults).stream()
+                    .flatMap(initializer -> initializer.getAccessesFromSelf().stream())
+                    .filter(access -> !(access instanceof JavaConstructorCall)
+                            && !access.getTargetOwner().equals(ours))
+                    .filter(access -> access.getTargetOwner().isAssignableTo(ours.getName()))
+                    .forEach(access -> cycles.add(ours.getSimpleName() + " and "
+                            + access.getTargetOwner().getSimpleName()));
+        }
+        assertThat(cycles).isEmpty();
     }
 }

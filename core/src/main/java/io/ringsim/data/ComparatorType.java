@@ -99,8 +99,7 @@ public sealed interface ComparatorType extends Comparator<Bytes>
     void validate(Bytes value);
 
     /** The same values, the greatest first: a column in descending order. */
-    @Override
-    ComparatorType reversed();
+    ComparatorType descending();
 
     /** Compares values that are parts of others, from the offset on, of that size. */
     int compareParts(Bytes left, int leftFrom, int leftSize, Bytes right, int rightFrom, int rightSize);

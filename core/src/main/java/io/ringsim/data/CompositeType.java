@@ -192,7 +192,7 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
     }
 
     @Override
-    public ComparatorType reversed() {
+    public ComparatorType descending() {
         return new ReversedType(this);
     }
 }

@@ -155,7 +155,7 @@ record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorTy
     }
 
     @Override
-    public ComparatorType reversed() {
+    public ComparatorType descending() {
         return new ReversedType(this);
     }
 }

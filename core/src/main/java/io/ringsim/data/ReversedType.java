@@ -33,7 +33,7 @@ record ReversedType(ComparatorType type) implements ComparatorType {
     }
 
     @Override
-    public ComparatorType reversed() {
+    public ComparatorType descending() {
         return type;
     }
 }

@@ -112,7 +112,7 @@ enum SingleValueType implements ComparatorType {
     }
 
     @Override
-    public ComparatorType reversed() {
+    public ComparatorType descending() {
         return new ReversedType(this);
     }
 }

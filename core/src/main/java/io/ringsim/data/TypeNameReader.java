@@ -60,7 +60,7 @@ final class TypeNameReader {
             return new CompositeType(parameters);
         }
         if (parameters.size() == 1 && name.equals("ReversedType")) {
-            return parameters.get(0).reversed();
+            return parameters.get(0).descending();
         }
         if (parameters.size() == 1 && name.equals("FrozenType")) {
             return parameters.get(0);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ComparatorTypeTest {
     private static final CompositeType COMPOSITE =
-            new CompositeType(List.of(ComparatorType.INT32, ComparatorType.UTF8.reversed(), ComparatorType.DECIMAL));
+            new CompositeType(List.of(ComparatorType.INT32, ComparatorType.UTF8.descending(), ComparatorType.DECIMAL));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -41,7 +41,7 @@ class ComparatorTypeTest {
             for (int j = i + 1; j < sorted.size(); j++) {
                 int order = type.compare(type.parse(sorted.get(i)), type.parse(sorted.get(j)));
                 assertThat(order).isLessThanOrEqualTo(sorted.get(i).equals(sorted.get(j)) ? 0 : -1);
-                assertThat(type.reversed().compare(type.parse(sorted.get(j)), type.parse(sorted.get(i))))
+                assertThat(type.descending().compare(type.parse(sorted.get(j)), type.parse(sorted.get(i))))
                         .isEqualTo(order);
             }
         }
@@ -108,7 +108,7 @@ class ComparatorTypeTest {
     @Test
     void aRangeOfValuesIsTheSameRowsInEitherOrder() {
         var ascending = new CompositeType(List.of(ComparatorType.INT32));
-        var descending = new CompositeType(List.of(ComparatorType.INT32.reversed()));
+        var descending = new CompositeType(List.of(ComparatorType.INT32.descending()));
         var from2 = Optional.of(new CompositeType.Bound(number(2), true));
         var before4 = Optional.of(new CompositeType.Bound(number(4), false));
 

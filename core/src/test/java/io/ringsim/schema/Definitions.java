@@ -23,7 +23,7 @@ public final class Definitions {
     }
 
     public static TableDefinition table(String keyspace, String name, String comment) {
-        var order = new CompositeType(List.of(ComparatorType.INT32.reversed(), ComparatorType.UTF8));
+        var order = new CompositeType(List.of(ComparatorType.INT32.descending(), ComparatorType.UTF8));
         var properties = new TreeMap<String, String>();
         properties.put("comment", comment);
         return TableDefinition.of(

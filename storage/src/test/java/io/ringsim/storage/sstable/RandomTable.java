@@ -31,7 +31,7 @@ final class RandomTable {
             List.of(Partitioner.MURMUR3, Partitioner.RANDOM, Partitioner.ORDER_PRESERVING, Partitioner.BYTE_ORDERED);
 
     private static final ComparatorType COMPOSITE =
-            new CompositeType(List.of(ComparatorType.LONG.reversed(), ComparatorType.UTF8));
+            new CompositeType(List.of(ComparatorType.LONG.descending(), ComparatorType.UTF8));
 
     private final Randomness chance;
     final Partitioner partitioner;

@@ -127,7 +127,7 @@ public final class TableColumns {
 
     private static ComparatorType orderOf(Column column) {
         return column.isDescending()
-                ? column.type().order().reversed()
+                ? column.type().order().descending()
                 : column.type().order();
     }
 }

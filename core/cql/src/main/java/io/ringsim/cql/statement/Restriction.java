@@ -80,7 +80,7 @@ record Restriction(Column column, Optional<Choice> choice, Optional<Bound> lower
     /** The values in the order of the table, each once. */
     NavigableSet<Bytes> values(Scope scope) {
         var order = column.type().order();
-        var sorted = new TreeSet<Bytes>(column.isDescending() ? order.reversed() : order);
+        var sorted = new TreeSet<Bytes>(column.isDescending() ? order.descending() : order);
         choice.orElseThrow().values().of(scope).stream()
                 .filter(value -> !value.isNull() || !isIn() || column.isPrimaryKey())
                 .forEach(value -> sorted.add(required(value)));
