@@ -16,6 +16,7 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.Storage;
+import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.sstable.SSTableWriter;
@@ -85,6 +86,9 @@ final class RingWiring implements Subsystems {
                 partitioner,
                 List.of(),
                 EngineSettings.simulated()
+                        .with(CommitLogSettings.simulated()
+                                .withSegmentSize(CommitLogSettings.defaults()
+                                        .segmentSize())) // for writes as large as Cassandra takes
                         .withMemory(Math.max(MEMTABLES_MIN, Runtime.getRuntime().maxMemory() / MEMTABLES_SHARE)),
                 new SSTableWriter.Options(blocking::execute, false),
                 opened -> {});

@@ -495,6 +495,8 @@ INTEGER
 FLOAT
     : '-'? DIGIT+ '.' DIGIT+ EXPONENT?
     | '-'? DIGIT+ EXPONENT
+    // 3. is a number, unless its point is the first of the two in 3..5
+    | '-'? DIGIT+ '.' {_input.LA(1) != '.' || _input.LA(2) == '.'}?
     ;
 
 HEX

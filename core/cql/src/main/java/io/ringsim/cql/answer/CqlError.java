@@ -21,6 +21,11 @@ public final class CqlError extends RuntimeException {
         return new CqlError(new Error(ErrorCode.SYNTAX_ERROR, message));
     }
 
+    /** For bytes that break the native protocol. Drivers close the connection after it. */
+    public static CqlError protocol(String message) {
+        return new CqlError(new Error(ErrorCode.PROTOCOL_ERROR, message));
+    }
+
     public static CqlError config(String message) {
         return new CqlError(new Error(ErrorCode.CONFIG_ERROR, message));
     }

@@ -37,10 +37,7 @@ final class IndexChanges {
 
     /** The column that an index is of. */
     static String columnOf(IndexDefinition index) {
-        return index.options()
-                .getOrDefault("target", "")
-                .replaceFirst("^\\w+\\((.*)\\)$", "$1")
-                .replace("\"", "");
+        return CqlName.unquoted(index.options().getOrDefault("target", "").replaceFirst("^\\w+\\((.*)\\)$", "$1"));
     }
 
     SchemaChange create(Statement.CreateIndex create) {
@@ -66,6 +63,9 @@ final class IndexChanges {
         var part = create.part().isEmpty() && column.type().isMultiCell() ? "values" : create.part();
         options.put("target", part.isEmpty() ? quoted : part + "(" + quoted + ")");
         var name = create.name().map(given -> given.name()).orElseGet(() -> freeName(id, create.column()));
+        if (!name.matches("\\w+")) {
+            throw CqlError.config("Illegal index name " + name);
+        }
         var twin = table.indexes().stream()
                 .filter(index -> options.get("target").equals(index.options().get("target"))
                         && index.options().getOrDefault("class_name", "").equals(create.using()))
@@ -119,8 +119,11 @@ final class IndexChanges {
                                 .count()
                         == 1;
         check(!isOnlyKey, "Cannot create secondary index on the only partition key column " + column.name());
-        check(column.type() != SimpleType.DURATION, "Secondary indexes are not supported on duration columns");
         var type = column.type();
+        check(
+                !type.hasDuration(),
+                "Secondary indexes are not supported on "
+                        + (type == SimpleType.DURATION ? "duration columns" : type.withDurations()));
         boolean isCollection = type instanceof ListType || type instanceof SetType || type instanceof MapType;
         boolean isFrozen = isCollection && !type.isMultiCell();
         var given = part.isEmpty() ? "values" : part;

@@ -81,6 +81,9 @@ final class KeyspaceChanges {
                 before.get().durableWrites(),
                 new TreeMap<>(before.get().replication()),
                 ring);
+        if (definition.replication().size() == 1) {
+            throw CqlError.config("Configuration for at least one datacenter must be present");
+        }
         return SchemaChange.of(schema.with(definition), "UPDATED", TARGET, name, "");
     }
 

@@ -69,11 +69,14 @@ public final class SchemaCatalog {
     private Table tableOf(TableDefinition definition) {
         var indexes = definition.indexes().stream()
                 .map(index -> new IndexedColumn(
+                        index.name(),
                         IndexChanges.columnOf(index),
                         IndexedColumn.Target.of(index.options().getOrDefault("target", "")),
                         index.kind().equals("CUSTOM")))
                 .toList();
-        return new Table(definition.metadata(), columnsOf(schema, definition), indexes, partitioner);
+        boolean hasDroppedColumns =
+                definition.properties().keySet().stream().anyMatch(name -> name.startsWith(DROPPED));
+        return new Table(definition.metadata(), columnsOf(schema, definition), indexes, partitioner, hasDroppedColumns);
     }
 
     /** When a column of that name was dropped: the first word of what is kept of it. */

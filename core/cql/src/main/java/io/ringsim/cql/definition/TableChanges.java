@@ -112,7 +112,7 @@ final class TableChanges {
             if (!drop(id, columns, drops, table.indexes())) {
                 return SchemaChange.NOTHING;
             }
-            properties = dropped(table, columns, micros);
+            properties = dropped(table, columns, drops.timestamp().orElse(micros));
         } else if (alteration instanceof Statement.RenameColumns renames) {
             for (var renaming : renames.renamings()) {
 
@@ -185,6 +185,9 @@ final class TableChanges {
         var dropped = table.properties().get(SchemaCatalog.DROPPED + column.name());
         if (dropped != null) {
             var before = dropped.split(" ", 3);
+            check(
+                    column.type() != SimpleType.COUNTER,
+                    "Cannot re-add previously dropped counter column " + column.name());
             var refusal = "Cannot re-add previously dropped column '" + column.name() + "' of ";
             check(
                     before[2].equals(column.type().toString()),

@@ -2,6 +2,7 @@ package io.ringsim.cql.definition;
 
 import io.ringsim.cql.schema.Types;
 import io.ringsim.cql.syntax.CqlText;
+import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.schema.Described;
 import io.ringsim.schema.Schema;
@@ -10,10 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** User types in the schema: their fields in order, each with the text of its type. */
 final class TypeTexts {
     static final String KIND = "type";
+
+    /** The name in quotes, then the type. */
+    private static final Pattern FIELD = Pattern.compile("(?s)(\"(?:[^\"]|\"\")*+\") (.*)");
 
     private TypeTexts() {}
 
@@ -35,9 +40,12 @@ final class TypeTexts {
         var types = of(schema, described.keyspace());
         var fields = new ArrayList<UserType.Field>();
         described.properties().forEach((place, field) -> {
-            int end = field.indexOf(' ', field.lastIndexOf('"') + 1);
-            var name = field.substring(0, end).replace("\"", "");
-            fields.add(new UserType.Field(name, types.of(CqlText.readType(field.substring(end + 1)))));
+            var parts = FIELD.matcher(field);
+            if (!parts.matches()) {
+                throw new IllegalStateException("no field of a type: " + field);
+            }
+            fields.add(
+                    new UserType.Field(CqlName.unquoted(parts.group(1)), types.of(CqlText.readType(parts.group(2)))));
         });
         return new UserType(described.keyspace(), described.title(), fields, false);
     }
@@ -48,7 +56,7 @@ final class TypeTexts {
         for (var field : fields) {
             texts.put(
                     String.format(java.util.Locale.ROOT, "%04d", texts.size()),
-                    '"' + field.name() + "\" " + field.type());
+                    '"' + field.name().replace("\"", "\"\"") + "\" " + field.type());
         }
         return new Described(KIND, keyspace, name, texts);
     }

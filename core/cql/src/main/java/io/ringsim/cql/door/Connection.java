@@ -22,7 +22,6 @@ import io.ringsim.coordinator.RequestTrace;
 import io.ringsim.cql.answer.Answer;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.syntax.SyntaxError;
-import java.nio.BufferUnderflowException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,7 +84,7 @@ final class Connection {
 
     /** The last frame for a client whose bytes make no sense any more. */
     ByteString refusal(IllegalArgumentException broken) {
-        return framing.encode(NEWEST, 0, failed(broken));
+        return framing.encode(NEWEST, 0, error(ErrorCode.PROTOCOL_ERROR, String.valueOf(broken.getMessage())));
     }
 
     private static int streamOf(ByteString frame) {
@@ -146,10 +145,9 @@ final class Connection {
             return error(ErrorCode.SYNTAX_ERROR, String.valueOf(wrong.getMessage()));
         } else if (cause instanceof StackOverflowError) {
             return error(ErrorCode.SYNTAX_ERROR, "The statement is nested too deeply");
-        } else if (cause instanceof BufferUnderflowException) {
-            return error(ErrorCode.PROTOCOL_ERROR, "Not enough bytes to read the message");
-        } else if (cause instanceof IllegalArgumentException garbage) {
-            return error(ErrorCode.PROTOCOL_ERROR, String.valueOf(garbage.getMessage()));
+        } else if (cause instanceof IllegalArgumentException value) {
+            // no protocol error: after that a driver takes the node for down
+            return error(ErrorCode.INVALID, String.valueOf(value.getMessage()));
         }
         LOG.error("A request failed: this is a bug", cause);
         return error(ErrorCode.SERVER_ERROR, String.valueOf(cause));

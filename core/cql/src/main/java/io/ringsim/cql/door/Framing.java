@@ -7,6 +7,7 @@ import com.datastax.oss.protocol.internal.FrameCodec;
 import com.datastax.oss.protocol.internal.Message;
 import io.ringsim.cql.answer.Answer;
 import io.ringsim.cql.answer.CqlError;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteOrder;
 import java.util.Collections;
 import java.util.List;
@@ -71,7 +72,7 @@ final class Framing {
     /**
      * The message in a frame.
      *
-     * @throws CqlError when it is too large, and only its header is here
+     * @throws CqlError when it is no message, or too large; then only its header is here
      */
     Frame decode(ByteString frame) {
         int length = FrameSplitter.lengthOf(frame);
@@ -79,7 +80,13 @@ final class Framing {
             throw CqlError.invalid(
                     "Request is too big: length " + length + " exceeds maximum allowed length " + largest + ".");
         }
-        return codec.decode(WireBuffer.of(frame.toArray()));
+        try {
+            return codec.decode(WireBuffer.of(frame.toArray()));
+        } catch (BufferUnderflowException cutShort) {
+            throw CqlError.protocol("Not enough bytes to read the message");
+        } catch (IllegalArgumentException garbage) {
+            throw CqlError.protocol(String.valueOf(garbage.getMessage()));
+        }
     }
 
     ByteString encode(int version, int stream, Answer answer) {

@@ -33,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,7 +117,6 @@ final class RequestExecutor {
 
     private CompletionStage<Answer> run(Prepared statement, QueryOptions options, Optional<RequestTrace> trace) {
         var values = values(statement.variables(), options.positionalValues, options.namedValues);
-        Variables.check(statement.variables(), values);
         return node.run(traced(() -> statement.execute(request(options, values)), trace))
                 .thenCompose(this::after);
     }
@@ -153,7 +153,7 @@ final class RequestExecutor {
             variables.forEach(variable ->
                     values.add(named.containsKey(variable.name()) ? value(named.get(variable.name())) : Value.UNSET));
         }
-        return values;
+        return Variables.bound(variables, values);
     }
 
     @SuppressWarnings("ReferenceEquality") // unset is that very buffer
@@ -282,8 +282,8 @@ final class RequestExecutor {
                     ? prepared(text, inUse)
                     : known((byte[]) given).thenApply(PreparedCache.Entry::prepared);
             entries = entries.thenCombine(statement, (all, next) -> {
-                var bound = values(next.variables(), values, new java.util.TreeMap<>());
-                Variables.check(next.variables(), bound);
+                var bound = values(next.variables(), values, Collections.emptyMap());
+
                 all.add(new PreparedStatements.Entry(next, request.with(bound)));
                 return all;
             });

@@ -6,9 +6,10 @@ import java.util.Locale;
 /**
  * A column with an index, as far as the index decides which statements need ALLOW FILTERING.
  *
+ * @param name that of the index
  * @param isAttached whether the index is a storage-attached index; these find ranges too, and work together
  */
-public record IndexedColumn(String column, Target target, boolean isAttached) {
+public record IndexedColumn(String name, String column, Target target, boolean isAttached) {
     /** The part of a column that is indexed. */
     public enum Target {
         WHOLE,

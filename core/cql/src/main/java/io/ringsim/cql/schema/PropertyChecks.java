@@ -54,6 +54,19 @@ final class PropertyChecks {
         return value.matches("(?i)true|yes|1");
     }
 
+    /** A policy of retries as the schema keeps it. */
+    static String policy(String name, String value) {
+        if (!value.matches("(?i)none|never|always|\\d+(\\.\\d*)?(ms|p|percentile)|(min|max)\\(.+,.+\\)")) {
+            throw config("Invalid value " + value + " for option '" + name + "'");
+        }
+        var kept = value.replaceFirst("(?i)(\\.0+)?p(ercentile)?$", "p");
+        if (kept.matches("(0+|0*[1-9]\\d{2,}(\\.\\d*)?)p")) {
+            throw config("Invalid value " + value + " for PERCENTILE option '" + name
+                    + "': must be between (0.0 and 100.0)");
+        }
+        return kept;
+    }
+
     /** Refuses values out of their range. */
     static void all(SortedMap<String, String> properties) {
         range(
@@ -85,12 +98,6 @@ final class PropertyChecks {
                 value -> value >= Double.parseDouble(least),
                 "must be greater than or equal to min_index_interval (" + least + ")",
                 false);
-        for (var name : List.of("speculative_retry", "additional_write_policy")) {
-            var policy = properties.getOrDefault(name, "99p");
-            if (!policy.matches("(?i)none|never|always|[0-9.]+(ms|p|percentile)|(min|max)\\(.+,.+\\)")) {
-                throw config("Invalid value " + policy + " for option '" + name + "'");
-            }
-        }
         var repair = properties.getOrDefault("read_repair", "BLOCKING");
         if (!repair.matches("(?i)none|blocking")) {
             throw config(
@@ -157,6 +164,11 @@ final class PropertyChecks {
             throw config("Missing sub-option 'class' for the 'compression' option.");
         } else if (!COMPRESSORS.contains(simpleName(name))) {
             throw config("Could not create Compression for type " + name);
+        }
+        for (var option : compression.keySet()) {
+            if (!option.matches("class|enabled|chunk_length_in_kb|min_compress_ratio|compression_level|lz4_.*")) {
+                throw config("Unknown compression options " + option);
+            }
         }
         var length = compression.getOrDefault("chunk_length_in_kb", "16");
         if (!length.matches("\\d{1,6}") || Integer.bitCount(Integer.parseInt(length)) != 1) {

@@ -29,19 +29,16 @@ public final class ReplicationReader {
         var full = name.contains(".") ? name : PACKAGE + name;
         var factor = map.get("replication_factor");
         switch (full.replace(PACKAGE, "")) {
-            case "SimpleStrategy" -> map.putIfAbsent("replication_factor", "1");
+            case "SimpleStrategy" -> {
+                map.putIfAbsent("replication_factor", "1");
+                checkOptions(map, List.of("replication_factor"), "SimpleStrategy for keyspace " + keyspace);
+            }
             case "NetworkTopologyStrategy" -> {
                 map.remove("replication_factor");
                 if (factor != null) {
                     datacenters.forEach(datacenter -> map.putIfAbsent(datacenter, factor));
                 }
-                map.keySet().stream()
-                        .filter(option -> !datacenters.contains(option))
-                        .findFirst()
-                        .ifPresent(unknown -> {
-                            throw CqlError.config("Unrecognized strategy option {" + unknown
-                                    + "} passed to NetworkTopologyStrategy for keyspace " + keyspace);
-                        });
+                checkOptions(map, datacenters, "NetworkTopologyStrategy for keyspace " + keyspace);
             }
             case "LocalStrategy" ->
                 throw CqlError.invalid(
@@ -51,6 +48,14 @@ public final class ReplicationReader {
         map.values().forEach(ReplicationReader::checkFactor);
         map.put("class", full);
         return map;
+    }
+
+    private static void checkOptions(SortedMap<String, String> given, List<String> known, String strategy) {
+        for (var option : given.keySet()) {
+            if (!known.contains(option)) {
+                throw CqlError.config("Unrecognized strategy option {" + option + "} passed to " + strategy);
+            }
+        }
     }
 
     private static void checkFactor(String text) {

@@ -6,6 +6,7 @@ import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.ComparatorType;
 import io.ringsim.data.CompositeType;
+import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
@@ -13,16 +14,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * A table with its columns in the order of {@code SELECT *}: partition key, clustering columns, static ones, then the others,
  * the last two by name.
  *
- *  @param metadata as the store knows it
+ * @param metadata as the store knows it
+ * @param hasDroppedColumns whether the store may have cells that are of none of its columns
  */
 public record Table(
-        TableMetadata metadata, List<Column> columns, List<IndexedColumn> indexes, Partitioner partitioner) {
+        TableMetadata metadata,
+        List<Column> columns,
+        List<IndexedColumn> indexes,
+        Partitioner partitioner,
+        boolean hasDroppedColumns) {
     private static final Comparator<Column> ORDER =
             Comparator.comparing(Column::kind).thenComparing(Column::position).thenComparing(Column::name);
 
@@ -66,6 +73,20 @@ public record Table(
         return find(name)
                 .orElseThrow(
                         () -> CqlError.invalid("Undefined column name " + CqlName.quoted(name) + " in table " + this));
+    }
+
+    /** Whether clients see a stored row. One that has only cells of dropped columns is gone. */
+    public boolean isLive(Row row, long nowSeconds) {
+        return hasDroppedColumns ? isLive(row, nowSeconds, column -> true) : row.isLive(nowSeconds);
+    }
+
+    /** Whether a row is there for a client that reads only some columns. */
+    public boolean isLive(Row row, long nowSeconds, Predicate<Column> isRead) {
+        return row.liveness().isLive(nowSeconds)
+                || columns.stream()
+                        .filter(isRead)
+                        .anyMatch(column -> row.cells(column.id()).stream()
+                                .anyMatch(cell -> cell.isLive(nowSeconds) && cell.timestamp() > column.droppedAt()));
     }
 
     public boolean isCounter() {

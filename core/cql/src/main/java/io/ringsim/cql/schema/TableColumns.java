@@ -106,7 +106,8 @@ public final class TableColumns {
                 ? "user-defined type \"" + user.keyspace() + "." + user.name() + "\""
                 : "collection type " + type;
         check(!type.isMultiCell(), "Invalid non-frozen " + what + of);
-        check(type != SimpleType.COUNTER && type != SimpleType.DURATION, type + " type is not supported" + of);
+        check(type != SimpleType.COUNTER, "counter type is not supported" + of);
+        check(!type.hasDuration(), "duration type is not supported" + of);
     }
 
     private static void checkCounters(List<Column> columns) {

@@ -3,6 +3,7 @@ package io.ringsim.cql.schema;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.data.TableOptions;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -71,8 +72,11 @@ public final class TableProperties {
             if (NUMBERS.contains(name) && !value.matches("-?[0-9.]+([eE][-+]?\\d+)?")) {
                 throw CqlError.syntax("Invalid value '" + value + "' for option '" + name + "'");
             }
+            if (NUMBERS.contains(name) && !name.endsWith("_chance") && !isInt(value)) {
+                throw CqlError.syntax("Invalid integer value " + value + " for '" + name + "'");
+            }
             boolean isPercentile = name.equals("speculative_retry") || name.equals("additional_write_policy");
-            properties.put(name, isPercentile ? value.replaceFirst("(?i)(\\.0+)?p(ercentile)?$", "p") : value);
+            properties.put(name, isPercentile ? PropertyChecks.policy(name, value) : value);
         });
         given.maps().forEach((name, map) -> {
             check(name);
@@ -81,6 +85,10 @@ public final class TableProperties {
             map.forEach((key, value) -> properties.put(name + "/" + key, className(name, key, value)));
             if (name.equals("caching")) {
                 properties.putIfAbsent("caching/keys", "NONE");
+            }
+            if (name.equals("compression") && map.containsKey("class")) {
+                properties.remove("compression/enabled", "true");
+                properties.putIfAbsent("compression/chunk_length_in_kb", "16");
             }
             if ((name.equals("compaction") && map.containsKey("class")) || name.equals("caching")) {
                 DEFAULTS.subMap(name + "/", name + "0").forEach(properties::putIfAbsent);
@@ -92,6 +100,10 @@ public final class TableProperties {
         }
         PropertyChecks.all(properties);
         return properties;
+    }
+
+    private static boolean isInt(String value) {
+        return value.matches("-?\\d+") && new BigInteger(value).bitLength() < Integer.SIZE;
     }
 
     /** Whether the value of a property is true. */

@@ -54,8 +54,12 @@ public record Types(String keyspace, Function<String, Optional<UserType>> userTy
     private CqlType frozen(TypeName inner) {
         return switch (inner.parts().isEmpty() ? "" : inner.name()) {
             case "list" -> new ListType(frozen(part(inner, 1, 0)), true);
-            case "set" -> new SetType(frozen(part(inner, 1, 0)), true);
-            case "map" -> new MapType(frozen(part(inner, 2, 0)), frozen(part(inner, 2, 1)), true);
+            case "set" -> new SetType(ordered(frozen(part(inner, 1, 0)), "inside sets: frozen<" + inner + ">"), true);
+            case "map" ->
+                new MapType(
+                        ordered(frozen(part(inner, 2, 0)), "as map keys: frozen<" + inner + ">"),
+                        frozen(part(inner, 2, 1)),
+                        true);
             default -> of(inner).frozen();
         };
     }
@@ -68,10 +72,13 @@ public record Types(String keyspace, Function<String, Optional<UserType>> userTy
         return name.parts().get(index);
     }
 
-    /** What sorts a collection: a duration has no order. */
     private CqlType key(TypeName collection, TypeName element, String place) {
-        var type = element(collection, element);
-        check(type != SimpleType.DURATION, "Durations are not allowed " + place + ": " + collection);
+        return ordered(element(collection, element), place + ": " + collection);
+    }
+
+    /** What sorts a collection: a duration has no order. */
+    private static CqlType ordered(CqlType type, String place) {
+        check(type != SimpleType.DURATION, "Durations are not allowed " + place);
         return type;
     }
 

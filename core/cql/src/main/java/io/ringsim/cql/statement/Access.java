@@ -103,12 +103,14 @@ record Access(
 
     /** The clusterings of the rows, in the order of the table; it must name single ones. */
     List<Bytes> clusterings(Scope scope) {
+        combinations(prefix, scope).forEach(KeyTokens::checkLength);
         return beginnings(scope).stream().map(table.rowNames()::of).toList();
     }
 
     /** The values that the clusterings begin with, in the order of the table. */
     private List<List<Bytes>> beginnings(Scope scope) {
-        var all = combinations(prefix, scope);
+        var all = new ArrayList<>(combinations(prefix, scope));
+        all.removeIf(parts -> KeyTokens.length(parts) > KeyTokens.LENGTH_MAX); // no row has these
         return all.size() < 2
                 ? all
                 : all.stream()

@@ -45,7 +45,7 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
 
     static Optional<Kind> named(String function) {
         return Stream.of(Kind.values())
-                .filter(kind -> kind.name().equals(function.toUpperCase(Locale.ROOT)))
+                .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(function))
                 .findFirst();
     }
 

@@ -17,6 +17,7 @@ import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
+import io.ringsim.cql.type.TupleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
@@ -54,7 +55,8 @@ final class ColumnOperations {
                 "Invalid operation (" + assignment + ") for frozen collection column " + column.name());
         check(
                 isSet || isCollection(column.type()),
-                "Invalid operation (" + assignment + ") for non counter column " + column.name());
+                "Invalid operation (" + assignment + ") for "
+                        + (column.type() instanceof TupleType ? "tuple" : "non counter") + " column " + column.name());
         return switch (assignment.change()) {
             case SET -> {
                 var value = terms.of(assignment.value(), Receiver.of(column));
@@ -203,7 +205,10 @@ final class ColumnOperations {
         } else if (deletion.part().field().isPresent()) {
             var field = deletion.part().field().get();
             check(
-                    !(column.type() instanceof UserType) || column.type().isMultiCell(),
+                    column.type() instanceof UserType,
+                    "Invalid field deletion operation for non-UDT column " + column.name());
+            check(
+                    column.type().isMultiCell(),
                     "Frozen UDT column " + column.name() + " does not support field deletions");
             int index = userType(column, column.name() + "." + field).indexOf(field);
             check(index >= 0, "UDT column " + column.name() + " does not have a field named " + field);
@@ -215,14 +220,16 @@ final class ColumnOperations {
                         + " collection column " + column.name());
         var key = key(column, deletion.part());
         boolean isList = column.type() instanceof ListType;
-        return new Operation(
-                column,
-                isList,
-                draft -> draft.deleteElement(
+        boolean isMap = column.type() instanceof MapType;
+        return new Operation(column, isList, draft -> {
+            if (isMap || !key.compute(draft.scope()).isUnset()) {
+                draft.deleteElement(
                         column,
                         isList
                                 ? at(draft, column, key, "delete an element from")
-                                : given(key, draft, column.type() instanceof MapType ? "map key" : "set element")));
+                                : given(key, draft, isMap ? "map key" : "set element"));
+            }
+        });
     }
 
     /** The value of a column of INSERT. */

@@ -5,7 +5,6 @@ import static io.ringsim.cql.answer.CqlError.check;
 import io.ringsim.coordinator.ConditionalOutcome;
 import io.ringsim.coordinator.ReadOutcome;
 import io.ringsim.coordinator.WriteOutcome;
-import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.Table;
@@ -18,22 +17,28 @@ import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
+import io.ringsim.data.Slice;
 import io.ringsim.node.ClientCommand;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Writes to one partition that are done only if conditions hold: all of them, or none. */
 final class ConditionalWriting {
     private static final String APPLIED = "[applied]";
+    private static final Row NO_ROW = Row.empty(Bytes.EMPTY);
 
     private final List<Part> parts;
     private final Execution request;
     private final Table table;
     private final boolean isBatch;
-    private volatile Optional<CqlError> refusal = Optional.empty();
+    private volatile Optional<RuntimeException> refusal = Optional.empty();
 
     private ConditionalWriting(List<Part> parts, Execution request, boolean isBatch) {
         this.parts = parts;
@@ -64,12 +69,36 @@ final class ConditionalWriting {
         parts.forEach(part -> checkOneRow(part.modification()));
         check(keys.size() == 1, "Batch with conditions cannot span multiple partitions");
         checkNoContradiction();
-        var read = PartitionQuery.all(table.id(), keys.iterator().next());
+        var read = read(keys.iterator().next());
         return new StatementStep.Ask<>(
                 ConditionalOutcome.class,
                 replyTo -> new ClientCommand.WriteIf(
                         read, this::decide, Levels.of(request.serial()), Levels.of(request.level()), replyTo),
                 this::after);
+    }
+
+    /** The rows that conditions are about, and those whose lists are changed; the first row where there are none. */
+    private PartitionQuery read(Key key) {
+        var rows = rowsOf(write -> write.isConditionalOnRow() || write.needsRow());
+        return testedRows().isEmpty()
+                ? PartitionQuery.slice(table.id(), key, Slice.ALL, rows.isEmpty() ? 1 : Integer.MAX_VALUE)
+                : PartitionQuery.named(table.id(), key, List.copyOf(rows));
+    }
+
+    private NavigableSet<Bytes> testedRows() {
+        return rowsOf(Modification::isConditionalOnRow);
+    }
+
+    /** The clusterings of such writes, in the order of the table. */
+    private NavigableSet<Bytes> rowsOf(Predicate<Modification> isMeant) {
+        var rows = new TreeSet<Bytes>(table.order());
+        for (var part : parts) {
+            var write = part.modification();
+            if (isMeant.test(write) && write.access().isOfRows()) {
+                rows.addAll(write.access().clusterings(part.request().scope()));
+            }
+        }
+        return rows;
     }
 
     private void checkOneRow(Modification write) {
@@ -78,7 +107,7 @@ final class ConditionalWriting {
         check(
                 !write.access().isOfSeveralKeys(),
                 isBatch
-                        ? "Batch with conditions cannot span multiple partitions "
+                        ? "Batch with conditions cannot span multiple partitions (you cannot use IN on the partition key)"
                         : "IN on the partition key" + refusal);
         check(
                 write.access().prefix().stream().noneMatch(Restriction::isIn),
@@ -115,7 +144,10 @@ final class ConditionalWriting {
     private Optional<Mutation> decide(Partition current, long timestamp) {
         try {
             return changes(current, timestamp);
-        } catch (CqlError wrong) {
+        } catch (
+                RuntimeException
+                        wrong) { // the node's actor must go on, or others would wait for this partition for ever
+
             refusal = Optional.of(wrong);
             return Optional.empty();
         }
@@ -138,26 +170,16 @@ final class ConditionalWriting {
     }
 
     private boolean holds(Part part, Partition current) {
-        var row = rowOf(part, current);
-        var scope = RowScope.of(
-                part.request().scope(), request.nowSeconds(), table, current, row.orElse(Row.empty(Bytes.EMPTY)));
-        return part.modification().conditions().hold(scope, row.isPresent());
-    }
-
-    /** The live row that a part is about; of one that is only about static columns, the partition's first, or what is static. */
-    private Optional<Row> rowOf(Part part, Partition current) {
-        var clusterings = part.modification().isOfStatics()
-                ? List.<Bytes>of()
-                : part.modification().access().clusterings(part.request().scope());
-        if (!clusterings.isEmpty()) {
-            return current.row(clusterings.get(0), table.order()).filter(row -> row.isLive(request.nowSeconds()));
-        }
-        return current.staticRow().isLive(request.nowSeconds())
-                ? Optional.of(current.rows().stream()
-                        .filter(row -> row.isLive(request.nowSeconds()))
-                        .findFirst()
-                        .orElse(Row.empty(Bytes.EMPTY)))
-                : Optional.empty();
+        var write = part.modification();
+        var row = write.isConditionalOnRow()
+                ? current.row(write.access().clusterings(part.request().scope()).get(0), table.order())
+                        .orElse(NO_ROW)
+                : NO_ROW;
+        var scope = RowScope.of(part.request().scope(), request.nowSeconds(), table, current, row);
+        return write.conditions()
+                .hold(
+                        scope,
+                        table.isLive(write.isConditionalOnRow() ? row : current.staticRow(), request.nowSeconds()));
     }
 
     private StatementStep after(ConditionalOutcome outcome) {
@@ -174,11 +196,7 @@ final class ConditionalWriting {
                     .filter(part -> !part.modification().conditions().isNone())
                     .toList();
             columns.addAll(shown(tested));
-            var found = new TreeMap<Bytes, Row>(table.order());
-            tested.forEach(part -> rowOf(part, decided.current())
-                    .or(() -> onlyStatics(decided.current()))
-                    .ifPresent(row -> found.put(row.clustering(), row)));
-            for (var row : found.values()) {
+            for (var row : found(decided.current())) {
                 var scope = RowScope.of(request.scope(), request.nowSeconds(), table, decided.current(), row);
                 var values = new ArrayList<>(List.of(applied(false)));
                 columns.forEach(column -> values.add(isRead(column) ? scope.column(column) : Value.NULL));
@@ -204,14 +222,17 @@ final class ConditionalWriting {
                                 || (column.kind() == Kind.STATIC ? part.changesStatics() : part.isOfRows()));
     }
 
-    /** Static values that were looked at are shown also when the row is not there. */
-    private Optional<Row> onlyStatics(Partition current) {
-        return table.columns(Kind.STATIC).stream()
-                        .filter(this::isRead)
-                        .flatMap(column -> current.staticRow().cells(column.id()).stream())
-                        .anyMatch(cell -> cell.isLive(request.nowSeconds()))
-                ? Optional.of(Row.empty(Bytes.EMPTY))
-                : Optional.empty();
+    /** The rows that were tested, or the first one if only static columns were. Static values are shown also without a row. */
+    private List<Row> found(Partition current) {
+        var tested = testedRows();
+        var rows = current.rows().stream()
+                .filter(row -> tested.isEmpty() || tested.contains(row.clustering()))
+                .filter(row -> table.isLive(row, request.nowSeconds(), this::isRead))
+                .limit(Math.max(1, tested.size()))
+                .toList();
+        return rows.isEmpty() && table.isLive(current.staticRow(), request.nowSeconds(), this::isRead)
+                ? List.of(NO_ROW)
+                : rows;
     }
 
     private static Value applied(boolean isApplied) {
@@ -229,10 +250,9 @@ final class ConditionalWriting {
             columns.addAll(table.partitionKey());
             columns.addAll(table.clustering());
         }
-        for (boolean isStatic : List.of(false, true)) {
-            tested.stream()
-                    .flatMap(part -> part.modification().conditions().columns().stream())
-                    .filter(column -> (column.kind() == Kind.STATIC) == isStatic)
+        for (var part : tested) {
+            part.modification().conditions().columns().stream()
+                    .sorted(Comparator.comparing(column -> column.kind() == Kind.STATIC))
                     .forEach(columns::add);
         }
         return columns;

@@ -44,7 +44,7 @@ record Contains(Column column, boolean isOfKey, Expression element) implements F
         var elements = Elements.ofCollection(row.column(column).bytes(), parts);
         var wanted = element.compute(row).bytes();
         for (int i = isOfKey ? 0 : parts - 1; i < elements.size(); i += parts) {
-            if (elements.get(i).equals(wanted)) {
+            if (element.type().compare(elements.get(i), wanted) == 0) {
                 return true;
             }
         }

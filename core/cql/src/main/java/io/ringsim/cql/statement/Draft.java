@@ -12,9 +12,13 @@ import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
+import io.ringsim.data.Deletion;
+import io.ringsim.data.Liveness;
+import io.ringsim.data.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The cells of a row as a write puts them together. */
 final class Draft {
@@ -151,13 +155,13 @@ final class Draft {
         }
     }
 
+    /** The elements of a column, with what this write has done to them so far. */
     private List<Cell> live(Column column) {
-        return Cells.live(
-                column.type(),
-                current.stream()
-                        .filter(cell -> cell.column().equals(column.id()))
-                        .toList(),
-                time.nowSeconds());
+        var both = Stream.concat(current.stream(), cells.stream())
+                .filter(cell -> cell.column().equals(column.id()) && cell.timestamp() > column.droppedAt())
+                .toList();
+        var merged = Row.gather(Bytes.EMPTY, Liveness.NONE, Deletion.LIVE, both);
+        return Cells.live(column.type(), merged.cells(), time.nowSeconds());
     }
 
     /** The element of a list at that index. */

@@ -6,7 +6,6 @@ import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
-import io.ringsim.cql.term.Receiver;
 import io.ringsim.cql.term.Terms;
 import io.ringsim.cql.term.Value;
 import io.ringsim.data.Bytes;
@@ -17,11 +16,31 @@ import java.util.List;
 
 /** Partition keys of their parts, and their tokens. */
 final class KeyTokens {
+    /** Bytes of a key, a clustering or an indexed value. */
+    static final int LENGTH_MAX = 0xFFFF;
+
     private KeyTokens() {}
 
     /** The bytes of a key: those of its one part, or of all of them. */
     static Bytes keyOf(List<Bytes> parts) {
+        checkLength(parts);
         return parts.size() == 1 ? parts.get(0) : CompositeType.of(parts);
+    }
+
+    /** Refuses a partition key or a clustering that is too long. */
+    static void checkLength(List<Bytes> parts) {
+        long length = length(parts);
+        if (length > LENGTH_MAX) {
+            throw CqlError.invalid("Key length of " + length + " is longer than maximum of " + LENGTH_MAX);
+        }
+    }
+
+    static long length(List<Bytes> parts) {
+        long length = 0;
+        for (var part : parts) {
+            length += part.size();
+        }
+        return length;
     }
 
     /** A key with its token. Bytes that the partitioner does not take are an invalid request. */
@@ -46,9 +65,8 @@ final class KeyTokens {
                         + arguments.size() + " provided");
         var parts = new ArrayList<Expression>();
         for (int i = 0; i < arguments.size(); i++) {
-            parts.add(terms.of(
-                    arguments.get(i),
-                    new Receiver("arg" + i + "(system.token)", columns.get(i).type())));
+            parts.add(
+                    terms.argument("token", i, arguments.get(i), columns.get(i).type()));
         }
         var tokens = TokenType.of(table.partitioner());
         return Expression.of(tokens.type(), scope -> {

@@ -2,7 +2,9 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.answer.CqlError.check;
 
+import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Column.Kind;
+import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.statement.ColumnOperations.Operation;
 import io.ringsim.cql.statement.Draft.WriteTime;
@@ -66,9 +68,19 @@ record Modification(
         return !isOfRows() && !operations.isEmpty() && operations.stream().allMatch(this::isStatic);
     }
 
+    /** Whether a condition is about one row, and not only about static columns. */
+    boolean isConditionalOnRow() {
+        return access.isOfRows() && (conditions.existence().isPresent() || conditions.isOfRows());
+    }
+
+    /** Whether what is written depends on what is there. */
+    boolean needsRow() {
+        return operations.stream().anyMatch(Operation::needsRow);
+    }
+
     /** What must be read before, for what is written depends on it. */
     List<PartitionQuery> reads(Execution request) {
-        if (operations.stream().noneMatch(Operation::needsRow)) {
+        if (!needsRow()) {
             return List.of();
         }
         return keys(request).stream()
@@ -104,35 +116,36 @@ record Modification(
     private static long number(Expression expression, Scope scope, long otherwise) {
         var value = expression.compute(scope);
         check(!value.isNull(), "Invalid null value of timestamp");
-        return value.isUnset() ? otherwise : value.bytes().longAt(0);
+        long micros = value.isUnset() ? otherwise : value.bytes().longAt(0);
+        check(
+                micros != Long.MIN_VALUE,
+                "Out of bound timestamp, must be in [" + -Long.MAX_VALUE + ", " + Long.MAX_VALUE + "]");
+        return micros;
     }
 
     private int timeToLive(Scope scope) {
         int otherwise = table.metadata().options().defaultTtl();
         var value = ttl.map(given -> given.compute(scope)).filter(given -> !given.isUnset());
         if (value.isEmpty()) {
+            checkExpiration("default ttl", otherwise, scope);
             return otherwise;
         }
         int seconds = value.get().isNull() ? 0 : ValueText.intOf(value.get().bytes());
         check(seconds >= 0, "A TTL must be greater or equal to 0, but was " + seconds);
         check(seconds <= Cell.MAX_TTL, "ttl is too large. requested (" + seconds + ") maximum (" + Cell.MAX_TTL + ")");
-        checkExpiration(seconds, scope);
+        checkExpiration("ttl", seconds, scope);
         return seconds;
     }
 
     /** Cells keep the second in which they expire in 31 bits. */
-    private void checkExpiration(int seconds, Scope scope) {
-        check(
-                Math.floorDiv(scope.moment().micros(), 1_000_000) + seconds < Integer.MAX_VALUE,
-                "Request on table " + table.id() + " with ttl of " + seconds + " seconds exceeds maximum supported"
-                        + " expiration date of"
-                        + " 2038-01-19T03:14:06+00:00. In order"
-                        + " to avoid this use a lower TTL, change"
-                        + " the expiration date overflow policy"
-                        + " or upgrade to a version where this"
-                        + " limitation is fixed. See"
-                        + " CASSANDRA-14092 and CASSANDRA-14227"
-                        + " for more details.");
+    private void checkExpiration(String what, int seconds, Scope scope) {
+        if (seconds > 0 && Math.floorDiv(scope.moment().micros(), 1_000_000) + seconds >= Integer.MAX_VALUE) {
+            throw CqlError.invalid(
+                    "Request on table " + table.id() + " with " + what + " of " + seconds
+                            + " seconds exceeds maximum supported expiration date of 2038-01-19T03:14:06+00:00."
+                            + " In order to avoid this use a lower TTL, change the expiration date overflow policy or upgrade to a"
+                            + " version where this limitation is fixed. See CASSANDRA-14092 and CASSANDRA-14227 for more details.");
+        }
     }
 
     private Partition change(Key key, Scope scope, WriteTime time, Optional<Partition> current) {
@@ -164,10 +177,28 @@ record Modification(
             var liveness = verb == Verb.INSERT
                     ? Liveness.expiring(time.timestamp(), time.ttl(), time.nowSeconds())
                     : Liveness.NONE;
+            checkIndexed(draft);
             rows.add(Row.gather(clustering, liveness, Deletion.LIVE, draft.cells()));
         }
+        checkIndexed(statics);
         var staticRow = Row.gather(Bytes.EMPTY, Liveness.NONE, Deletion.LIVE, statics.cells());
         return Partition.of(key, Deletion.LIVE, staticRow, rows, List.of());
+    }
+
+    /** In Cassandra an indexed value is the key of another table, and may be no longer than a key. */
+    private void checkIndexed(Draft draft) {
+        for (var index : table.indexes()) {
+            for (var cell : draft.cells()) {
+                if (cell.value().size() > KeyTokens.LENGTH_MAX
+                        && !index.isAttached()
+                        && index.target() != IndexedColumn.Target.KEYS
+                        && cell.column().toUtf8().equals(index.column())) {
+                    throw CqlError.invalid("Cannot index value of size "
+                            + cell.value().size() + " for index " + index.name() + " on " + table + "(" + index.column()
+                            + ") (maximum allowed size=" + KeyTokens.LENGTH_MAX + ")");
+                }
+            }
+        }
     }
 
     private Partition delete(Key key, Scope scope, Deletion deletion) {

@@ -54,7 +54,8 @@ final class ModificationPlanner {
     /** Each column takes its value out of the JSON, which may come with the request. */
     private Modification insertJson(Statement.InsertJson insert) {
         check(!table.isCounter(), "INSERT statements are not allowed on counter tables, use UPDATE instead");
-        var json = terms.of(insert.json(), new Receiver("[json]", SimpleType.TEXT));
+        var json = terms.of(insert.json(), new Receiver("[json]", SimpleType.TEXT))
+                .refusingNull("Got null for INSERT JSON values");
         var otherwise = insert.defaultsToUnset() ? Value.UNSET : Value.NULL;
         var keys = table.partitionKey().stream()
                 .map(column -> Restriction.equal(column, ofJson(json, column, Value.NULL)))

@@ -55,8 +55,6 @@ record PagingState(Bytes key, Optional<Bytes> clustering, int remaining, int inP
     }
 
     private static CqlError invalid() {
-        return new CqlError(new com.datastax.oss.protocol.internal.response.Error(
-                com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode.PROTOCOL_ERROR,
-                "Invalid value for the paging state"));
+        return CqlError.protocol("Invalid value for the paging state");
     }
 }

@@ -2,6 +2,7 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.answer.CqlError.check;
 
+import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.syntax.Relation.Comparison;
 import io.ringsim.cql.term.Expression;
@@ -100,12 +101,14 @@ record Restriction(Column column, Optional<Choice> choice, Optional<Bound> lower
 
     /** The bytes of a value that may not be null. */
     static Bytes required(Column column, Value value) {
-        check(!value.isUnset(), "Invalid unset value for column " + column.name());
-        check(
-                !value.isNull(),
-                (column.isPrimaryKey() ? "Invalid null value in condition" : "Unsupported null value") + " for column "
-                        + column.name());
-        return value.bytes();
+        if (value.isPresent()) {
+            return value.bytes();
+        }
+        var refusal = column.isPrimaryKey()
+                ? (value.isUnset() ? "Invalid unset value" : "Invalid null value in condition")
+                : "Unsupported " + value + " value";
+        throw CqlError.invalid(refusal + " for "
+                + (column.position() < 0 && column.isPrimaryKey() ? "tuple " : "column ") + column.name());
     }
 
     Bytes value(Bound bound, Scope scope) {

@@ -13,7 +13,6 @@ import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** The selected values of a row, or of a group of rows. */
 record SelectClause(List<ResultColumn> columns, List<Expression> expressions, List<Aggregate> aggregates) {
@@ -48,18 +47,13 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
             for (int i = 0; i < columns.size(); i++) {
                 var type = columns.get(i).type();
                 var value = expressions.get(i).compute(scope);
-                texts.add(JsonValues.quoted(nameInJson(columns.get(i).name())) + ": "
+                texts.add(JsonValues.name(columns.get(i).name()) + ": "
                         + (value.isPresent() ? JsonValues.print(type, value.bytes()) : "null"));
             }
             return Value.of(Bytes.utf8("{" + String.join(", ", texts) + "}"));
         });
         return new SelectClause(
                 List.of(new ResultColumn(table.id(), "[json]", SimpleType.TEXT)), List.of(json), aggregates);
-    }
-
-    /** Names with capital letters are in quotes, so that INSERT JSON knows them again. */
-    private static String nameInJson(String name) {
-        return name.equals(name.toLowerCase(Locale.ROOT)) ? name : "\"" + name + "\"";
     }
 
     /** With values that are not for the client after the others. */

@@ -3,6 +3,7 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.answer.CqlError.check;
 import static io.ringsim.cql.answer.CqlError.invalid;
 
+import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.syntax.Term;
@@ -17,11 +18,9 @@ import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
-import io.ringsim.cql.type.TupleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +49,11 @@ final class SelectPlace implements Terms.Place {
     }
 
     @Override
+    public boolean isSelection() {
+        return true;
+    }
+
+    @Override
     public Expression column(String name) {
         var column = table.column(name);
         return Expression.of(column.type(), scope -> scope.column(column));
@@ -64,16 +68,20 @@ final class SelectPlace implements Terms.Place {
     @Override
     public Optional<Expression> special(Term.Call call) {
         var name = call.function();
-        if (name.equals("writetime") || name.equals("ttl") || name.equals("maxwritetime")) {
+        if (!call.keyspace().orElse("system").equals("system")) {
+            return Optional.empty();
+        } else if (name.equals("writetime") || name.equals("ttl") || name.equals("maxwritetime")) {
             return Optional.of(written(name, call));
         } else if (name.equals("token")) {
             return Optional.of(KeyTokens.of(table, terms(), call.arguments()));
         }
         return Aggregate.named(name).map(kind -> {
             check(
-                    kind != Aggregate.Kind.COUNT || call.arguments().size() == 1,
-                    "Invalid number of arguments in call to function system.count: 1 required but "
-                            + call.arguments().size() + " provided");
+                    call.arguments().size() == 1,
+                    kind == Aggregate.Kind.COUNT
+                            ? "Invalid number of arguments in call to function system.count: 1 required but "
+                                    + call.arguments().size() + " provided"
+                            : "Invalid number of arguments for function system." + name + "(any)");
             boolean isOfRows = kind == Aggregate.Kind.COUNT && call.arguments().get(0) instanceof Term.Literal;
             check(
                     call.arguments().stream().noneMatch(SelectPlace::isAggregate),
@@ -93,31 +101,24 @@ final class SelectPlace implements Terms.Place {
                                 || call.arguments().stream().anyMatch(SelectPlace::isAggregate)));
     }
 
-    /** A list that may have nulls, as only answers can. */
-    private static Value listOf(List<Value> values) {
-        var elements = Elements.toTuple(values.stream().map(Value::toOptional).toList());
-        return Value.of(Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + elements.size())
-                .putInt(values.size())
-                .put(elements.toBuffer())
-                .array()));
-    }
-
     private Expression written(String function, Term.Call call) {
+        if (call.arguments().size() != 1) {
+            throw CqlError.syntax(function + " takes one column");
+        }
         var argument = call.arguments().get(0);
-        if (call.arguments().size() == 1
-                && argument instanceof Term.Field field
+        if (argument instanceof Term.Field field
                 && field.of() instanceof Term.ColumnOf whole
                 && table.column(whole.name()).type() instanceof UserType user
                 && user.indexOf(field.name()) >= 0) {
             return writtenField(function, table.column(whole.name()), user.indexOf(field.name()));
         }
-        if (call.arguments().size() == 1
-                && argument instanceof Term.Element element
-                && element.of() instanceof Term.ColumnOf whole) {
+        if (argument instanceof Term.Element element && element.of() instanceof Term.ColumnOf whole) {
             return writtenElement(function, table.column(whole.name()), element);
         }
-        if (call.arguments().size() != 1 || !(argument instanceof Term.ColumnOf of)) {
-            throw invalid(function + " is of one column, not of a part of it");
+        if (!(argument instanceof Term.ColumnOf of)) {
+            terms().infer(argument); // says what is wrong with the part itself
+
+            throw CqlError.unsupported(call.toString());
         }
         var column = table.column(of.name());
         check(
@@ -129,7 +130,9 @@ final class SelectPlace implements Terms.Place {
                 var all = scope.written(column);
                 return all.isEmpty()
                         ? Value.NULL
-                        : listOf(all.stream().map(each -> time(function, each)).toList());
+                        : Value.of(Elements.toList(all.stream()
+                                .map(each -> time(function, each).toOptional())
+                                .toList()));
             });
         }
         return Expression.of(
@@ -161,12 +164,11 @@ final class SelectPlace implements Terms.Place {
         return Expression.of(function.equals("ttl") ? SimpleType.INT : SimpleType.BIGINT, scope -> {
             var parts = Elements.ofCollection(scope.column(column).bytes(), each);
             var all = scope.written(column);
-            for (int i = 0; i < parts.size() && !all.isEmpty(); i += each) {
-                if (parts.get(i).equals(key.compute(scope).bytes())) {
-                    return time(function, all.get(column.type().isMultiCell() ? i / each : 0));
-                }
-            }
-            return Value.NULL;
+            int index =
+                    Elements.indexOf(parts, each, key.type(), key.compute(scope).bytes());
+            return index < 0 || all.isEmpty()
+                    ? Value.NULL
+                    : time(function, all.get(column.type().isMultiCell() ? index / each : 0));
         });
     }
 
@@ -191,29 +193,6 @@ final class SelectPlace implements Terms.Place {
             return element(element);
         } else if (term instanceof Term.Slice slice) {
             return slice(slice);
-        } else if (term instanceof Term.TupleOf tuple && tuple.fields().size() == 1) {
-            return terms().infer(tuple.fields().get(0));
-        } else if (term instanceof Term.TupleOf tuple
-                && tuple.fields().stream().allMatch(Term.ColumnOf.class::isInstance)) {
-            var fields = tuple.fields().stream().map(terms()::infer).toList();
-            return Expression.of(
-                    new TupleType(
-                            fields.stream().map(field -> field.type().frozen()).toList()),
-                    scope -> Value.of(Elements.toTuple(fields.stream()
-                            .map(field -> field.compute(scope).toOptional())
-                            .toList())));
-        } else if (term instanceof Term.ListOf list
-                && !list.elements().isEmpty()
-                && list.elements().get(0) instanceof Term.ColumnOf first) {
-            var receiver = Receiver.of(table.column(first.name()));
-            var elements = list.elements().stream()
-                    .map(element -> terms().of(element, receiver))
-                    .toList();
-            return Expression.of(
-                    new ListType(receiver.type().frozen(), true),
-                    scope -> listOf(elements.stream()
-                            .map(element -> element.compute(scope))
-                            .toList()));
         }
         throw invalid("Cannot infer type for term " + term + " in selection clause (try using a cast to force a type)");
     }
@@ -233,17 +212,16 @@ final class SelectPlace implements Terms.Place {
 
     private Expression element(Term.Element element) {
         var of = terms().infer(element.of());
-        var key = terms().of(element.key(), key(element.of(), of.type()));
+        var refused = " value for element selection on " + element.of();
+        var key = terms().of(element.key(), key(element.of(), of.type()))
+                .refusingUnset("Invalid unset" + refused)
+                .refusingNull("Invalid null" + refused);
         boolean isMap = of.type() instanceof MapType;
         return Expression.of(valueType(of.type()), scope -> {
             var wanted = key.compute(scope).bytes();
             var parts = Elements.ofCollection(of.compute(scope).bytes(), isMap ? 2 : 1);
-            for (int i = 0; i < parts.size(); i += isMap ? 2 : 1) {
-                if (parts.get(i).equals(wanted)) {
-                    return Value.of(parts.get(isMap ? i + 1 : i));
-                }
-            }
-            return Value.NULL;
+            int index = Elements.indexOf(parts, isMap ? 2 : 1, key.type(), wanted);
+            return index < 0 ? Value.NULL : Value.of(parts.get(isMap ? index + 1 : index));
         });
     }
 
@@ -273,8 +251,9 @@ final class SelectPlace implements Terms.Place {
                 "Invalid slice selection: " + slice.of() + " of type " + of.type() + " is not a collection");
         var type = keyType(slice.of(), of.type());
         var receiver = key(slice.of(), of.type());
-        var from = slice.from().map(term -> terms().of(term, receiver));
-        var to = slice.to().map(term -> terms().of(term, receiver));
+        var refused = "Invalid null value for slice selection on " + slice.of();
+        var from = slice.from().map(term -> terms().of(term, receiver).refusingNull(refused));
+        var to = slice.to().map(term -> terms().of(term, receiver).refusingNull(refused));
         int each = of.type() instanceof MapType ? 2 : 1;
         return Expression.of(of.type().frozen(), scope -> {
             var value = of.compute(scope);
@@ -282,18 +261,17 @@ final class SelectPlace implements Terms.Place {
                 return Value.NULL;
             }
             var parts = Elements.ofCollection(value.bytes(), each);
+            var lowest = from.flatMap(end -> end.compute(scope).toOptional());
+            var highest = to.flatMap(end -> end.compute(scope).toOptional());
             var kept = new ArrayList<Bytes>();
             for (int i = 0; i < parts.size(); i += each) {
                 var key = parts.get(i);
-                if (from.filter(bound -> type.compare(key, bound.compute(scope).bytes()) < 0)
-                                .isEmpty()
-                        && to.filter(bound ->
-                                        type.compare(key, bound.compute(scope).bytes()) > 0)
-                                .isEmpty()) {
+                if (lowest.filter(end -> type.compare(key, end) < 0).isEmpty()
+                        && highest.filter(end -> type.compare(key, end) > 0).isEmpty()) {
                     kept.addAll(parts.subList(i, i + each));
                 }
             }
-            return Value.of(Elements.toCollection(kept, each));
+            return kept.isEmpty() && of.type().isMultiCell() ? Value.NULL : Value.of(Elements.toCollection(kept, each));
         });
     }
 

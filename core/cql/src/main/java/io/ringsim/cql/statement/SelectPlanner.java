@@ -63,7 +63,7 @@ final class SelectPlanner {
                 "PER PARTITION LIMIT is not allowed with aggregate queries.");
         boolean isReversed = isReversed();
         rules.checkFiltering();
-        boolean isWholeTable = !access.hasKeys() && (selection.isAggregate() || !groupBy.isEmpty());
+        boolean isAggregation = virtual.isEmpty() && (selection.isAggregate() || !groupBy.isEmpty());
         return new SelectPlan(
                 table,
                 selection,
@@ -79,8 +79,17 @@ final class SelectPlanner {
                 limit(select.limit(), "[limit]"),
                 variables.all(),
                 PartitionMarkers.of(table, select.where(), variables),
-                isWholeTable && virtual.isEmpty() ? List.of("Aggregation query used without partition key") : List.of(),
+                isAggregation ? aggregationWarnings() : List.of(),
                 virtual);
+    }
+
+    private List<String> aggregationWarnings() {
+        if (!access.hasKeys()) {
+            return List.of("Aggregation query used without partition key");
+        }
+        return access.isOfSeveralKeys()
+                ? List.of("Aggregation query used on multiple partition keys (IN restriction)")
+                : List.of();
     }
 
     private Optional<Expression> limit(Optional<Term> limit, String name) {
@@ -209,9 +218,9 @@ final class SelectPlanner {
     }
 
     private boolean isFixed(Column column) {
-        return where.of(column)
-                .filter(restriction -> !restriction.isRange() && !restriction.isIn())
-                .isPresent();
+        return rules.of(column.kind()).stream()
+                .anyMatch(relation -> relation.test() == RelationShape.Test.EQUAL
+                        && relation.columns().contains(column));
     }
 
     /** Whether ORDER BY turns the rows of a partition round. */

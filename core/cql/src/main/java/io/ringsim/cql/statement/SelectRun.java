@@ -142,6 +142,7 @@ final class SelectRun {
     /** As many rows as the page has place for, or many when not each of them gets one. */
     private int chunk() {
         boolean isEach = plan.filters().isEmpty()
+                && !plan.table().hasDroppedColumns()
                 && plan.groupBy().isEmpty()
                 && !plan.selection().isAggregate()
                 && perPartition == Integer.MAX_VALUE;
@@ -223,8 +224,9 @@ final class SelectRun {
         for (int i = 0; i < count; i++) {
             var row = partition.row(plan.isReversed() ? count - 1 - i : i);
             if (row.isLive(request.nowSeconds()) && !isBefore(partition, row)) {
-                isEmpty = false;
-                if (!take(partition, row)) {
+                boolean isSeen = plan.table().isLive(row, request.nowSeconds());
+                isEmpty &= !isSeen;
+                if (!take(partition, row, isSeen)) {
                     return false;
                 }
             }
@@ -232,8 +234,8 @@ final class SelectRun {
         boolean isStatic = isEmpty
                 && !isBegun
                 && plan.takesEmptyPartitions()
-                && partition.staticRow().isLive(request.nowSeconds());
-        return !isStatic || take(partition, Row.empty(Bytes.EMPTY));
+                && plan.table().isLive(partition.staticRow(), request.nowSeconds());
+        return !isStatic || take(partition, Row.empty(Bytes.EMPTY), true);
     }
 
     /** Whether the last row that was looked at is of this partition. */
@@ -250,9 +252,10 @@ final class SelectRun {
                         .isPresent();
     }
 
-    private boolean take(Partition partition, Row row) {
+    /** A row that clients do not see is passed over like one that a filter refuses. */
+    private boolean take(Partition partition, Row row, boolean isSeen) {
         var read = RowScope.of(scope, request.nowSeconds(), plan.table(), partition, row);
-        boolean isWanted = plan.filters().stream().allMatch(filter -> filter.accepts(read));
+        boolean isWanted = isSeen && plan.filters().stream().allMatch(filter -> filter.accepts(read));
         boolean begins = isWanted && groups.begins(read);
         if (begins && isFull()) {
             return false; // the next page goes on from the row before, with the count of that row's partition

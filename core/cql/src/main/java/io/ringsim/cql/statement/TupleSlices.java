@@ -1,5 +1,6 @@
 package io.ringsim.cql.statement;
 
+import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.term.Scope;
 import io.ringsim.cql.type.Elements;
@@ -49,9 +50,13 @@ final class TupleSlices {
 
     /** The values of a tuple, or the one value of a single column. */
     static List<Bytes> parts(Restriction restriction, Bytes value) {
-        return restriction.isOfTuple()
-                ? Elements.ofTuple(value).stream().map(Optional::orElseThrow).toList()
-                : List.of(value);
+        if (!restriction.isOfTuple()) {
+            return List.of(value);
+        }
+        return Elements.ofTuple(value).stream()
+                .map(part -> part.orElseThrow(() -> CqlError.invalid("Invalid null value in condition for columns "
+                        + restriction.column().name())))
+                .toList();
     }
 
     private void add(List<Bytes> prefix, Optional<End> lower, Optional<End> upper) {

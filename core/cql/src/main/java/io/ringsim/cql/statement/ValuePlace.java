@@ -28,6 +28,9 @@ final class ValuePlace implements Terms.Place {
 
     @Override
     public Optional<Expression> special(Term.Call call) {
+        if (Aggregate.named(call.function()).isPresent()) {
+            throw invalid("Aggregation function are not supported in the where clause");
+        }
         return call.function().equals("token")
                 ? Optional.of(KeyTokens.of(table, terms.orElseThrow(), call.arguments()))
                 : Optional.empty();

@@ -113,6 +113,7 @@ final class Where {
                         + " is not valid.");
             case CONTAINS, CONTAINS_KEY -> contains(column, relation);
             default -> {
+                checkOrdered(column, relation.comparison());
                 checkWhole(column, relation.comparison().toString());
                 note(column, RelationShape.Test.of(relation.comparison()));
                 if (column.kind() == Kind.CLUSTERING && relation.comparison().isBound() && isNull(relation.value())) {
@@ -140,10 +141,15 @@ final class Where {
                         : "Collection" + what + "a '" + comparison + "' relation");
     }
 
-    private static Restriction compare(Column column, Comparison comparison, Expression value) {
+    private static void checkOrdered(Column column, Comparison comparison) {
+        var type = column.type();
         check(
-                !comparison.isBound() || column.type() != SimpleType.DURATION,
-                "Slice restrictions are not supported on duration columns");
+                !comparison.isBound() || !type.hasDuration(),
+                "Slice restrictions are not supported on "
+                        + (type == SimpleType.DURATION ? "duration columns" : type.withDurations()));
+    }
+
+    private static Restriction compare(Column column, Comparison comparison, Expression value) {
         return comparison == Comparison.EQUAL
                 ? Restriction.equal(column, value)
                 : Restriction.range(column, comparison, value);
@@ -158,7 +164,10 @@ final class Where {
                             new ListType(column.type().frozen(), false)));
             return Restriction.in(column, scope -> {
                 var given = list.compute(scope);
-                check(given.isPresent(), "Invalid null value for column " + column.name());
+                if (!given.isPresent()) {
+                    throw invalid("Invalid " + given + " value for "
+                            + (column.name().startsWith("(") ? "in" : "column ") + column.name());
+                }
                 return Elements.ofCollection(given.bytes(), 1).stream()
                         .map(Value::of)
                         .toList();
@@ -193,18 +202,19 @@ final class Where {
         var value = terms.of(relation.value(), new Receiver("value(" + column.name() + ")", map.value()));
         note(column, RelationShape.Test.ENTRY);
         checks.add(scope -> {
-            check(!key.compute(scope).isNull(), "Unsupported null map key for column " + column.name());
-            check(!value.compute(scope).isNull(), "Unsupported null map value for column " + column.name());
+            checkGiven(key.compute(scope), "map key", column);
+            checkGiven(value.compute(scope), "map value", column);
         });
-        filters.add(scope -> {
-            var elements = Elements.ofCollection(scope.column(column).bytes(), 2);
-            for (int i = 0; i < elements.size(); i += 2) {
-                if (elements.get(i).equals(key.compute(scope).bytes())) {
-                    return elements.get(i + 1).equals(value.compute(scope).bytes());
-                }
-            }
-            return false;
-        });
+        filters.add(scope -> map.get(
+                        scope.column(column).bytes(), key.compute(scope).bytes())
+                .filter(found -> map.value().compare(found, value.compute(scope).bytes()) == 0)
+                .isPresent());
+    }
+
+    private static void checkGiven(Value value, String what, Column column) {
+        if (!value.isPresent()) {
+            throw invalid("Unsupported " + value + " " + what + " for column " + column.name());
+        }
     }
 
     /** Refuses values that no column can be compared with, also when no row is read. */
@@ -222,6 +232,10 @@ final class Where {
         var key = table.partitionKey().stream().map(Column::name).toList();
         relation.columns().forEach(table::column);
         check(
+                relation.columns().stream().distinct().count()
+                        == relation.columns().size(),
+                "The token() function contains duplicate partition key components");
+        check(
                 relation.columns().containsAll(key),
                 "The token() function must be applied to all partition key components or none of them");
         check(key.containsAll(relation.columns()), "The token() function must contains only partition key components");
@@ -234,7 +248,8 @@ final class Where {
                 0,
                 false,
                 TokenType.of(table.partitioner()).type());
-        var next = compare(column, relation.comparison(), terms.of(relation.value(), Receiver.of(column)));
+        var value = terms.of(relation.value(), Receiver.of(column)).refusingNull("Invalid null token value");
+        var next = compare(column, relation.comparison(), value);
         rules.addToken();
         token = Optional.of(
                 token.map(before -> before.and(next, String.join(", ", key))).orElse(next));
@@ -270,12 +285,13 @@ final class Where {
     /** A tuple of values for these columns, each of which is for one of them. */
     private Expression tuple(List<Column> columns, Term term) {
         var type = tupleOf(columns);
-        if (!(term instanceof Term.TupleOf tuple) || tuple.fields().size() != columns.size()) {
+        if (!(term instanceof Term.TupleOf tuple)) {
             return terms.of(term, new Receiver(inBrackets(columns), type));
         }
+        checkWidth(columns, term);
         var values = new ArrayList<Expression>();
         for (int i = 0; i < columns.size(); i++) {
-            values.add(terms.of(tuple.fields().get(i), Receiver.of(columns.get(i))));
+            values.add(field(tuple, i, columns));
         }
         return Expression.of(type, scope -> {
             var fields = new ArrayList<Optional<Bytes>>();
@@ -285,6 +301,18 @@ final class Where {
             }
             return Value.of(Elements.toTuple(fields));
         });
+    }
+
+    private static void checkWidth(List<Column> columns, Term term) {
+        int given = term instanceof Term.TupleOf tuple ? tuple.fields().size() : columns.size();
+        check(
+                given == columns.size(),
+                "Expected " + columns.size() + " elements in value tuple, but got " + given + ": " + term);
+    }
+
+    private Expression field(Term.TupleOf tuple, int index, List<Column> columns) {
+        return terms.of(tuple.fields().get(index), Receiver.of(columns.get(index)))
+                .refusingUnset("Invalid unset value for tuple field number " + index);
     }
 
     /** The restrictions of tuples that begin with that column. */
@@ -305,17 +333,12 @@ final class Where {
     private void compares(Relation.ComparesTuple relation) {
         checkNotUnequal(relation.comparison(), relation);
         var columns = columns(relation.columns(), relation);
-        int given = relation.value() instanceof Term.TupleOf of ? of.fields().size() : columns.size();
-        check(
-                given == columns.size(),
-                "Expected " + columns.size() + " elements in value tuple, but got " + given + ": " + relation.value());
+        checkWidth(columns, relation.value());
         rules.add(new RelationShape(columns, RelationShape.Test.of(relation.comparison()), true));
         if (relation.value() instanceof Term.TupleOf tuple
-                && tuple.fields().size() == columns.size()
                 && (columns.size() == 1 || relation.comparison() == Comparison.EQUAL)) {
             for (int i = 0; i < columns.size(); i++) {
-                var value = terms.of(tuple.fields().get(i), Receiver.of(columns.get(i)));
-                restrict(compare(columns.get(i), relation.comparison(), value));
+                restrict(compare(columns.get(i), relation.comparison(), field(tuple, i, columns)));
             }
             return;
         }
@@ -343,6 +366,13 @@ final class Where {
     }
 
     private void isIn(Relation.TupleIsIn relation) {
+        if (relation.values().terms().size() == 1) {
+            compares(new Relation.ComparesTuple(
+                    relation.columns(),
+                    Comparison.EQUAL,
+                    relation.values().terms().get(0)));
+            return;
+        }
         var columns = columns(relation.columns(), relation);
         rules.add(new RelationShape(columns, RelationShape.Test.IN, true));
         var whole = whole(columns);

@@ -82,22 +82,17 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
                 return index < fields.size() ? Value.of(fields.get(index)) : Value.NULL;
             });
         } else if (part.key().isPresent() && column.type() instanceof MapType map) {
-            var key = terms.of(part.key().get(), new Receiver("key(" + column.name() + ")", map.key()));
-            return Expression.of(map.value(), scope -> {
-                check(!key.compute(scope).isNull(), "Invalid null value for map element access");
-                var parts = Elements.ofCollection(scope.column(column).bytes(), 2);
-                for (int i = 0; i < parts.size(); i += 2) {
-                    if (parts.get(i).equals(key.compute(scope).bytes())) {
-                        return Value.of(parts.get(i + 1));
-                    }
-                }
-                return Value.NULL;
-            });
+            var key = place(terms.of(part.key().get(), new Receiver("key(" + column.name() + ")", map.key())), "map");
+            return Expression.of(
+                    map.value(),
+                    scope -> Value.of(map.get(
+                            scope.column(column).bytes(), key.compute(scope).bytes())));
         } else if (part.key().isPresent() && column.type() instanceof ListType list) {
-            var index = terms.of(part.key().get(), new Receiver("idx(" + column.name() + ")", SimpleType.INT));
+            var index = place(
+                    terms.of(part.key().get(), new Receiver("idx(" + column.name() + ")", SimpleType.INT)), "list");
             return Expression.of(list.element(), scope -> {
                 var elements = Elements.ofCollection(scope.column(column).bytes(), 1);
-                check(!index.compute(scope).isNull(), "Invalid null value for list element access");
+
                 int at = ValueText.intOf(index.compute(scope).bytes());
                 check(at >= 0, "Invalid negative list index " + at);
                 return at < elements.size() ? Value.of(elements.get(at)) : Value.NULL;
@@ -107,11 +102,25 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
                 + (column.type() instanceof SetType ? "set" : "non-collection") + " column " + column.name());
     }
 
+    private static Expression place(Expression key, String collection) {
+        var refused = " value for " + collection + " element access";
+        return key.refusingNull("Invalid null" + refused).refusingUnset("Invalid unset" + refused);
+    }
+
+    private static void checkOrdered(Comparison comparison, CqlType type) {
+        check(
+                !comparison.isBound() || !type.hasDuration(),
+                type == SimpleType.DURATION
+                        ? "Slice conditions ( " + comparison + " ) are not supported on durations"
+                        : "Slice conditions are not supported on " + type.withDurations());
+    }
+
     private static Filter compares(Column column, Relation.Compares relation, Terms terms) {
         if (relation.comparison().isContains()) {
             return contains(column, relation, terms);
         }
         var subject = subject(column, relation.part(), terms);
+        checkOrdered(relation.comparison(), subject.type());
         var value = terms.of(relation.value(), receiver(column, relation.part(), subject));
         return scope -> {
             var wanted = value.compute(scope);
@@ -179,7 +188,9 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
         var receiver = receiver(column, relation.part(), subject);
         if (relation.values().marker().isPresent()) {
             Term marker = relation.values().marker().get();
-            var list = terms.of(marker, new Receiver("in(" + column.name() + ")", new ListType(subject.type(), false)));
+            var list = terms.of(marker, new Receiver("in(" + column.name() + ")", new ListType(subject.type(), false)))
+                    .refusingUnset("Invalid 'unset' value in condition")
+                    .refusingNull("Invalid null list in IN condition");
             return scope -> Elements.ofCollection(list.compute(scope).bytes(), 1).stream()
                     .anyMatch(each -> isMet(
                             Comparison.EQUAL,
@@ -191,11 +202,13 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
                 .map(term -> terms.of(term, receiver))
                 .toList();
         return scope -> values.stream()
+                .map(each -> each.compute(scope))
+                .filter(each -> !each.isUnset())
                 .anyMatch(each -> isMet(
                         Comparison.EQUAL,
                         subject.type(),
                         subject.compute(scope),
-                        asStored(column, relation.part(), each.compute(scope))));
+                        asStored(column, relation.part(), each)));
     }
 
     boolean hold(Scope row, boolean exists) {

@@ -3,6 +3,7 @@ package io.ringsim.cql.statement;
 import io.ringsim.coordinator.ReadOutcome;
 import io.ringsim.coordinator.WriteOutcome;
 import io.ringsim.cql.answer.Answer;
+import io.ringsim.cql.schema.Table;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -99,6 +100,7 @@ final class Writing {
         if (all.isEmpty()) {
             return new StatementStep.Done(Answer.VOID);
         }
+        var answer = new Answer(Answer.VOID.message(), BatchSize.warnings(all, this::table));
         var level = Levels.of(request.level());
         return new StatementStep.Ask<>(
                 WriteOutcome.class,
@@ -107,8 +109,16 @@ final class Writing {
                         : new ClientCommand.WriteBatch(all, isLogged, level, replyTo),
                 outcome -> {
                     checkWritten(outcome);
-                    return new StatementStep.Done(Answer.VOID);
+                    return new StatementStep.Done(answer);
                 });
+    }
+
+    private Table table(TableId id) {
+        return parts.stream()
+                .map(part -> part.modification().table())
+                .filter(table -> table.id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void checkWritten(WriteOutcome outcome) {

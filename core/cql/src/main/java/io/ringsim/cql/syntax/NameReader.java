@@ -1,5 +1,6 @@
 package io.ringsim.cql.syntax;
 
+import io.ringsim.cql.grammar.CqlParser;
 import io.ringsim.cql.grammar.CqlParser.NameContext;
 import io.ringsim.cql.grammar.CqlParser.NamesContext;
 import io.ringsim.cql.grammar.CqlParser.PropertyContext;
@@ -85,7 +86,15 @@ final class NameReader {
                 read.texts().put(name, of(property.name(1)));
             } else {
                 var map = new TreeMap<String, String>();
-                property.entry().forEach(entry -> map.put(text(entry.key), text(entry.value)));
+                for (var entry : property.entry()) {
+                    if (entry.value instanceof CqlParser.ColumnOfContext) {
+                        throw new SyntaxError(
+                                "no viable alternative at input '" + entry.value.getText() + "': a text needs quotes");
+                    }
+                    if (map.put(text(entry.key), text(entry.value)) != null) {
+                        throw new SyntaxError("Multiple definition for property " + text(entry.key));
+                    }
+                }
                 read.maps().put(name, map);
             }
         }

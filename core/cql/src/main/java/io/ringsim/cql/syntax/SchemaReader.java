@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.antlr.v4.runtime.misc.Interval;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
 /** Reads statements about the schema. */
@@ -98,7 +99,9 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
         } else if (alteration instanceof CqlParser.DropsColumnsContext drops) {
             return new Statement.DropColumns(
                     is(drops.ifExists()),
-                    drops.names() == null ? List.of(NameReader.of(drops.name())) : NameReader.of(drops.names()));
+                    drops.names() == null ? List.of(NameReader.of(drops.name())) : NameReader.of(drops.names()),
+                    Optional.ofNullable((@Nullable TerminalNode) drops.INTEGER())
+                            .map(given -> Long.valueOf(given.getText())));
         } else if (alteration instanceof CqlParser.RenamesColumnsContext renames) {
             return new Statement.RenameColumns(is(renames.ifExists()), renamings(renames.renaming()));
         } else if (alteration instanceof CqlParser.ChangesPropertiesContext changes) {

@@ -66,10 +66,18 @@ public sealed interface Statement {
     }
 
     /** The new value of a column or of a part of it. */
-    record Assignment(String column, Relation.Part part, Change change, Term value, String text) {
+    record Assignment(String column, Relation.Part part, Change change, Term value) {
+        /** As messages repeat it. */
         @Override
         public String toString() {
-            return text;
+            return column + part.key().map(key -> "[" + key + "]").orElse("")
+                    + part.field().map(field -> "." + field).orElse("") + " = "
+                    + switch (change) {
+                        case SET -> value.toString();
+                        case ADD -> column + " + " + value;
+                        case SUBTRACT -> column + " - " + value;
+                        case PREPEND -> value + " + " + column;
+                    };
         }
     }
 
@@ -131,7 +139,8 @@ public sealed interface Statement {
 
     record AddColumns(boolean ifNotExists, List<ColumnSpec> columns) implements Alteration {}
 
-    record DropColumns(boolean ifExists, List<String> columns) implements Alteration {}
+    /** Drops what was written to these columns until the timestamp, in microseconds; until now if there is none. */
+    record DropColumns(boolean ifExists, List<String> columns, Optional<Long> timestamp) implements Alteration {}
 
     record RenameColumns(boolean ifExists, List<Renaming> renamings) implements Alteration {}
 

@@ -6,8 +6,6 @@ import io.ringsim.cql.grammar.CqlParser.StatementContext;
 import io.ringsim.cql.syntax.Statement.Change;
 import java.util.List;
 import java.util.Optional;
-import org.antlr.v4.runtime.ParserRuleContext;
-import org.antlr.v4.runtime.misc.Interval;
 import org.jspecify.annotations.Nullable;
 
 /** Reads statements about rows; those about the schema it hands to the {@link SchemaReader}. */
@@ -94,34 +92,28 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
     }
 
     private Statement.Assignment assignment(CqlParser.AssignmentContext assignment) {
-        var text = textOf(assignment);
+
         if (assignment instanceof CqlParser.AssignsContext assigns) {
-            return assignment(NameReader.of(assigns.name()), assigns.term(), text);
+            return assignment(NameReader.of(assigns.name()), assigns.term());
         } else if (assignment instanceof CqlParser.AddsNegativeContext adds) {
             same(adds.name(0), adds.name(1));
             return whole(
                     adds.name(0),
                     Change.ADD,
-                    new Term.Literal(Term.Kind.INTEGER, adds.INTEGER().getText()),
-                    text);
+                    new Term.Literal(Term.Kind.INTEGER, adds.INTEGER().getText()));
         } else if (assignment instanceof CqlParser.AddsContext adds) {
             var change = adds.getChild(1).getText().equals("+=") ? Change.ADD : Change.SUBTRACT;
-            return whole(adds.name(), change, terms.value(adds.term()), text);
+            return whole(adds.name(), change, terms.value(adds.term()));
         } else if (assignment instanceof CqlParser.AssignsElementContext element) {
             return new Statement.Assignment(
                     NameReader.of(element.name()),
                     relations.part(element.key, null),
                     Change.SET,
-                    terms.value(element.value),
-                    text);
+                    terms.value(element.value));
         }
         var field = (CqlParser.AssignsFieldContext) assignment;
         return new Statement.Assignment(
-                NameReader.of(field.name(0)),
-                relations.part(null, field.field),
-                Change.SET,
-                terms.value(field.term()),
-                text);
+                NameReader.of(field.name(0)), relations.part(null, field.field), Change.SET, terms.value(field.term()));
     }
 
     private static void same(CqlParser.NameContext column, CqlParser.NameContext other) {
@@ -130,34 +122,27 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
         }
     }
 
-    private static Statement.Assignment whole(CqlParser.NameContext column, Change change, Term value, String text) {
-        return new Statement.Assignment(NameReader.of(column), Relation.Part.ALL, change, value, text);
+    private static Statement.Assignment whole(CqlParser.NameContext column, Change change, Term value) {
+        return new Statement.Assignment(NameReader.of(column), Relation.Part.ALL, change, value);
     }
 
     /** {@code c = c + x} adds to what is there, {@code c = x + c} puts before it; everything else sets. */
-    private Statement.Assignment assignment(String column, CqlParser.TermContext value, String text) {
+    private Statement.Assignment assignment(String column, CqlParser.TermContext value) {
         var term = terms.read(value);
         if (term instanceof Term.Operation operation && operation.left() instanceof Term.ColumnOf left) {
             if (left.name().equals(column) && "+-".indexOf(operation.sign()) >= 0) {
                 var change = operation.sign() == '+' ? Change.ADD : Change.SUBTRACT;
-                return new Statement.Assignment(column, Relation.Part.ALL, change, operation.right(), text);
+                return new Statement.Assignment(column, Relation.Part.ALL, change, operation.right());
             }
             throw new SyntaxError("Only expressions of the form X = X " + operation.sign() + "<value> are supported.");
         }
         if (term instanceof Term.Operation operation && operation.right() instanceof Term.ColumnOf right) {
             if (right.name().equals(column) && operation.sign() == '+') {
-                return new Statement.Assignment(column, Relation.Part.ALL, Change.PREPEND, operation.left(), text);
+                return new Statement.Assignment(column, Relation.Part.ALL, Change.PREPEND, operation.left());
             }
             throw new SyntaxError("Only expressions of the form X = <value> + X are supported.");
         }
-        return new Statement.Assignment(column, Relation.Part.ALL, Change.SET, terms.value(value), text);
-    }
-
-    private static String textOf(ParserRuleContext tree) {
-        return tree.getStart()
-                .getInputStream()
-                .getText(Interval.of(
-                        tree.getStart().getStartIndex(), tree.getStop().getStopIndex()));
+        return new Statement.Assignment(column, Relation.Part.ALL, Change.SET, terms.value(value));
     }
 
     @Override

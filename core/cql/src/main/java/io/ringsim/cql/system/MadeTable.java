@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Rows that are put together from texts, numbers and collections of texts. */
 final class MadeTable {
@@ -66,21 +65,15 @@ final class MadeTable {
         } else if (type instanceof SimpleType simple) {
             return ValueText.parse(simple, value.toString());
         } else if (type instanceof MapType map) {
-            var sorted = new TreeMap<Bytes, Bytes>(map.key());
-            ((Map<?, ?>) value).forEach((key, each) -> sorted.put(of(map.key(), key), of(map.value(), each)));
             var parts = new ArrayList<Bytes>();
-            sorted.forEach((key, each) -> parts.addAll(List.of(key, each)));
-            return Elements.toCollection(parts, 2);
+            ((Map<?, ?>) value)
+                    .forEach((key, each) -> parts.addAll(List.of(of(map.key(), key), of(map.value(), each))));
+            return map.of(parts);
         }
         var element = type instanceof SetType set ? set.element() : ((ListType) type).element();
         var parts =
                 ((Collection<?>) value).stream().map(each -> of(element, each)).toList();
-        if (type instanceof ListType) {
-            return Elements.toCollection(parts, 1);
-        }
-        var sorted = new TreeSet<Bytes>(element);
-        sorted.addAll(parts);
-        return Elements.toCollection(sorted, 1);
+        return type instanceof SetType set ? set.of(parts) : Elements.toCollection(parts, 1);
     }
 
     /** All of them: by token, or by key if Cassandra does not store the table either. */

@@ -56,6 +56,21 @@ final class SchemaTables {
         }
     }
 
+    /** Fills {@code system.IndexInfo}, where clients look whether an index is ready. Its {@code table_name} is the keyspace. */
+    void fillBuiltIndexes(MadeTable rows) {
+        for (var keyspace : catalog.schema().keyspaces()) {
+            var name = keyspace.keyspace().name();
+            catalog.definitions(name).stream()
+                    .flatMap(table -> table.indexes().stream())
+                    .forEach(index -> {
+                        var row = new TreeMap<String, String>();
+                        row.put("table_name", name);
+                        row.put("index_name", index.name());
+                        rows.add(row);
+                    });
+        }
+    }
+
     private static SortedMap<String, String> replication(String strategy, int factor) {
         var options = new TreeMap<String, String>();
         options.put("class", "org.apache.cassandra.locator." + strategy);

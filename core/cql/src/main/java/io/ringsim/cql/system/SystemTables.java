@@ -43,7 +43,7 @@ public final class SystemTables {
         var texts = new TreeMap<TableId, String>();
         for (var line : text().lines().filter(each -> each.startsWith(CREATE)).toList()) {
             var name = line.substring(CREATE.length(), line.indexOf(" (")).split("\\.", 2);
-            texts.put(new TableId(name[0], name[1]), line);
+            texts.put(new TableId(name[0], name[1].replace("\"", "")), line);
         }
         return Collections.unmodifiableSortedMap(texts);
     }
@@ -52,7 +52,11 @@ public final class SystemTables {
         var create = (Statement.CreateTable) CqlText.read(text);
         var columns = TableColumns.of(create, new Types(id.keyspace(), name -> Optional.empty()));
         return new Table(
-                TableMetadata.standard(id, TableColumns.orderOf(columns)), columns, List.of(), Partitioner.MURMUR3);
+                TableMetadata.standard(id, TableColumns.orderOf(columns)),
+                columns,
+                List.of(),
+                Partitioner.MURMUR3,
+                false);
     }
 
     private static String text() {
@@ -111,8 +115,13 @@ public final class SystemTables {
     public List<Partition> rows(Table table, Node.State node, SchemaCatalog schema, List<TracedRequest> traces) {
         var made = new MadeTable(table);
         switch (table.id().keyspace()) {
-            case "system" ->
-                new RingTables(facts, node, schema.schema()).fill(table.id().table(), made);
+            case "system" -> {
+                if (table.id().table().equals("IndexInfo")) {
+                    new SchemaTables(schema).fillBuiltIndexes(made);
+                } else {
+                    new RingTables(facts, node, schema.schema()).fill(table.id().table(), made);
+                }
+            }
             case "system_schema" -> new SchemaTables(schema).fill(table.id().table(), made);
             case "system_traces" ->
                 new TraceTables(facts, traces).fill(table.id().table(), made);

@@ -12,8 +12,6 @@ import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.TimeText;
 import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -140,16 +138,8 @@ final class Builtins {
     private void mathematics() {
         for (var type : SimpleType.values()) {
             if (Numbers.isOne(type)) {
-                one(
-                        "abs",
-                        type,
-                        type,
-                        value -> Numbers.of(type, Numbers.of(type, value).abs()));
-                one(
-                        "round",
-                        type,
-                        type,
-                        value -> Numbers.of(type, Numbers.of(type, value).setScale(0, RoundingMode.HALF_UP)));
+                one("abs", type, type, value -> Numbers.absolute(type, value));
+                one("round", type, type, value -> Numbers.rounded(type, value));
                 floating("exp", type, Math::exp);
                 floating("log", type, Math::log);
                 floating("log10", type, Math::log10);
@@ -158,10 +148,6 @@ final class Builtins {
     }
 
     private void floating(String name, SimpleType type, DoubleUnaryOperator body) {
-        one(name, type, type, value -> {
-            double result = body.applyAsDouble(Numbers.doubleOf(type, value));
-            boolean isWhole = type != SimpleType.FLOAT && type != SimpleType.DOUBLE && type != SimpleType.DECIMAL;
-            return isWhole ? Numbers.of(type, BigDecimal.valueOf(result)) : Numbers.of(type, result);
-        });
+        one(name, type, type, value -> Numbers.of(type, body.applyAsDouble(Numbers.doubleOf(type, value))));
     }
 }

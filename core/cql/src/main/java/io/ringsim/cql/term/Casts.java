@@ -8,17 +8,6 @@ import java.util.List;
 
 /** The casts between types that CAST knows. */
 final class Casts {
-    private static final List<SimpleType> NUMBERS = List.of(
-            SimpleType.FLOAT,
-            SimpleType.COUNTER,
-            SimpleType.SMALLINT,
-            SimpleType.BIGINT,
-            SimpleType.DOUBLE,
-            SimpleType.VARINT,
-            SimpleType.TINYINT,
-            SimpleType.DECIMAL,
-            SimpleType.INT);
-
     private Casts() {}
 
     /** The functions to that type, one for each type that it can be made of. */
@@ -26,7 +15,7 @@ final class Casts {
         var name = "cast_as_" + type;
         var casts = new ArrayList<Function>();
         if (Numbers.isOne(type) && type != SimpleType.COUNTER) {
-            NUMBERS.stream()
+            Numbers.TYPES.stream()
                     .filter(from -> from != type)
                     .forEach(from -> casts.add(new Function(
                             name,

@@ -16,8 +16,6 @@ import io.ringsim.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Makes expressions of lists, sets, maps, tuples, vectors and user types. */
@@ -37,17 +35,14 @@ final class Collections {
 
     Expression of(Term term, Receiver receiver) {
         var type = receiver.type();
+        checkNoMarker(term, receiver);
         if (term instanceof Term.ListOf list && type instanceof ListType listType) {
             return elements(
                     receiver, "list", list.elements(), listType.element(), values -> Elements.toCollection(values, 1));
         } else if (term instanceof Term.ListOf list && type instanceof VectorType vector) {
             return vector(receiver, list.elements(), vector);
         } else if (term instanceof Term.SetOf set && type instanceof SetType setType) {
-            return elements(receiver, "set", set.elements(), setType.element(), values -> {
-                var sorted = new TreeSet<>(setType.element());
-                sorted.addAll(values);
-                return Elements.toCollection(sorted, 1);
-            });
+            return elements(receiver, "set", set.elements(), setType.element(), setType::of);
         } else if (term instanceof Term.SetOf set && set.elements().isEmpty() && type instanceof MapType) {
             return Expression.of(type, scope -> Value.of(Elements.toCollection(List.of(), 2)));
         } else if (term instanceof Term.MapOf map && type instanceof MapType mapType) {
@@ -66,6 +61,56 @@ final class Collections {
                 term instanceof Term.MapOf map && map.entries().get(0).key() instanceof Term.ColumnOf;
         throw invalid("Invalid " + (isOfFields ? "user type" : what(term)) + " literal for " + receiver.name()
                 + " of type " + type);
+    }
+
+    /** The expression of a literal whose parts say of which type it is, as {@code [min(a), max(a)]}. */
+    Optional<Expression> infer(Term term) {
+        return ownType(term)
+                .map(type -> type instanceof ListType list
+                        ? withNulls(term.parts(), list)
+                        : of(term, new Receiver(term.toString(), type)));
+    }
+
+    Optional<CqlType> ownType(Term term) {
+        if (term instanceof Term.ListOf list) {
+            return firstType(list.elements()).map(element -> new ListType(element, true));
+        } else if (term instanceof Term.SetOf set) {
+            return firstType(set.elements()).map(element -> new SetType(element, true));
+        } else if (term instanceof Term.TupleOf tuple) {
+            var fields = tuple.fields().stream()
+                    .flatMap(field -> terms.ownType(field).stream())
+                    .toList();
+            return fields.size() < tuple.fields().size()
+                    ? Optional.empty()
+                    : Optional.of(fields.size() == 1 ? fields.get(0) : new TupleType(fields));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<CqlType> firstType(List<Term> elements) {
+        return elements.stream()
+                .flatMap(element -> terms.ownType(element).stream())
+                .findFirst();
+    }
+
+    private Expression withNulls(List<Term> elements, ListType type) {
+        var parts = elements.stream()
+                .map(element -> terms.of(element, new Receiver(element.toString(), type.element())))
+                .toList();
+        return Expression.of(type, scope -> Value.of(Elements.toList(optionals(parts, scope))));
+    }
+
+    private void checkNoMarker(Term term, Receiver receiver) {
+        var type = receiver.type();
+        boolean isCollection = type instanceof ListType || type instanceof SetType || type instanceof MapType;
+        if (isCollection && !terms.isSelection() && !(term instanceof Term.TupleOf) && hasMarker(term)) {
+            throw invalid("Invalid " + (term instanceof Term.ListOf ? "list" : what(term)) + " literal for "
+                    + receiver.name() + ": bind variables are not supported inside collection literals");
+        }
+    }
+
+    private static boolean hasMarker(Term term) {
+        return term instanceof Term.Marker || term.parts().stream().anyMatch(Collections::hasMarker);
     }
 
     private static String what(Term term) {
@@ -114,28 +159,17 @@ final class Collections {
     }
 
     private Expression map(Receiver receiver, List<Term.Entry> entries, MapType type) {
-        var keys = new ArrayList<Expression>();
-        var values = new ArrayList<Expression>();
+        var parts = new ArrayList<Expression>();
         for (var entry : entries) {
             var wrong = "Invalid map literal for " + receiver.name() + ": ";
             check(terms.fits(entry.key(), type.key()), wrong + "key " + entry.key() + " is not of type " + type.key());
             check(
                     terms.fits(entry.value(), type.value()),
                     wrong + "value " + entry.value() + " is not of type " + type.value());
-            keys.add(terms.of(entry.key(), new Receiver("key(" + receiver.name() + ")", type.key())));
-            values.add(terms.of(entry.value(), new Receiver("value(" + receiver.name() + ")", type.value())));
+            parts.add(terms.of(entry.key(), new Receiver("key(" + receiver.name() + ")", type.key())));
+            parts.add(terms.of(entry.value(), new Receiver("value(" + receiver.name() + ")", type.value())));
         }
-        return Expression.of(type, scope -> {
-            var sorted = new TreeMap<Bytes, Bytes>(type.key());
-            for (int i = 0; i < keys.size(); i++) {
-                sorted.put(
-                        notNull(keys.get(i).compute(scope)),
-                        notNull(values.get(i).compute(scope)));
-            }
-            var parts = new ArrayList<Bytes>();
-            sorted.forEach((key, value) -> parts.addAll(List.of(key, value)));
-            return Value.of(Elements.toCollection(parts, 2));
-        });
+        return Expression.of(type, scope -> Value.of(type.of(values(parts, scope))));
     }
 
     private Expression fields(Receiver receiver, List<Term.Entry> entries, UserType type) {
@@ -151,8 +185,9 @@ final class Collections {
                     terms.fits(entry.value(), field.type()),
                     "Invalid user type literal for " + receiver.name() + ": field " + field.name() + " is not of type "
                             + field.type());
-            fields.set(
-                    index, terms.of(entry.value(), new Receiver(receiver.name() + "." + field.name(), field.type())));
+            var value = terms.of(entry.value(), new Receiver(receiver.name() + "." + field.name(), field.type()));
+            var unset = "Invalid unset value for field '" + field.name() + "' of user defined type " + type.name();
+            fields.set(index, type.isMultiCell() ? value : value.refusingUnset(unset));
         }
         return Expression.of(type, scope -> Value.of(Elements.toTuple(optionals(fields, scope))));
     }
@@ -171,7 +206,8 @@ final class Collections {
         for (int i = 0; i < fields.size(); i++) {
             var field = type.fields().get(i);
             check(terms.fits(fields.get(i), field), wrong + "component " + i + " is not of type " + field);
-            parts.add(terms.of(fields.get(i), new Receiver(receiver.name() + "[" + i + "]", field)));
+            parts.add(terms.of(fields.get(i), new Receiver(receiver.name() + "[" + i + "]", field))
+                    .refusingUnset("Invalid unset value for tuple field number " + i));
         }
         return Expression.of(type, scope -> Value.of(Elements.toTuple(optionals(parts, scope))));
     }

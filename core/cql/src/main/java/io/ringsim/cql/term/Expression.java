@@ -1,5 +1,6 @@
 package io.ringsim.cql.term;
 
+import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.type.CqlType;
 
 /** A term of a known type, ready to be computed for a request and perhaps a row. */
@@ -7,6 +8,24 @@ public interface Expression {
     CqlType type();
 
     Value compute(Scope scope);
+
+    /** The same expression for a place where a value cannot be left unset. */
+    default Expression refusingUnset(String message) {
+        return of(type(), scope -> {
+            var value = compute(scope);
+            CqlError.check(!value.isUnset(), message);
+            return value;
+        });
+    }
+
+    /** The same expression for a place where a value cannot be null. */
+    default Expression refusingNull(String message) {
+        return of(type(), scope -> {
+            var value = compute(scope);
+            CqlError.check(!value.isNull(), message);
+            return value;
+        });
+    }
 
     static Expression of(CqlType type, Computation computation) {
         return new Expression() {

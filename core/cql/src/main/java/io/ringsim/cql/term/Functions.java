@@ -1,24 +1,23 @@
 package io.ringsim.cql.term;
 
 import static io.ringsim.cql.answer.CqlError.check;
-import static io.ringsim.cql.answer.CqlError.invalid;
 
 import com.datastax.oss.protocol.internal.response.error.FunctionFailure;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.type.CqlType;
-import io.ringsim.cql.type.DurationValue;
 import io.ringsim.cql.type.JsonValues;
 import io.ringsim.cql.type.SimpleType;
-import io.ringsim.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/** Makes expressions of functions and arithmetic. */
+/** Makes expressions of functions, casts and arithmetic. */
 final class Functions {
     private static final Builtins BUILTINS = new Builtins();
+
+    /** The types of which a value without bytes is not taken for null. */
+    private static final List<SimpleType> STRINGS = List.of(SimpleType.TEXT, SimpleType.ASCII, SimpleType.BLOB);
 
     private final Terms terms;
 
@@ -26,38 +25,51 @@ final class Functions {
         this.terms = terms;
     }
 
-    /** The term's expression, whose type must be that of the receiver. */
+    static boolean isOne(Term term) {
+        return term instanceof Term.Call
+                || term instanceof Term.Operation
+                || term instanceof Term.Negation
+                || term instanceof Term.Cast;
+    }
+
+    /** The term's expression, whose type must fit that of the receiver. */
     Expression of(Term term, Receiver receiver) {
         if (term instanceof Term.Call call && isFromJson(call)) {
             return ofJson(call, receiver);
         }
-        if (term instanceof Term.Typed typed) {
-            return terms.typed(typed, receiver);
-        } else if (term instanceof Term.Operation operation
-                && receiver.type() instanceof SimpleType simple
-                && Numbers.isOne(simple)
-                && fits(operation, simple)) {
-            checkTyped(operation, operation.left() instanceof Term.Marker || operation.right() instanceof Term.Marker);
-            return arithmetic(
-                    operation.sign(),
-                    simple,
-                    terms.of(operation.left(), receiver),
-                    terms.of(operation.right(), receiver));
-        } else if (term instanceof Term.Negation negation && terms.fits(negation.term(), receiver.type())) {
-            return negative(terms.of(negation.term(), receiver));
+        var expression = isOne(term) ? of(term, Optional.of(receiver.type())) : terms.infer(term);
+        if (!Match.of(expression.type(), receiver.type()).fits()) {
+            var name = term instanceof Term.Call call ? "system." + call.function() : term.toString();
+            throw CqlError.invalid(
+                    receiver.name().matches("arg\\d+\\(.*\\)")
+                            ? "Type error: " + name + " cannot be passed as argument "
+                                    + receiver.name().replaceFirst("arg(\\d+)\\((.*)\\)", "$1 of function $2 of type ")
+                                    + receiver.type()
+                            : "Type error: cannot assign result of function " + name + " (type " + expression.type()
+                                    + ") to " + receiver.name() + " (type " + receiver.type() + ")");
         }
-        var expression = infer(term);
-        boolean isArgument = receiver.name().matches("arg\\d+\\(.*\\)");
-        check(
-                !isArgument || isSame(expression.type(), receiver.type()),
-                "Type error: " + nameOf(term) + " cannot be passed as argument "
-                        + receiver.name().replaceFirst("arg(\\d+)\\((.*)\\)", "$1 of function $2 of type ")
-                        + receiver.type());
-        check(
-                isSame(expression.type(), receiver.type()),
-                "Type error: cannot assign result of function " + nameOf(term) + " (type " + expression.type() + ") to "
-                        + receiver.name() + " (type " + receiver.type() + ")");
         return expression;
+    }
+
+    /** The expression of a term that nothing gives a type from outside. */
+    Expression infer(Term term) {
+        return of(term, Optional.empty());
+    }
+
+    /** A term that is wrong in itself fits: what is wrong is told when its expression is made. */
+    Match match(Term term, CqlType type) {
+        if (term instanceof Term.Call call && isFromJson(call)) {
+            return Match.WEAK;
+        }
+        try {
+            var wanted = terms.isSelection() ? Optional.<CqlType>empty() : Optional.of(type);
+            var result = overloads(term)
+                    .map(all -> all.choose(terms, wanted).result())
+                    .orElseGet(() -> of(term, wanted).type());
+            return Match.of(result, type);
+        } catch (CqlError wrong) {
+            return Match.WEAK;
+        }
     }
 
     private static boolean isFromJson(Term.Call call) {
@@ -81,243 +93,90 @@ final class Functions {
         });
     }
 
-    private static String nameOf(Term term) {
-        return term instanceof Term.Call call ? "system." + call.function() : term.toString();
-    }
-
-    /** An ascii is a text too, and both are bytes to a blob. */
-    static boolean isSame(CqlType given, CqlType wanted) {
-        return given.frozen().equals(wanted.frozen())
-                || (given == SimpleType.ASCII && wanted == SimpleType.TEXT)
-                || (given == SimpleType.TIMEUUID && wanted == SimpleType.UUID)
-                || (wanted == SimpleType.BLOB && (given == SimpleType.TEXT || given == SimpleType.ASCII));
-    }
-
-    boolean fits(Term term, CqlType type) {
-        if (term instanceof Term.Operation operation && type instanceof SimpleType simple && Numbers.isOne(simple)) {
-            return terms.fits(operation.left(), type) && terms.fits(operation.right(), type);
-        } else if (term instanceof Term.Negation negation) {
-            return terms.fits(negation.term(), type);
-        }
-        return (term instanceof Term.Call call && isFromJson(call))
-                || isSame(infer(term).type(), type);
-    }
-
-    /** The expression of a term by itself: a constant has the type it is mostly meant for. */
-    Expression infer(Term term) {
-        if (term instanceof Term.ColumnOf column) {
-            return terms.column(column.name());
-        } else if (term instanceof Term.Literal literal && literal.kind() != Term.Kind.NULL) {
-            return terms.of(term, new Receiver("value", natural(literal)));
-        } else if (term instanceof Term.Typed typed) {
-            var type = terms.types().of(typed.type()).frozen();
-            return terms.of(typed.term(), new Receiver("[selection]", type));
-        } else if (term instanceof Term.Negation negation) {
-            return negative(infer(negation.term()));
-        } else if (term instanceof Term.Operation operation) {
-            return operation(operation);
-        } else if (term instanceof Term.Cast cast) {
-            return cast(cast);
+    private Expression of(Term term, Optional<CqlType> wanted) {
+        var overloads = overloads(term);
+        if (overloads.isPresent()) {
+            var chosen = overloads.get().choose(terms, terms.isSelection() ? Optional.empty() : wanted);
+            return apply(chosen, term.parts());
         } else if (term instanceof Term.Call call) {
-            return call(call);
+            return special(call);
         }
-        return terms.part(term);
+        return terms.infer(((Term.Cast) term).term()); // to the type that it has
     }
 
-    private static SimpleType natural(Term.Literal literal) {
-        return switch (literal.kind()) {
-            case INTEGER -> literal.text().length() < 10 ? SimpleType.INT : SimpleType.BIGINT;
-            case FLOAT -> SimpleType.DOUBLE;
-            case BOOLEAN -> SimpleType.BOOLEAN;
-            case DURATION -> SimpleType.DURATION;
-            case UUID -> SimpleType.UUID;
-            case HEX -> SimpleType.BLOB;
-            case STRING, NULL -> SimpleType.TEXT;
-        };
-    }
-
-    private Expression operation(Term.Operation operation) {
-        checkTyped(operation, !isTyped(operation.left()) || !isTyped(operation.right()));
-        var left = infer(operation.left());
-        var right = infer(operation.right());
-        if (left.type() instanceof SimpleType first && right.type() instanceof SimpleType second) {
-            if (Numbers.isOne(first) && Numbers.isOne(second)) {
-                return arithmetic(operation.sign(), Numbers.common(first, second), left, right);
-            } else if (operation.sign() == '+' && isText(first) && isText(second)) {
-                return both(SimpleType.TEXT, left, right, (a, b) -> Bytes.utf8(a.toUtf8() + b.toUtf8()));
-            } else if ((first == SimpleType.DATE || first == SimpleType.TIMESTAMP)
-                    && second == SimpleType.DURATION
-                    && (operation.sign() == '+' || operation.sign() == '-')) {
-                return both(first, left, right, (time, by) -> {
-                    var duration = DurationValue.of(by);
-                    return Numbers.plus(
-                            first,
-                            time,
-                            operation.sign() == '+'
-                                    ? duration
-                                    : new DurationValue(-duration.months(), -duration.days(), -duration.nanos()));
-                });
-            }
+    /** The functions that the term may mean; nothing if it means none of fixed types. */
+    private Optional<Overloads> overloads(Term term) {
+        if (term instanceof Term.Operation operation) {
+            return Optional.of(new Overloads("", term, Operators.of(operation.sign())));
+        } else if (term instanceof Term.Negation) {
+            return Optional.of(new Overloads("system._negate", term, Operators.NEGATIONS));
+        } else if (term instanceof Term.Cast cast) {
+            return casts(cast);
         }
-        throw invalid("the '" + operation.sign() + "' operation is not supported between " + operation.left() + " and "
-                + operation.right());
+        var call = (Term.Call) term;
+        return Optional.of(BUILTINS.named(Terms.lower(call.function())))
+                .filter(all ->
+                        !all.isEmpty() && call.keyspace().orElse("system").equals("system"))
+                .map(all -> new Overloads(call.function(), term, all));
     }
 
-    private static void checkTyped(Term.Operation operation, boolean isAmbiguous) {
-        check(
-                !isAmbiguous,
-                "Ambiguous '" + operation.sign() + "' operation with args " + nameInOperation(operation.left())
-                        + " and " + nameInOperation(operation.right())
-                        + ": use type hint to disambiguate, example '(int) ?'");
-    }
-
-    private static boolean isTyped(Term term) {
-        return !(term instanceof Term.Marker)
-                && !(term instanceof Term.Literal literal && literal.kind() == Term.Kind.NULL);
-    }
-
-    private static String nameInOperation(Term term) {
-        return term instanceof Term.Literal literal && literal.kind() == Term.Kind.NULL ? "NULL" : term.toString();
-    }
-
-    private static boolean isText(SimpleType type) {
-        return type == SimpleType.TEXT || type == SimpleType.ASCII;
-    }
-
-    private interface OfTwo {
-        Bytes of(Bytes left, Bytes right);
-    }
-
-    private static Expression both(CqlType type, Expression left, Expression right, OfTwo body) {
-        return Expression.of(type, scope -> {
-            var first = left.compute(scope);
-            var second = right.compute(scope);
-            return first.isPresent() && second.isPresent()
-                    ? Value.of(body.of(first.bytes(), second.bytes()))
-                    : Value.NULL;
-        });
-    }
-
-    private static Expression arithmetic(char sign, SimpleType type, Expression left, Expression right) {
-        var first = (SimpleType) left.type();
-        var second = (SimpleType) right.type();
-        return both(type, left, right, (a, b) -> Numbers.calculate(sign, type, first, a, second, b));
-    }
-
-    private static Expression negative(Expression of) {
-        if (!(of.type() instanceof SimpleType type) || !Numbers.isOne(type)) {
-            throw invalid("the '-' operation is not supported for values of type " + of.type());
-        }
-        return both(
-                type,
-                of,
-                of,
-                (value, same) -> Numbers.of(type, Numbers.of(type, value).negate()));
-    }
-
-    private Expression cast(Term.Cast cast) {
-        var inner = infer(cast.term());
+    private Optional<Overloads> casts(Term.Cast cast) {
         if (!(terms.types().of(cast.type()) instanceof SimpleType type)) {
             throw CqlError.syntax("no viable alternative at input '" + cast.type() + "'");
         }
-        check(inner.type() == type || !Casts.to(type, BUILTINS).isEmpty(), cast.term() + " cannot be cast to " + type);
-        return inner.type() == type
-                ? inner
-                : apply(
-                        chosen("system.cast_as_" + type, Casts.to(type, BUILTINS), List.of(cast.term())),
-                        List.of(inner));
+        if (terms.match(cast.term(), type) == Match.EXACT) {
+            return Optional.empty();
+        }
+        var all = Casts.to(type, BUILTINS);
+        check(!all.isEmpty(), cast.term() + " cannot be cast to " + type);
+        return Optional.of(new Overloads("system.cast_as_" + type, cast, all));
     }
 
-    private Expression call(Term.Call call) {
+    /** A function of the place, or one whose type follows from its first argument. */
+    private Expression special(Term.Call call) {
         check(!isFromJson(call), call.function() + "() cannot be used in the selection clause of a SELECT statement");
         var special = terms.special(call);
         if (special.isPresent()) {
             return special.get();
         }
-        if (GenericFunctions.has(call)) {
-            return generic(call);
-        }
-        var candidates = call.keyspace().orElse("system").equals("system")
-                ? BUILTINS.named(Terms.lower(call.function()))
-                : List.<Function>of();
         check(
-                !candidates.isEmpty(),
+                GenericFunctions.has(call),
                 "Unknown function '" + call.keyspace().map(given -> given + ".").orElse("") + call.function() + "'");
-        var function = chosen(call.function(), candidates, call.arguments());
-        var arguments = new ArrayList<Expression>();
-        for (int i = 0; i < call.arguments().size(); i++) {
-            var name = "arg" + i + "(system." + function.name() + ")";
-            arguments.add(terms.of(
-                    call.arguments().get(i),
-                    new Receiver(name, function.arguments().get(i))));
-        }
-        return apply(function, arguments);
-    }
-
-    private Expression generic(Term.Call call) {
-        var first = infer(call.arguments().get(0));
+        check(
+                !(call.arguments().get(0) instanceof Term.Marker),
+                "Cannot infer type of argument ? in call to function system." + call.function()
+                        + "(any): use type casts to disambiguate");
+        var first = terms.infer(call.arguments().get(0));
         var types = GenericFunctions.arguments(
                 Terms.lower(call.function()), first.type(), call.arguments().size());
         var arguments = new ArrayList<Expression>(List.of(first));
         for (int i = 1; i < types.size(); i++) {
-            arguments.add(terms.of(
-                    call.arguments().get(i),
-                    new Receiver("arg" + i + "(system." + call.function() + ")", types.get(i))));
+            arguments.add(terms.argument(call.function(), i, call.arguments().get(i), types.get(i)));
         }
         return GenericFunctions.of(call, arguments);
     }
 
-    private Function chosen(String name, List<Function> candidates, List<Term> arguments) {
-        if (candidates.size() == 1 && candidates.get(0).arguments().size() != arguments.size()) {
-            throw invalid("Invalid number of arguments in call to function system." + name + ": "
-                    + candidates.get(0).arguments().size() + " required but " + arguments.size() + " provided");
+    private Expression apply(Function function, List<Term> given) {
+        var arguments = new ArrayList<Expression>();
+        for (int i = 0; i < given.size(); i++) {
+            arguments.add(terms.argument(
+                    function.name(), i, given.get(i), function.arguments().get(i)));
         }
-        return exact(candidates, arguments)
-                .or(() -> candidates.stream()
-                        .filter(each -> accepts(each, arguments))
-                        .findFirst())
-                .orElseThrow(() -> invalid("Invalid call to function " + name
-                        + ", none of its type signatures match (known type signatures: "
-                        + candidates.stream().map(Function::toString).collect(Collectors.joining(", ")) + ")"));
-    }
-
-    private Optional<Function> exact(List<Function> candidates, List<Term> arguments) {
-        boolean isTyped = arguments.size() == 1
-                && (arguments.get(0) instanceof Term.ColumnOf
-                        || (arguments.get(0) instanceof Term.Literal literal && literal.kind() != Term.Kind.NULL));
-        if (!isTyped) {
-            return Optional.empty();
-        }
-        var type = infer(arguments.get(0)).type();
-        return candidates.stream()
-                .filter(each ->
-                        each.arguments().size() == 1 && each.arguments().get(0).equals(type))
-                .findFirst();
-    }
-
-    private boolean accepts(Function function, List<Term> arguments) {
-        if (function.arguments().size() != arguments.size()) {
-            return false;
-        }
-        for (int i = 0; i < arguments.size(); i++) {
-            if (!terms.fits(arguments.get(i), function.arguments().get(i))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static Expression apply(Function function, List<Expression> arguments) {
         return Expression.of(function.result(), scope -> {
             var values = new ArrayList<Value>(arguments.size());
             for (var argument : arguments) {
                 var value = argument.compute(scope);
-                if (!value.isPresent()) {
+                if (!value.isPresent() || (value.bytes().isEmpty() && !takesEmpty(function, values.size()))) {
                     return Value.NULL;
                 }
                 values.add(value);
             }
             return function.body().call(values, scope);
         });
+    }
+
+    private static boolean takesEmpty(Function function, int argument) {
+        return function.result() == SimpleType.BLOB
+                || STRINGS.contains(function.arguments().get(argument));
     }
 }

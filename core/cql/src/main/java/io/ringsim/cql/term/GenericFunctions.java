@@ -231,6 +231,9 @@ final class GenericFunctions {
                 ofOne += a * a;
                 ofOther += b * b;
             }
+            check(
+                    ofOne * ofOther > 0 || !name.equals("similarity_cosine"),
+                    "Function system.similarity_cosine doesn't support all-zero vectors.");
             double similarity = name.equals("similarity_cosine")
                     ? (1 + dot / Math.sqrt(ofOne * ofOther)) / 2
                     : name.equals("similarity_euclidean") ? 1 / (1 + squares) : (1 + dot) / 2;

@@ -1,6 +1,5 @@
 package io.ringsim.cql.term;
 
-import com.datastax.oss.protocol.internal.response.error.FunctionFailure;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.type.DurationValue;
 import io.ringsim.cql.type.SimpleType;
@@ -9,6 +8,7 @@ import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -19,6 +19,24 @@ import java.util.List;
 final class Numbers {
     private static final List<SimpleType> WHOLE =
             List.of(SimpleType.TINYINT, SimpleType.SMALLINT, SimpleType.INT, SimpleType.BIGINT, SimpleType.COUNTER);
+
+    /** All types of numbers, in the order in which Cassandra lists its casts. */
+    static final List<SimpleType> TYPES = List.of(
+            SimpleType.FLOAT,
+            SimpleType.COUNTER,
+            SimpleType.SMALLINT,
+            SimpleType.BIGINT,
+            SimpleType.DOUBLE,
+            SimpleType.VARINT,
+            SimpleType.TINYINT,
+            SimpleType.DECIMAL,
+            SimpleType.INT);
+
+    /** Sums, differences and products of decimals are rounded to this. */
+    private static final MathContext PRECISION = new MathContext(10_000);
+
+    /** A few bytes can say 1e1000000000, and to add 1 to that takes hours. */
+    private static final int EXPONENT_MAX = 100_000;
 
     private static final int DIGITS = 32;
     private static final int LARGEST_SCALE = 1_000;
@@ -70,19 +88,20 @@ final class Numbers {
     }
 
     private static Bytes calculate(char sign, SimpleType type, BigDecimal left, BigDecimal right) {
+        boolean isDecimal = type == SimpleType.DECIMAL;
         if (right.signum() == 0 && (sign == '/' || sign == '%')) {
-            throw new CqlError(new FunctionFailure(
-                    "the operation '" + type + " " + sign + " " + type + "' failed: / by zero",
-                    "system",
-                    String.valueOf(sign),
-                    List.of(type.toString(), type.toString())));
+            throw new ArithmeticException(
+                    !isUnlimited(type)
+                            ? "/ by zero"
+                            : isDecimal && sign == '%' ? "Division by zero" : "BigInteger divide by zero");
         }
+        var precision = isDecimal ? PRECISION : MathContext.UNLIMITED;
         return switch (sign) {
-            case '+' -> of(type, left.add(right));
-            case '-' -> of(type, left.subtract(right));
-            case '*' -> of(type, left.multiply(right));
+            case '+' -> of(type, left.add(right, precision));
+            case '-' -> of(type, left.subtract(right, precision));
+            case '*' -> of(type, left.multiply(right, precision));
             case '%' -> of(type, left.remainder(right));
-            default -> of(type, type == SimpleType.DECIMAL ? quotient(left, right) : left.divideToIntegralValue(right));
+            default -> of(type, isDecimal ? quotient(left, right) : left.divideToIntegralValue(right));
         };
     }
 
@@ -107,7 +126,7 @@ final class Numbers {
     /** The number that a value is. */
     static BigDecimal of(SimpleType type, Bytes value) {
         return switch (type) {
-            case DECIMAL -> ValueText.decimalOf(value);
+            case DECIMAL -> bounded(ValueText.decimalOf(value));
             case FLOAT -> new BigDecimal(Float.toString(Float.intBitsToFloat(ValueText.intOf(value))));
             case DOUBLE -> BigDecimal.valueOf(Double.longBitsToDouble(value.longAt(0)));
             default -> new BigDecimal(new BigInteger(value.toArray()));
@@ -116,9 +135,43 @@ final class Numbers {
 
     /** The number as it goes into a calculation of that type: small whole numbers become decimals with one place. */
     private static BigDecimal operand(SimpleType result, SimpleType type, Bytes value) {
-        return result == SimpleType.DECIMAL && !isUnlimited(type)
-                ? BigDecimal.valueOf(doubleOf(type, value))
-                : of(type, value);
+        return result == SimpleType.DECIMAL && !isUnlimited(type) ? decimalOf(doubleOf(type, value)) : of(type, value);
+    }
+
+    private static BigDecimal decimalOf(double number) {
+        if (!Double.isFinite(number)) {
+            throw new ArithmeticException(
+                    (Double.isNaN(number) ? "A NaN" : "An infinite number") + " cannot be converted into a decimal");
+        }
+        return BigDecimal.valueOf(number);
+    }
+
+    private static BigDecimal bounded(BigDecimal number) {
+        if (Math.abs((long) number.scale()) > EXPONENT_MAX) {
+            throw CqlError.unsupported("Arithmetic with a decimal whose exponent is beyond " + EXPONENT_MAX);
+        }
+        return number;
+    }
+
+    static Bytes negative(SimpleType type, Bytes value) {
+        return isFloating(type)
+                ? of(type, -doubleOf(type, value))
+                : of(type, of(type, value).negate());
+    }
+
+    static Bytes absolute(SimpleType type, Bytes value) {
+        return isFloating(type)
+                ? of(type, Math.abs(doubleOf(type, value)))
+                : of(type, of(type, value).abs());
+    }
+
+    /** The nearest whole number. Floating ones are rounded as Java does it. */
+    static Bytes rounded(SimpleType type, Bytes value) {
+        return switch (type) {
+            case FLOAT -> of(type, (double) Math.round((float) doubleOf(type, value)));
+            case DOUBLE -> of(type, (double) Math.round(doubleOf(type, value)));
+            default -> of(type, of(type, value).setScale(0, RoundingMode.HALF_UP));
+        };
     }
 
     static double doubleOf(SimpleType type, Bytes value) {

@@ -3,6 +3,8 @@ package io.ringsim.cql.term;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.type.CqlType;
+import io.ringsim.data.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,19 +60,20 @@ public final class Variables {
         return List.copyOf(byPlace.values());
     }
 
-    /** Checks what a client sent for these. */
-    public static void check(List<Variable> variables, List<Value> values) {
+    /** What a client sent for these, checked, and with sets and maps in their order. */
+    public static List<Value> bound(List<Variable> variables, List<Value> values) {
         CqlError.check(values.size() == variables.size(), "Invalid amount of bind variables");
-        for (int i = 0; i < values.size(); i++) {
-            if (values.get(i).isPresent()) {
-                validate(variables.get(i), values.get(i));
-            }
+        var bound = new ArrayList<Value>(values.size());
+        for (var value : values) {
+            bound.add(value.isPresent() ? checked(variables.get(bound.size()).type(), value.bytes()) : value);
         }
+        return bound;
     }
 
-    private static void validate(Variable variable, Value value) {
+    private static Value checked(CqlType type, Bytes value) {
         try {
-            variable.type().validate(value.bytes());
+            type.validate(value);
+            return Value.of(type.sorted(value));
         } catch (IllegalArgumentException wrong) {
             throw CqlError.invalid(String.valueOf(wrong.getMessage()));
         }

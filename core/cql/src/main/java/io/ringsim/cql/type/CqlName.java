@@ -29,4 +29,9 @@ public final class CqlName {
                 ? name
                 : '"' + name.replace("\"", "\"\"") + '"';
     }
+
+    /** The name that {@link #quoted} made this of. */
+    public static String unquoted(String text) {
+        return text.startsWith("\"") ? text.substring(1, text.length() - 1).replace("\"\"", "\"") : text;
+    }
 }

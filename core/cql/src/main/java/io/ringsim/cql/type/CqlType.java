@@ -28,6 +28,22 @@ public sealed interface CqlType extends Comparator<Bytes>
      */
     void validate(Bytes value);
 
+    /** The same value with its sets and maps in their order. Clients send them in any, and equal values must have equal bytes. */
+    default Bytes sorted(Bytes value) {
+        return value;
+    }
+
+    /** Whether a duration is in it at any depth. Such values have no order. */
+    default boolean hasDuration() {
+        return this == SimpleType.DURATION || parts().stream().anyMatch(CqlType::hasDuration);
+    }
+
+    /** The kind of its values as refusals of durations name it. */
+    default String withDurations() {
+        return (this instanceof UserType ? "UDTs" : this instanceof TupleType ? "tuples" : "collections")
+                + " containing durations";
+    }
+
     /** Whether a column of this type has a cell for each of its elements or fields. */
     default boolean isMultiCell() {
         return false;

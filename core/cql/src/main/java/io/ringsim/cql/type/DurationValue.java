@@ -96,10 +96,10 @@ public record DurationValue(int months, int days, long nanos) {
 
     private DurationValue plus(long count, String unit) {
         return switch (unit) {
-            case "y" -> plusMonths(Math.multiplyExact(count, 12));
-            case "mo" -> plusMonths(count);
-            case "w" -> plusDays(Math.multiplyExact(count, 7));
-            case "d" -> plusDays(count);
+            case "y" -> plusMonths(count, 12);
+            case "mo" -> plusMonths(count, 1);
+            case "w" -> plusDays(count, 7);
+            case "d" -> plusDays(count, 1);
             case "h" -> plusNanos(count, 3600 * SECOND);
             case "m" -> plusNanos(count, 60 * SECOND);
             case "s" -> plusNanos(count, SECOND);
@@ -109,12 +109,19 @@ public record DurationValue(int months, int days, long nanos) {
         };
     }
 
-    private DurationValue plusMonths(long more) {
-        return new DurationValue(Math.addExact(months, Math.toIntExact(more)), days, nanos);
+    private DurationValue plusMonths(long count, int each) {
+        return new DurationValue(sum(months, count, each, "months"), days, nanos);
     }
 
-    private DurationValue plusDays(long more) {
-        return new DurationValue(months, Math.addExact(days, Math.toIntExact(more)), nanos);
+    private DurationValue plusDays(long count, int each) {
+        return new DurationValue(months, sum(days, count, each, "days"), nanos);
+    }
+
+    private static int sum(int before, long count, int each, String unit) {
+        ValueChecks.check(
+                count <= (Integer.MAX_VALUE - before) / each,
+                "Invalid duration. The total number of " + unit + " must be less or equal to " + Integer.MAX_VALUE);
+        return before + (int) count * each;
     }
 
     private DurationValue plusNanos(long count, long each) {

@@ -24,17 +24,30 @@ public final class Elements {
      * @throws IllegalArgumentException when the bytes are no collection
      */
     public static List<Bytes> ofCollection(Bytes value, int perEntry) {
+        return ofCollection(value, perEntry, "collection");
+    }
+
+    /** The same for bytes of a client, with the kind of collection that errors name. */
+    static List<Bytes> ofCollection(Bytes value, int perEntry, String kind) {
         var buffer = ByteBuffer.wrap(value.toArray());
         var elements = new ArrayList<Bytes>();
         try {
-            for (int left = value.isEmpty() ? 0 : buffer.getInt() * perEntry; left > 0; left--) {
+            long count = value.isEmpty() ? 0 : (long) buffer.getInt() * perEntry;
+            if (count < 0) {
+                throw new IllegalArgumentException("The data cannot be deserialized as a " + kind);
+            } else if (count * Integer.BYTES > buffer.remaining()) {
+                throw new BufferUnderflowException();
+            }
+            while (elements.size() < count) {
                 elements.add(next(buffer)
                         .orElseThrow(() -> new IllegalArgumentException("null is not supported inside collections")));
             }
         } catch (BufferUnderflowException cutShort) {
-            throw new IllegalArgumentException("Not enough bytes to read a collection", cutShort);
+            throw new IllegalArgumentException("Not enough bytes to read a " + kind, cutShort);
         }
-        ValueChecks.check(!buffer.hasRemaining(), "Unexpected extraneous bytes after collection value");
+        if (buffer.hasRemaining()) {
+            throw new IllegalArgumentException("Unexpected extraneous bytes after " + kind + " value");
+        }
         return elements;
     }
 
@@ -68,6 +81,28 @@ public final class Elements {
                     "Not enough bytes to read " + (fields.size() + 1) + "th field", cutShort);
         }
         return fields;
+    }
+
+    /** A list that may have nulls, as only answers can. */
+    public static Bytes toList(List<Optional<Bytes>> elements) {
+        var parts = toTuple(elements);
+        return Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + parts.size())
+                .putInt(elements.size())
+                .put(parts.toBuffer())
+                .array());
+    }
+
+    /**
+     * The place of a key among the keys and values of a map, or of an element among those of a set; -1 if it is not there. Equal
+     * values may have other bytes, as 1.0 and 1.00.
+     */
+    public static int indexOf(List<Bytes> parts, int perEntry, CqlType type, Bytes key) {
+        for (int i = 0; i < parts.size(); i += perEntry) {
+            if (type.compare(parts.get(i), key) == 0) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     public static Bytes toTuple(List<Optional<Bytes>> fields) {

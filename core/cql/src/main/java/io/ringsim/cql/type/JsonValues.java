@@ -3,10 +3,10 @@ package io.ringsim.cql.type;
 import io.ringsim.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Values as JSON, and the other way. */
@@ -53,7 +53,7 @@ public final class JsonValues {
                 ? "Array value (token `JsonToken.START_ARRAY`)"
                 : read instanceof Boolean
                         ? "Boolean value (token `JsonToken.VALUE_"
-                                + read.toString().toUpperCase(java.util.Locale.ROOT) + "`)"
+                                + read.toString().toUpperCase(Locale.ROOT) + "`)"
                         : read instanceof Double
                                 ? "Floating-point value (token `JsonToken.VALUE_NUMBER_FLOAT`)"
                                 : "Integer value (token `JsonToken.VALUE_NUMBER_INT`)";
@@ -64,7 +64,7 @@ public final class JsonValues {
     private static String nameOf(String given) {
         return given.startsWith("\"") && given.endsWith("\"") && given.length() > 1
                 ? given.substring(1, given.length() - 1)
-                : given.toLowerCase(java.util.Locale.ROOT);
+                : given.toLowerCase(Locale.ROOT);
     }
 
     /**
@@ -103,9 +103,7 @@ public final class JsonValues {
         if (type instanceof ListType list) {
             return Elements.toCollection(all(list.element(), elements(given, "a list"), "list"), 1);
         } else if (type instanceof SetType set) {
-            var sorted = new TreeSet<Bytes>(set.element());
-            sorted.addAll(all(set.element(), elements(given, "a list (representing a set)"), "set"));
-            return Elements.toCollection(sorted, 1);
+            return set.of(all(set.element(), elements(given, "a list (representing a set)"), "set"));
         } else if (type instanceof VectorType vector) {
             var elements = elements(given, "a list");
             check(
@@ -114,14 +112,12 @@ public final class JsonValues {
                             + elements);
             return vector.toValue(all(vector.element(), elements, "list"));
         } else if (type instanceof MapType map) {
-            var sorted = new TreeMap<Bytes, Bytes>(map.key());
+            var parts = new ArrayList<Bytes>();
             entries(given).forEach((key, value) -> {
                 check(value != JsonReader.Null.INSTANCE, "Invalid null value in map");
-                sorted.put(of(map.key(), key), of(map.value(), value));
+                parts.addAll(List.of(of(map.key(), key), of(map.value(), value)));
             });
-            var parts = new ArrayList<Bytes>();
-            sorted.forEach((key, value) -> parts.addAll(List.of(key, value)));
-            return Elements.toCollection(parts, 2);
+            return map.of(parts);
         } else if (type instanceof UserType user) {
             return user(user, entries(given));
         }
@@ -143,6 +139,11 @@ public final class JsonValues {
     /** A string is as in CQL, in quotes or not; a number or a boolean only for types that have such. */
     private static Bytes simple(SimpleType type, Object json) {
         if (json instanceof String text) {
+            check(
+                    type != SimpleType.BLOB || text.startsWith("0x"),
+                    "Value '" + text
+                            + "' is not a valid blob representation: String representation of blob is missing 0x prefix: "
+                            + text);
             return ValueText.parse(type, text);
         }
         check(
@@ -236,8 +237,10 @@ public final class JsonValues {
         if (type instanceof SimpleType simple) {
             var text = ValueText.print(simple, value);
             return switch (simple) {
-                case BIGINT, BOOLEAN, COUNTER, DECIMAL, INT, SMALLINT, TINYINT, VARINT -> text;
-                case DOUBLE, FLOAT -> text.equals("NaN") || text.endsWith("Infinity") ? "null" : text;
+                case BIGINT, BOOLEAN, COUNTER, DECIMAL, INT, SMALLINT, TINYINT, VARINT ->
+                    text.isEmpty() ? quoted("") : text;
+                case DOUBLE, FLOAT ->
+                    text.equals("NaN") || text.endsWith("Infinity") ? "null" : text.isEmpty() ? quoted("") : text;
                 case BLOB -> quoted("0x" + value.toHex());
                 default -> quoted(text);
             };
@@ -255,7 +258,7 @@ public final class JsonValues {
             for (int i = 0; i < user.fields().size(); i++) {
                 var field = user.fields().get(i);
                 var given = i < fields.size() ? fields.get(i) : Optional.<Bytes>empty();
-                entries.add(quoted(field.name()) + ": "
+                entries.add(name(field.name()) + ": "
                         + given.map(bytes -> print(field.type(), bytes)).orElse("null"));
             }
             return "{" + String.join(", ", entries) + "}";
@@ -275,6 +278,11 @@ public final class JsonValues {
         return elements.stream().map(each -> print(element, each)).collect(Collectors.joining(", ", "[", "]"));
     }
 
+    /** The name of a column or field in JSON. One with capital letters is in quotes within the string, so that it is known again. */
+    public static String name(String name) {
+        return quoted(name.equals(name.toLowerCase(Locale.ROOT)) ? name : '"' + name + '"');
+    }
+
     /** A JSON string. */
     public static String quoted(String text) {
         var quoted = new StringBuilder("\"");
@@ -284,10 +292,12 @@ public final class JsonValues {
                 case '"', '\\' -> quoted.append('\\').append(next);
                 case '\n' -> quoted.append("\\n");
                 case '\r' -> quoted.append("\\r");
+                case '\b' -> quoted.append("\\b");
+                case '\f' -> quoted.append("\\f");
                 case '\t' -> quoted.append("\\t");
                 default -> {
                     if (next < ' ') {
-                        quoted.append(String.format(java.util.Locale.ROOT, "\\u%04x", (int) next));
+                        quoted.append(String.format(Locale.ROOT, "\\u%04X", (int) next));
                     } else {
                         quoted.append(next);
                     }

@@ -17,7 +17,18 @@ public record ListType(CqlType element, boolean isFrozen) implements CqlType {
 
     @Override
     public void validate(Bytes value) {
-        Elements.ofCollection(value, 1).forEach(element::validate);
+        Elements.ofCollection(value, 1, "list").forEach(element::validate);
+    }
+
+    @Override
+    public Bytes sorted(Bytes value) {
+        return element.parts().isEmpty()
+                ? value
+                : Elements.toCollection(
+                        Elements.ofCollection(value, 1).stream()
+                                .map(element::sorted)
+                                .toList(),
+                        1);
     }
 
     @Override

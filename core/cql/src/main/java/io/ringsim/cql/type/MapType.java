@@ -2,7 +2,10 @@ package io.ringsim.cql.type;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A map, in the order of its keys.
@@ -17,10 +20,37 @@ public record MapType(CqlType key, CqlType value, boolean isFrozen) implements C
 
     @Override
     public void validate(Bytes map) {
-        var parts = Elements.ofCollection(map, 2);
+        var parts = Elements.ofCollection(map, 2, "map");
         for (int i = 0; i < parts.size(); i++) {
             (i % 2 == 0 ? key : value).validate(parts.get(i));
         }
+    }
+
+    @Override
+    public Bytes sorted(Bytes map) {
+        var parts = Elements.ofCollection(map, 2);
+        for (int i = 0; i < parts.size(); i++) {
+            parts.set(i, (i % 2 == 0 ? key : value).sorted(parts.get(i)));
+        }
+        return of(parts);
+    }
+
+    /** The map of these keys and values in turn, which may be in any order. Of two equal keys the later one counts. */
+    public Bytes of(List<Bytes> keysAndValues) {
+        var sorted = new TreeMap<Bytes, Bytes>(key);
+        for (int i = 0; i < keysAndValues.size(); i += 2) {
+            sorted.put(keysAndValues.get(i), keysAndValues.get(i + 1));
+        }
+        var parts = new ArrayList<Bytes>();
+        sorted.forEach((each, its) -> parts.addAll(List.of(each, its)));
+        return Elements.toCollection(parts, 2);
+    }
+
+    /** The value that a map has for a key. */
+    public Optional<Bytes> get(Bytes map, Bytes wanted) {
+        var parts = Elements.ofCollection(map, 2);
+        int index = Elements.indexOf(parts, 2, key, wanted);
+        return index < 0 ? Optional.empty() : Optional.of(parts.get(index + 1));
     }
 
     @Override

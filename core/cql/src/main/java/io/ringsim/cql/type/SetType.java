@@ -3,6 +3,7 @@ package io.ringsim.cql.type;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * A set of values of one type, in the order of that type.
@@ -17,7 +18,19 @@ public record SetType(CqlType element, boolean isFrozen) implements CqlType {
 
     @Override
     public void validate(Bytes value) {
-        Elements.ofCollection(value, 1).forEach(element::validate);
+        Elements.ofCollection(value, 1, "set").forEach(element::validate);
+    }
+
+    @Override
+    public Bytes sorted(Bytes value) {
+        return of(Elements.ofCollection(value, 1).stream().map(element::sorted).toList());
+    }
+
+    /** The set of these elements, which may be in any order. */
+    public Bytes of(List<Bytes> elements) {
+        var sorted = new TreeSet<>(element);
+        sorted.addAll(elements);
+        return Elements.toCollection(sorted, 1);
     }
 
     @Override

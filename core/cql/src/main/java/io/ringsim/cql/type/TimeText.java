@@ -5,10 +5,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoField;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads and writes dates and times. A text without a time zone is of UTC. */
@@ -17,8 +20,9 @@ public final class TimeText {
     private static final int EPOCH_DAY = Integer.MIN_VALUE;
 
     private static final Pattern WHOLE = Pattern.compile("-?\\d+");
-    private static final Pattern TIMESTAMP = Pattern.compile("(\\d{4,}-\\d{2}-\\d{2})(?:["
-            + " T](\\d{1,2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?))?\\s*(Z|[+-]\\d{2}(?::?\\d{2})?|[A-Z]{3,})?");
+    private static final Pattern TIMESTAMP =
+            Pattern.compile("(\\d{4,})-(\\d{2})-(\\d{2})(?:[ T](\\d{1,2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?))?"
+                    + "\\s*([Zz]|[+-]\\d{2}(?::?\\d{2})?|[A-Za-z]{3,}\\S*)?");
     private static final DateTimeFormatter PRINTED = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -35,9 +39,11 @@ public final class TimeText {
             if (WHOLE.matcher(text).matches()) {
                 return Long.parseLong(text);
             } else if (parts.matches()) {
-                var time = parts.group(2) == null ? LocalTime.MIDNIGHT : localTime(parts.group(2));
-                var zone = parts.group(3) == null ? ZoneOffset.UTC : ZoneId.of(parts.group(3));
-                return LocalDateTime.of(LocalDate.parse(parts.group(1)), time)
+                var time = parts.group(4) == null ? LocalTime.MIDNIGHT : localTime(parts.group(4));
+                var zone = parts.group(5) == null || parts.group(5).equals("z")
+                        ? ZoneOffset.UTC
+                        : ZoneId.of(parts.group(5), ZoneId.SHORT_IDS);
+                return LocalDateTime.of(day(parts), time)
                         .atZone(zone)
                         .toInstant()
                         .toEpochMilli();
@@ -46,6 +52,13 @@ public final class TimeText {
             throw new IllegalArgumentException("Unable to parse a date/time from '" + text + "'", wrong);
         }
         throw new IllegalArgumentException("Unable to parse a date/time from '" + text + "'");
+    }
+
+    /** A day from 29 to 31 that the month does not have is its last one. */
+    private static LocalDate day(Matcher parts) {
+        var month = YearMonth.of(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
+        int day = ChronoField.DAY_OF_MONTH.checkValidIntValue(Integer.parseInt(parts.group(3)));
+        return month.atDay(Math.min(day, month.lengthOfMonth()));
     }
 
     private static LocalTime localTime(String text) {

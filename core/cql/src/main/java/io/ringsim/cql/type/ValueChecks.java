@@ -2,7 +2,7 @@ package io.ringsim.cql.type;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
-import java.util.Arrays;
+import java.nio.BufferUnderflowException;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -12,14 +12,21 @@ final class ValueChecks {
 
     /** Only these numbers of bytes; the message has the number there is. */
     static Consumer<Bytes> sizes(String message, int... allowed) {
-        return value -> check(
-                Arrays.stream(allowed).anyMatch(size -> size == value.size()),
-                String.format(Locale.ROOT, message, value.size()));
+        return value -> {
+            for (int size : allowed) {
+                if (size == value.size()) {
+                    return;
+                }
+            }
+            throw new IllegalArgumentException(String.format(Locale.ROOT, message, value.size()));
+        };
     }
 
     static void ascii(Bytes value) {
         for (int i = 0; i < value.size(); i++) {
-            check(value.at(i) >= 0, "Invalid byte for ascii: " + value.at(i));
+            if (value.at(i) < 0) {
+                throw new IllegalArgumentException("Invalid byte for ascii: " + value.at(i));
+            }
         }
     }
 
@@ -48,6 +55,17 @@ final class ValueChecks {
 
     static void duration(Bytes value) {
         check(value.size() >= 3, "Expected at least 3 bytes for a duration (" + value.size() + ")");
+        try {
+            var duration = DurationValue.of(value);
+            boolean hasPositive = duration.months() > 0 || duration.days() > 0 || duration.nanos() > 0;
+            boolean hasNegative = duration.months() < 0 || duration.days() < 0 || duration.nanos() < 0;
+            check(
+                    !hasPositive || !hasNegative,
+                    "The duration months, days and nanoseconds must be all of the same sign (" + duration.months()
+                            + ", " + duration.days() + ", " + duration.nanos() + ")");
+        } catch (BufferUnderflowException cutShort) {
+            throw new IllegalArgumentException("Not enough bytes to read a duration", cutShort);
+        }
     }
 
     static void inet(Bytes value) {

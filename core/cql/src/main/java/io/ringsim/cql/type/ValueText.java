@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -19,6 +20,14 @@ public final class ValueText {
     private static final Pattern ADDRESS =
             Pattern.compile("\\d+(\\.\\d+){0,3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
+    private static final List<SimpleType> NEVER_EMPTY = List.of(
+            SimpleType.DATE,
+            SimpleType.TIME,
+            SimpleType.DURATION,
+            SimpleType.SMALLINT,
+            SimpleType.TINYINT,
+            SimpleType.VARINT);
+
     private ValueText() {}
 
     /**
@@ -27,6 +36,9 @@ public final class ValueText {
      * @throws IllegalArgumentException when the text has none, in Cassandra's words
      */
     public static Bytes parse(SimpleType type, String text) {
+        if (text.isEmpty() && !NEVER_EMPTY.contains(type)) {
+            return Bytes.EMPTY;
+        }
         return switch (type) {
             case ASCII, TEXT -> {
                 var value = Bytes.utf8(text);
