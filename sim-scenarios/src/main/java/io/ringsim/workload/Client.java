@@ -167,7 +167,13 @@ final class Client extends AbstractBehavior<Client.Command> {
         }
         var nextPage = setup.table().nextPage(open.request(), answered.outcome(), line);
         if (nextPage.isPresent()) {
-            Objects.requireNonNull(asked).actor().tell(nextPage.get());
+            var before = Objects.requireNonNull(asked);
+            before.actor().tell(nextPage.get());
+            // each page is read from the replicas that the node knows when it is asked for that page
+            asked = setup.contacts().get().stream()
+                    .filter(now -> now.actor().equals(before.actor()))
+                    .findFirst()
+                    .orElse(before);
             timers.startSingleTimer(TimedOut.INSTANCE, setup.timeout());
             return this;
         }
