@@ -30,7 +30,7 @@ final class Checks {
         return rows.isEmpty()
                 ? HtmlParts.paragraph("Nothing was checked.")
                 : HtmlParts.table(
-                        "What the scenario expects is met or not; what is always true of a ring held or broke",
+                        "The expectations of the scenario, and the invariants of every ring",
                         List.of("What", "Verdict", "Detail"),
                         rows);
     }

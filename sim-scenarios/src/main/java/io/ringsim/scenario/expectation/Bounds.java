@@ -1,7 +1,9 @@
 package io.ringsim.scenario.expectation;
 
 import io.ringsim.input.InlineYaml;
+import io.ringsim.input.Units;
 import io.ringsim.scenario.Expectation.Finding;
+import java.util.Locale;
 import java.util.function.LongFunction;
 
 /** The least and the most that a count may be. */
@@ -25,14 +27,18 @@ public record Bounds(long min, long max) {
 
     /** How a count stands that only grows: more than the most is too much for good. */
     Finding judge(String name, long value) {
-        return judge(name, value, Long::toString);
+        return judge(name, value, Long::toString, Long.toString(value));
     }
 
-    /** The same, with the least and the most written in their unit. */
-    Finding judge(String name, long value, LongFunction<String> writing) {
+    /** The same for bytes. */
+    Finding judgeBytes(String name, long bytes) {
+        return judge(name, bytes, Units::writeSize, String.format(Locale.ROOT, "%,d bytes", bytes));
+    }
+
+    private Finding judge(String name, long value, LongFunction<String> writing, String detail) {
         var least = writing.apply(min);
         var most = writing.apply(max);
         var limits = max == Long.MAX_VALUE ? "at least " + least : min == 0 ? "at most " + most : least + " to " + most;
-        return new Finding(name + " " + limits, contains(value), value <= max, Long.toString(value));
+        return new Finding(name + " " + limits, contains(value), value <= max, detail);
     }
 }

@@ -29,6 +29,6 @@ public record BytesIn(NodeId node, Bounds bounds) implements Expectation {
 
     @Override
     public Finding judge(Observations run) {
-        return bounds.judge("bytes into " + node, run.ring().streams().bytesIn(node), Units::writeSize);
+        return bounds.judgeBytes("bytes into " + node, run.ring().streams().bytesIn(node));
     }
 }

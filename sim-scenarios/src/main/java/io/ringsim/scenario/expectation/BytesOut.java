@@ -29,6 +29,6 @@ public record BytesOut(NodeId node, Bounds bounds) implements Expectation {
 
     @Override
     public Finding judge(Observations run) {
-        return bounds.judge("bytes out of " + node, run.ring().streams().bytesOut(node), Units::writeSize);
+        return bounds.judgeBytes("bytes out of " + node, run.ring().streams().bytesOut(node));
     }
 }

@@ -38,7 +38,7 @@ public record Violated(String invariant) implements Expectation {
                 ? "it holds"
                 : "no such invariant was checked; " + Suggestion.remedy(invariant, checked.keySet());
         return new Finding(
-                "it is violated that " + invariant,
+                "the check '" + invariant + "' fails",
                 !found.isEmpty(),
                 found.isEmpty(),
                 found.isEmpty() ? otherwise : found.get(0));

@@ -69,10 +69,10 @@ export function momentsOf(run) {
 /** Each invariant is told once, where it broke first. */
 function tellViolations(run, tell) {
   const all = run.violations.filter(([t, , detail]) => !run.operations.some(operation => tellsOf(operation, t, detail)));
-  const broken = run.outcome === 'passed' ? 'Broken, as expected' : 'Broken';
+  const broken = run.outcome === 'passed' ? 'Check fails, as expected' : 'Check fails';
   for (const name of new Set(all.map(([, invariant]) => invariant))) {
     const [[t, , detail], ...others] = all.filter(([, invariant]) => invariant === name);
-    tell(t, 9.5, `${broken}: ${name}`, others.length ? `${sentence(detail)} And ${others.length} more like it` : detail, { fault: true });
+    tell(t, 9.5, `${broken}: “${name}”`, others.length ? `${sentence(detail)} And ${others.length} more like it` : detail, { fault: true });
   }
 }
 
@@ -122,7 +122,7 @@ function tellSession(run, s, i, tell) {
   if (s.failure) {
     tell(s.end, 3, `The stream from ${s.from} to ${s.to} breaks`, `${size(moved(s, s.end))} of ${size(s.bytes)} had arrived in whole files`, { fault: true, session: i });
   } else if (run.sessions.length <= ENDS_TOLD && s.end < run.end) {
-    tell(s.end, 2, `${s.from} has sent all its ${size(s.bytes)}`, '', { session: i });
+    tell(s.end, 2, `${s.from} has sent all ${size(s.bytes)} to ${s.to}`, '', { session: i });
   }
   for (const [t, from, kind] of s.talk) {
     if (kind !== 'Retry') continue;
