@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 /** Prints what came of sweeps: how many seeds passed, each way to fail once, and figures over all seeds. */
 final class SweepPrinter {
     private static final int GROUPS_SHOWN = 20;
+    private static final int OTHER_SEEDS_SHOWN = 12;
     private static final int SEEDS_LISTED = 100;
 
     private final Shell shell;
@@ -71,7 +72,20 @@ final class SweepPrinter {
         String which = group.seeds().size() == 1
                 ? "seed " + first.seed()
                 : group.seeds().size() + " of " + seeds + " seeds, first " + first.seed();
-        return which + ": " + word(first.outcome()) + ", " + first.reason() + "\n  " + replay.apply(first) + "\n\n";
+        return which + ": " + word(first.outcome()) + ", " + first.reason() + "\n  " + replay.apply(first) + "\n"
+                + others(group.seeds()) + "\n";
+    }
+
+    /** Names the seeds after the first, so that a fix can be tried on them without another sweep. */
+    private static String others(List<Long> seeds) {
+        if (seeds.size() == 1) {
+            return "";
+        }
+        return seeds.stream()
+                .skip(1)
+                .limit(OTHER_SEEDS_SHOWN)
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ", "  also: ", seeds.size() - 1 > OTHER_SEEDS_SHOWN ? ", ...\n" : "\n"));
     }
 
     private static String shown(Figure figure, long value) {

@@ -106,6 +106,15 @@ class RunCommandTest {
     }
 
     @Test
+    void aSweepNamesTheOtherSeedsThatFailInTheSameWay() {
+        ScenarioRunner evenFail =
+                (scenario, seed, listener) -> new Scripted(seed - seed % 2, 0).run(scenario, seed, listener);
+
+        assertThat(run(evenFail, SMALL, "--seeds", "1..6").out()).contains("3 of 6 seeds, first 2:", "  also: 4, 6\n");
+        assertThat(run(evenFail, SMALL, "--seeds", "1..40").out()).contains(", 24, 26, ...\n");
+    }
+
+    @Test
     void severalRunsAreSeveralResults() {
         JsonNode all = run(SMALL, "--seeds", "1..3", "--format", "json").json();
         Ran lines = run(SMALL, "--seeds", "1..3", "--format", "ndjson");
