@@ -110,6 +110,7 @@ interface NodeDisks {
 
         private RowsNodeDisk disk(NodeId node) {
             return new RowsNodeDisk(
+                    node,
                     world,
                     SimulatedDisk.empty(settings),
                     simulation.randomness().fork("disk of " + node));

@@ -6,6 +6,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
@@ -28,7 +29,6 @@ import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.RangeScan;
 import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +57,7 @@ final class RowsNodeDisk implements NodeDisk {
         T at(StorageEngine engine) throws IOException;
     }
 
+    private final NodeId node;
     private final World world;
     private final Randomness chance;
     private SimulatedDisk disk;
@@ -65,7 +66,8 @@ final class RowsNodeDisk implements NodeDisk {
     private boolean running;
     private Optional<StorageEngine> engine = Optional.empty();
 
-    RowsNodeDisk(World world, SimulatedDisk empty, Randomness chance) {
+    RowsNodeDisk(NodeId node, World world, SimulatedDisk empty, Randomness chance) {
+        this.node = node;
         this.world = world;
         this.chance = chance;
         this.disk = empty;
@@ -238,7 +240,7 @@ final class RowsNodeDisk implements NodeDisk {
         try {
             return glance.take();
         } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            throw new UnreadableDisk(node, failed);
         } finally {
             disk.takeCost();
         }

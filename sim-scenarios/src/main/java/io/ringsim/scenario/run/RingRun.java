@@ -12,6 +12,7 @@ import io.ringsim.scenario.draw.DrawnScenario;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.sim.UnreadableDisk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,17 +83,22 @@ final class RingRun implements AutoCloseable {
     }
 
     /**
-     * Runs to the end. The wall time is filled in by whoever may look at a wall clock. An actor with a bug ends the run, which
-     * has failed then: so a sweep goes on, and the run can be replayed and shrunk.
+     * Runs to the end. The wall time is filled in by whoever may look at a wall clock. An actor with a bug, or a node that cannot
+     * read its files, ends the run. It has failed then: so a sweep goes on, and the run can be replayed and shrunk.
      */
     RunResult run() {
         try {
             return play();
         } catch (ActorFailed bug) {
-            var result = summary.failed(bug);
-            ring.simulation().leave();
-            return result;
+            return leave(summary.failed(bug));
+        } catch (UnreadableDisk damage) {
+            return leave(summary.failed(damage));
         }
+    }
+
+    private RunResult leave(RunResult result) {
+        ring.simulation().leave();
+        return result;
     }
 
     private RunResult play() {

@@ -7,6 +7,7 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.sim.UnreadableDisk;
 import io.ringsim.workload.History;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /** Sums up a run as its result: the verdict and its reason, and what became of nodes, operations and traffic. */
 final class RunSummary {
     private static final String NO_ACTOR_FAILS = "no actor fails";
+    private static final String FILES_ARE_READABLE = "nodes can read their files";
 
     private final Scenario scenario;
     private final SimulatedRing ring;
@@ -71,12 +73,20 @@ final class RunSummary {
 
     /** The result of a run that ended with a bug of an actor. Its nodes can't be asked any more. */
     RunResult failed(ActorFailed bug) {
-        var sentence = sentence(bug);
-        log.violated(ring.now(), NO_ACTOR_FAILS, sentence);
+        return failed(NO_ACTOR_FAILS, sentence(bug));
+    }
+
+    /** The result of a run that ended because the files of a node cannot be looked at. */
+    RunResult failed(UnreadableDisk damage) {
+        return failed(FILES_ARE_READABLE, String.valueOf(damage.getMessage()));
+    }
+
+    private RunResult failed(String check, String sentence) {
+        log.violated(ring.now(), check, sentence);
         return result(
                 RunResult.Verdict.FAILED,
-                NO_ACTOR_FAILS + ": " + sentence,
-                List.of(new RunResult.InvariantRun(NO_ACTOR_FAILS, 1, List.of(sentence))),
+                check + ": " + sentence,
+                List.of(new RunResult.InvariantRun(check, 1, List.of(sentence))),
                 List.of(),
                 List.of(),
                 Optional.empty());

@@ -13,6 +13,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.run.RunResult.Verdict;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
@@ -225,5 +226,26 @@ class VerdictTest {
         assertThat(run.outcome()).isEqualTo(Verdict.FAILED);
         assertThat(run.reason())
                 .startsWith("no actor fails: java.lang.IllegalStateException: a screw is loose at VerdictTest.java:");
+    }
+
+    @Test
+    void aNodeThatCannotOpenItsFilesFailsTheRun() {
+        var rows = RING.replace("data_per_node: 100MiB, sstables: 2", "rows: 10, row: 20B");
+        var scenario = ScenarioReader.read(
+                Source.of("verdict.yaml", rows + "timeline: [{ at: 1s, fault: crash, node: n2 }]"),
+                Path.of("."),
+                List.of(),
+                new Problems());
+        var breaking = new RunListener() {
+            @Override
+            public void onRing(SimulatedRing ring) {
+                ring.node("n2").disk().readOnly(true);
+            }
+        };
+
+        var run = new RingRunner().run(scenario, 1, breaking);
+
+        assertThat(run.outcome()).isEqualTo(Verdict.FAILED);
+        assertThat(run.reason()).startsWith("nodes can read their files: n2 cannot read its files: ");
     }
 }

@@ -1,0 +1,13 @@
+package io.ringsim.sim;
+
+import io.ringsim.ring.NodeId;
+import java.io.IOException;
+
+/** A check looked at the files of a simulated node, and could not read them. The cause says which file, and why. */
+public final class UnreadableDisk extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    UnreadableDisk(NodeId node, IOException cause) {
+        super(node + " cannot read its files: " + cause.getMessage(), cause);
+    }
+}
