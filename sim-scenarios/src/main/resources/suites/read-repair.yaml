@@ -1,4 +1,4 @@
-# Without hints only reads bring a node up to date that was down. No client reads ranges, which would repair many keys at once.
+# Without hints only reads bring a node up to date that was down. Reads of one key and reads of a range must both do that.
 ringsim: 1
 name: read-repair
 description: Nodes crash and miss writes, which nobody keeps for them. Then every key is read from all replicas.

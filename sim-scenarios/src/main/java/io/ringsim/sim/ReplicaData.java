@@ -209,12 +209,14 @@ final class ReplicaData {
         for (var read : history.attempts()) {
             if (isLast(read) && read.result() instanceof Found found) {
                 int key = read.request().key();
-                for (var replica : found.replicas()) {
+                // a read of a range also asks the replicas of other keys
+                var replicas = found.replicas().stream().filter(read::knew).toList();
+                for (var replica : replicas) {
                     held(replica, key)
                             .filter(held -> isBehind(key, held.value(), found.value()))
                             .ifPresent(held -> wrong.add(replica + " has " + what(held.value()) + " of "
                                     + history.keys().get(key) + ", though "
-                                    + what(found.value()) + " was read from " + found.replicas() + " at "
+                                    + what(found.value()) + " was read from " + replicas + " at "
                                     + seconds(read.ended()) + ", and a read repairs those behind"));
                 }
             }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -287,7 +288,11 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         readsLast = true;
         int clients = setup.workload().clients();
         long first = setup.workload().requests() + 1;
-        start(client -> new LastReads(first, table.keys().size(), client - 1, clients));
+        boolean scans = setup.workload().mix().scans() > 0;
+        var before = table.keysBefore();
+        IntFunction<OptionalInt> from =
+                key -> scans && key % 2 == 1 ? OptionalInt.of(before.get(key)) : OptionalInt.empty();
+        start(client -> new LastReads(first, table.keys().size(), client - 1, clients, from));
         return this;
     }
 }

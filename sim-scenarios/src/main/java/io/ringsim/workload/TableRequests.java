@@ -33,10 +33,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Says clients' requests in a node's words, and its answers in theirs. Each key has some rows that always have the same value.
@@ -76,6 +79,16 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
                 replication,
                 workload.keys().keys(partitioner, tokens, chance.fork("keys")),
                 workload.valueBytes());
+    }
+
+    /** For each key the number of the key before it on the ring. */
+    List<Integer> keysBefore() {
+        var byToken = new TreeMap<Token, Integer>();
+        IntStream.range(0, keys.size()).forEach(key -> byToken.put(keys.get(key).token(), key));
+        return keys.stream()
+                .map(key -> Objects.requireNonNullElseGet(byToken.lowerEntry(key.token()), byToken::lastEntry)
+                        .getValue())
+                .toList();
     }
 
     Node.Command command(WorkloadRequest request, ActorRef<RequestWatch.Outcome> replyTo, long nowSeconds) {
