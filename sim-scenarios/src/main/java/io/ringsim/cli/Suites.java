@@ -20,6 +20,7 @@ final class Suites {
             "bootstrap-under-faults",
             "bootstrap-with-rows",
             "chaos",
+            "batches",
             "datacenters",
             "deletes",
             "disks",

@@ -41,6 +41,7 @@ class SuitesTest {
         "bootstrap-with-rows, 1",
         "bootstrap-with-rows, 2",
         "bootstrap-with-rows, 3",
+        "batches, 1",
         "deletes, 42",
         "deletes, 1",
         "hints, 2", // a node that left kept the hints of writes that were under way
