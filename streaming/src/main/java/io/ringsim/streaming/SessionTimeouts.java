@@ -33,10 +33,11 @@ final class SessionTimeouts {
     String whyHopeless(boolean apart) {
         var patience = settings.patience();
         if (isPast(heardAt, patience.streamingSocketTimeout())) {
-            return "nothing heard for " + patience.streamingSocketTimeout() + " (streaming_socket_timeout_in_ms)";
+            return "nothing heard for " + text(patience.streamingSocketTimeout()) + " (streaming_socket_timeout_in_ms)";
         }
         if (apart && isPast(movedAt, patience.streamingSocketTimeout())) {
-            return "no content moved for " + patience.streamingSocketTimeout() + " (streaming_socket_timeout_in_ms)";
+            return "no content moved for " + text(patience.streamingSocketTimeout())
+                    + " (streaming_socket_timeout_in_ms)";
         }
         return whyStalled();
     }
@@ -45,11 +46,15 @@ final class SessionTimeouts {
     String whyStalled() {
         var patience = settings.patience();
         return isPast(movedAt, patience.streamTransferTaskTimeout())
-                ? "no progress for " + patience.streamTransferTaskTimeout() + " (stream_transfer_task_timeout)"
+                ? "no progress for " + text(patience.streamTransferTaskTimeout()) + " (stream_transfer_task_timeout)"
                 : "";
     }
 
     private boolean isPast(long since, Duration patience) {
         return clock.nanos() - since >= patience.toNanos();
+    }
+
+    private static String text(Duration time) {
+        return time.toMillisPart() == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
     }
 }

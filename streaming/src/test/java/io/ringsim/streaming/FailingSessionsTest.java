@@ -269,7 +269,7 @@ class FailingSessionsTest {
 
             assertThat(ring.runUntilFinished(events, Duration.ofMinutes(16))).isTrue();
             assertThat(finished(events).sessions().get(0).failure())
-                    .contains("nothing heard for PT10M", "streaming_socket_timeout_in_ms");
+                    .contains("nothing heard for 600 s", "streaming_socket_timeout_in_ms");
             ring.assertNothingOpen();
         }
     }
@@ -287,7 +287,7 @@ class FailingSessionsTest {
 
             assertThat(ring.runUntilFinished(events, Duration.ofHours(3))).isTrue();
             assertThat(finished(events).sessions().get(0).failure())
-                    .contains("no progress for PT2H", "stream_transfer_task_timeout");
+                    .contains("no progress for 7200 s", "stream_transfer_task_timeout");
             ring.assertNothingOpen();
         }
     }

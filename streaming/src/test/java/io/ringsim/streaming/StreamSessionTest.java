@@ -27,7 +27,6 @@ import io.ringsim.streaming.StreamSession.Chosen;
 import io.ringsim.streaming.StreamSession.Command;
 import io.ringsim.streaming.StreamSession.TableReceived;
 import io.ringsim.streaming.StreamSession.TableSent;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -243,7 +242,7 @@ class StreamSessionTest {
         end.now += period.toNanos();
         end.kit.run(StreamSession.Tick.INSTANCE);
 
-        assertThat(end.outcomes().get(0).result().failure()).contains("nothing heard for " + Duration.ofHours(1));
+        assertThat(end.outcomes().get(0).result().failure()).contains("nothing heard for 3600 s");
     }
 
     @Test
