@@ -15,6 +15,7 @@
   <properties>
     <ringsim.module>io.ringsim.scenarios</ringsim.module>
     <ringsim.processes.phase>none</ringsim.processes.phase>
+    <ringsim.all-seeds>false</ringsim.all-seeds>
   </properties>
 
   <dependencies>
@@ -188,6 +189,9 @@
               <groups>agent | seeds</groups>
               <forkCount>2</forkCount>
               <argLine>-XX:+UseSerialGC -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+              <systemPropertyVariables>
+                <ringsim.all-seeds>${ringsim.all-seeds}</ringsim.all-seeds>
+              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
@@ -280,6 +284,7 @@
       <id>processes</id>
       <properties>
         <ringsim.processes.phase>integration-test</ringsim.processes.phase>
+        <ringsim.all-seeds>true</ringsim.all-seeds>
       </properties>
     </profile>
   </profiles>

@@ -2,8 +2,8 @@ package io.ringsim.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.BuildSeeds;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ class RandomHostFaultsTest {
     private static final int ROUNDS = 4;
 
     static LongStream seeds() {
-        return LongStream.of(Seeds.upTo(100));
+        return LongStream.of(BuildSeeds.upTo(100));
     }
 
     @ParameterizedTest

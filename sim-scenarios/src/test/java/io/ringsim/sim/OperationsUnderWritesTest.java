@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.BuildSeeds;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Assassinate;
@@ -14,7 +15,6 @@ import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ class OperationsUnderWritesTest {
             })
     void nothingAcknowledgedIsLost(String operation) {
         var failures = new ArrayList<String>(); // of many seeds it is good to know all that fail
-        for (long seed : Seeds.upTo(SEEDS)) {
+        for (long seed : BuildSeeds.upTo(SEEDS)) {
             try {
                 losesNothing(operation, seed);
             } catch (AssertionError failed) {

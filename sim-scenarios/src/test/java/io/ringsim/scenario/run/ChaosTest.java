@@ -2,6 +2,7 @@ package io.ringsim.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.BuildSeeds;
 import io.ringsim.input.Golden;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The suite {@code chaos}: whatever the seed draws, the ring settles with all of its data. */
 @Tag("seeds")
 class ChaosTest {
-    private static final int SEEDS = Integer.getInteger("ringsim.seeds", 200);
+    private static final int SEEDS = 200;
     private static final Path SUITES =
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/src/main/resources/suites");
     private static final Scenario CHAOS =
@@ -39,7 +40,7 @@ class ChaosTest {
     @Test
     void passes() {
         var failed = new ArrayList<String>();
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : BuildSeeds.upTo(SEEDS)) {
             var run = run(CHAOS, seed);
             if (run.outcome() != RunResult.Verdict.PASSED) {
                 failed.add("seed " + seed + ": " + run.reason());
