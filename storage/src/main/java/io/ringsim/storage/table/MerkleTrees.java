@@ -7,23 +7,27 @@ import io.ringsim.storage.codec.RowCodec;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
+import net.jpountz.xxhash.XXHash64;
+import net.jpountz.xxhash.XXHashFactory;
 
-/** Makes the Merkle tree of a range of a table: of what is known in memtables and SSTables, however it is spread on them. */
+/**
+ * Makes the Merkle tree of a range of a table: of what is known in memtables and SSTables, however it is spread on them.
+ *
+ * <p>The hash of a partition is two xxHash64 of different seeds. Like the Murmur3 that Cassandra 4.0 validates with, it finds
+ * differences but does not resist an attacker. MD5 took half of a validation's time.
+ */
 final class MerkleTrees {
-    private final MessageDigest digest;
-    private ByteBuffer buffer = ByteBuffer.allocate(4096);
+    private static final long HIGH_SEED = 0;
+    private static final long LOW_SEED = 0x9E3779B97F4A7C15L;
 
-    private MerkleTrees() {
-        try {
-            digest = MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has MD5", impossible);
-        }
-    }
+    private final XXHash64 function = XXHashFactory.fastestInstance().hash64();
+    private ByteBuffer buffer = ByteBuffer.allocate(4096);
+    private long high;
+    private long low;
+
+    private MerkleTrees() {}
 
     /** The depth of a tree that has about as many leaves as there are partitions in these. */
     static int depth(List<SSTableReader> sstables, TokenRange range) {
@@ -55,26 +59,34 @@ final class MerkleTrees {
     }
 
     private byte[] hash(UnfilteredRows rows) {
+        high = HIGH_SEED;
+        low = LOW_SEED;
         var key = room(rows.key().bytes().size());
         rows.key().bytes().writeTo(key);
-        digest.update(key.flip());
+        add(key);
         if (!rows.deletion().isLive()) {
             var deletion = room(RowCodec.size(rows.deletion()));
             RowCodec.write(rows.deletion(), deletion);
-            digest.update(deletion.flip());
+            add(deletion);
         }
         if (!rows.staticRow().isEmpty()) {
             var row = room(RowCodec.size(rows.staticRow()));
             RowCodec.write(rows.staticRow(), row);
-            digest.update(row.flip());
+            add(row);
         }
         while (rows.hasNext()) {
             var next = rows.next();
             var content = room(RowCodec.size(next));
             RowCodec.write(next, content);
-            digest.update(content.flip());
+            add(content);
         }
-        return digest.digest();
+        return ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array();
+    }
+
+    /** Hashes what was written to the buffer, with the hash so far as the seed. */
+    private void add(ByteBuffer written) {
+        high = function.hash(written.array(), 0, written.position(), high);
+        low = function.hash(written.array(), 0, written.position(), low);
     }
 
     private ByteBuffer room(int bytes) {
