@@ -47,6 +47,7 @@
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
+    <bcrypt.version>0.10.2</bcrypt.version>
     <config.version>1.4.9</config.version>
     <errorprone.version>2.42.0</errorprone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -267,6 +268,11 @@
         <groupId>com.datastax.oss</groupId>
         <artifactId>native-protocol</artifactId>
         <version>${nativeprotocol.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.favre.lib</groupId>
+        <artifactId>bcrypt</artifactId>
+        <version>${bcrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>

@@ -144,7 +144,8 @@ public final class SimulatedTarget implements Target {
                     Integer.MAX_VALUE,
                     Optional.empty(),
                     Optional.empty(),
-                    moments));
+                    moments,
+                    Optional.empty()));
             var answer = run(trace.isPresent() ? first.traced(trace.get()) : first);
             if (answer.message() instanceof SetKeyspace use) {
                 inUse = use.keyspace;

@@ -11,7 +11,9 @@ import io.ringsim.cql.door.Interceptor;
 import io.ringsim.cql.door.Moments;
 import io.ringsim.cql.door.NodeStatements;
 import io.ringsim.cql.door.Passwords;
+import io.ringsim.cql.statement.Execution;
 import io.ringsim.cql.statement.Levels;
+import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.NodeFacts;
@@ -58,6 +60,9 @@ public final class EmbeddedRing implements AutoCloseable {
     private final List<NodeId> nodes = new ArrayList<>();
     private final NavigableSet<NodeId> stopped = new TreeSet<>();
     private final Hindrances hindrances;
+    /** As whom {@link #execute} runs statements. */
+    private final Optional<Login> login;
+
     private volatile Interceptor interceptor = Interceptor.NONE;
     private int lastNumber;
 
@@ -66,6 +71,8 @@ public final class EmbeddedRing implements AutoCloseable {
         var config = ConfigFactory.parseResources(EmbeddedRing.class, "embedded.conf")
                 .withFallback(ConfigFactory.load());
         this.hindrances = new Hindrances();
+        var users = List.copyOf(passwords.byUser().keySet());
+        this.login = users.stream().findFirst().map(user -> new Login(user, users));
         this.system = ActorSystem.create(
                 RingGuardian.create(
                         stores, facts, hindrances, (asked, node) -> interceptor.answer(asked, node), passwords),
@@ -246,14 +253,15 @@ public final class EmbeddedRing implements AutoCloseable {
         try {
             var state = state();
             var moments = new Moments(system, "execute");
-            var request = new io.ringsim.cql.statement.Execution(
+            var request = new Execution(
                     List.of(),
                     Levels.codeOf(ConsistencyLevel.QUORUM),
                     Levels.codeOf(ConsistencyLevel.SERIAL),
                     Integer.MAX_VALUE,
                     Optional.empty(),
                     Optional.empty(),
-                    moments);
+                    moments,
+                    login);
             var step = new NodeStatements(facts, state)
                     .prepare(statement, Optional.of(keyspace).filter(name -> !name.isEmpty()))
                     .execute(request);

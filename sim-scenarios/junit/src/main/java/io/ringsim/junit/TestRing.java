@@ -1,6 +1,7 @@
 package io.ringsim.junit;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.ringsim.cql.door.Passwords;
 import io.ringsim.cql.syntax.CqlScript;
 import io.ringsim.embedded.EmbeddedRing;
 import java.io.IOException;
@@ -8,6 +9,8 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * starts before the first test, with the keyspace {@code test}, and ends after the last. Tests that take a {@code CqlSession} get
  * one that uses that keyspace; any other client finds the nodes at {@link #contactPoints}.
  *
- * <p>After each test the ring is well again: stopped nodes start, and rules for statements are forgotten. Data and the number
+ * <p>After each test the ring is well again: stopped nodes start, the session reaches them, and rules for statements are forgotten. Data and the number
  * of nodes stay.
  */
 public final class TestRing implements BeforeAllCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
@@ -31,34 +34,43 @@ public final class TestRing implements BeforeAllCallback, AfterEachCallback, Aft
     private final int nodes;
     private final int replicas;
     private final String schema;
+    private final Passwords users;
     private final RequestLog requests = new RequestLog();
     private @Nullable EmbeddedRing ring;
     private @Nullable AutoCloseable session;
 
-    private TestRing(int nodes, int replicas, String schema) {
+    private TestRing(int nodes, int replicas, String schema, Passwords users) {
         this.nodes = nodes;
         this.replicas = replicas;
         this.schema = schema;
+        this.users = users;
     }
 
     /** A ring of so many nodes, each of which has all data. */
     public static TestRing ofNodes(int nodes) {
-        return new TestRing(nodes, nodes, "");
+        return new TestRing(nodes, nodes, "", Passwords.NONE);
     }
 
     /** The same ring with so many replicas of each row in the keyspace {@code test}. */
     public TestRing replicating(int factor) {
-        return new TestRing(nodes, factor, schema);
+        return new TestRing(nodes, factor, schema, users);
     }
 
     /** The same ring, in whose keyspace the statements of this file on the classpath are executed first. */
     public TestRing schema(String resource) {
-        return new TestRing(nodes, replicas, resource);
+        return new TestRing(nodes, replicas, resource, users);
+    }
+
+    /** The same ring, which asks its clients for a login. This user may create roles, and is the one of the tests' session. */
+    public TestRing login(String user, String password) {
+        var only = new TreeMap<String, String>();
+        only.put(user, password);
+        return new TestRing(nodes, replicas, schema, new Passwords(only));
     }
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
-        var started = EmbeddedRing.ofNodes(nodes);
+        var started = EmbeddedRing.ofNodes(nodes, 0, Optional.empty(), users);
         started.intercept(requests);
         ring = started;
         started.execute(
@@ -80,9 +92,13 @@ public final class TestRing implements BeforeAllCallback, AfterEachCallback, Aft
     }
 
     @Override
-    public void afterEach(ExtensionContext context) throws IOException {
+    public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
         requests.clear();
         ring().recover();
+        if (session != null && !session().isClosed()) {
+            TestSessions.reach(session(), contactPoints());
+            requests.clear();
+        }
     }
 
     @Override
@@ -162,7 +178,7 @@ public final class TestRing implements BeforeAllCallback, AfterEachCallback, Aft
         if (session instanceof CqlSession open) {
             return open;
         }
-        var opened = TestSessions.open(contactPoints(), KEYSPACE);
+        var opened = TestSessions.open(contactPoints(), KEYSPACE, users);
         session = opened;
         return opened;
     }

@@ -1,28 +1,71 @@
 package io.ringsim.junit;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.metadata.NodeState;
+import io.ringsim.cql.door.Passwords;
+import io.ringsim.runtime.RealWorld;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
 /** Sessions of the Java driver that do not wait a second after each change of the schema. Only who has the driver uses it. */
+@RealWorld("waits for a driver")
 final class TestSessions {
+    private static final Duration RECONNECTION = Duration.ofMillis(50);
+    private static final int ATTEMPTS = 600;
+
     private TestSessions() {}
 
-    static CqlSession open(List<InetSocketAddress> contactPoints, String keyspace) {
+    static CqlSession open(List<InetSocketAddress> contactPoints, String keyspace, Passwords users) {
         var config = DriverConfigLoader.programmaticBuilder()
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(1))
+                .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION)
+                .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1))
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(10))
                 .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofSeconds(10))
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofSeconds(10))
                 .build();
-        return CqlSession.builder()
+        var session = CqlSession.builder()
                 .addContactPoints(contactPoints)
                 .withLocalDatacenter("datacenter1")
                 .withKeyspace(keyspace)
-                .withConfigLoader(config)
-                .build();
+                .withConfigLoader(config);
+        users.byUser().forEach(session::withAuthCredentials);
+        return session.build();
+    }
+
+    /**
+     * Waits until the session reaches these nodes. A driver needs a moment to find a node that has started again.
+     *
+     * @throws IllegalStateException when one of them does not answer within 30 s
+     */
+    static void reach(CqlSession session, List<InetSocketAddress> addresses) throws InterruptedException {
+        for (var node : session.getMetadata().getNodes().values()) {
+            if (node.getEndPoint().resolve() instanceof InetSocketAddress address && addresses.contains(address)) {
+                for (int attempt = 0; !answers(session, node); attempt++) {
+                    if (attempt == ATTEMPTS) {
+                        throw new IllegalStateException("the session does not reach the node at " + address);
+                    }
+                    Thread.sleep(RECONNECTION.toMillis());
+                }
+            }
+        }
+    }
+
+    private static boolean answers(CqlSession session, Node node) {
+        try {
+            return node.getState() == NodeState.UP
+                    && session.execute(SimpleStatement.newInstance("SELECT key FROM system.local")
+                                            .setNode(node))
+                                    .one()
+                            != null;
+        } catch (DriverException notYet) {
+            return false;
+        }
     }
 }

@@ -34,6 +34,7 @@ statement
     | createView
     | dropView
     | describe
+    | role
     | unsupported
     ;
 
@@ -291,10 +292,37 @@ described
     | qualifiedName                                                                    # describesAny
     ;
 
+/* ---- Roles ---- */
+
+role
+    : CREATE ROLE ifNotExists? roleName (WITH roleOption (AND roleOption)*)?          # createRole
+    | ALTER ROLE ifExists? roleName (WITH roleOption (AND roleOption)*)?              # alterRole
+    | CREATE USER ifNotExists? roleName userOptions                                   # createUser
+    | ALTER USER ifExists? roleName userOptions                                       # alterUser
+    | DROP (ROLE | USER) ifExists? roleName                                           # dropRole
+    | LIST (ROLES (OF roleName)? NORECURSIVE? | USERS)                                # listRoles
+    ;
+
+roleName
+    : name
+    | STRING
+    ;
+
+roleOption
+    : HASHED? PASSWORD '=' STRING
+    | (LOGIN | SUPERUSER) '=' BOOLEAN
+    // OPTIONS and ACCESS, which are refused by name
+    | other = IDENTIFIER ('=' | (TO | FROM) name) term
+    ;
+
+userOptions
+    : (WITH HASHED? PASSWORD STRING)? (SUPERUSER | NOSUPERUSER)?
+    ;
+
 /* Known, and refused by name. */
 unsupported
     : (GRANT | REVOKE | LIST) .*?
-    | (CREATE | ALTER | DROP) (OR REPLACE)? (ROLE | USER | TRIGGER | FUNCTION | AGGREGATE | MATERIALIZED) .*?
+    | (CREATE | ALTER | DROP) (OR REPLACE)? (TRIGGER | FUNCTION | AGGREGATE | MATERIALIZED) .*?
     ;
 
 /* ---- Terms ---- */
@@ -371,9 +399,9 @@ name
 
 unreserved
     : AGGREGATE | AGGREGATES | ANN | AS | CAST | CLUSTER | CLUSTERING | COMPACT | CONTAINS | COUNT | COUNTER | CUSTOM
-    | DEFAULT | DISTINCT | EXISTS | FILTERING | FUNCTION | FUNCTIONS | GROUP | INTERNALS | JSON | KEY | KEYS | KEYSPACES
-    | LIKE | LIST | MASKED | ONLY | PARTITION | PER | REPLACE | ROLE | STATIC | STORAGE | TABLES | TIMESTAMP | TRIGGER | TTL
-    | TYPE | TYPES | UNSET | USER | VALUES
+    | DEFAULT | DISTINCT | EXISTS | FILTERING | FUNCTION | FUNCTIONS | GROUP | HASHED | INTERNALS | JSON | KEY | KEYS
+    | KEYSPACES | LIKE | LIST | LOGIN | MASKED | NOSUPERUSER | ONLY | PARTITION | PASSWORD | PER | REPLACE | ROLE | ROLES
+    | STATIC | STORAGE | SUPERUSER | TABLES | TIMESTAMP | TRIGGER | TTL | TYPE | TYPES | UNSET | USER | USERS | VALUES
     ;
 
 ADD: 'ADD';
@@ -416,6 +444,7 @@ FUNCTION: 'FUNCTION';
 FUNCTIONS: 'FUNCTIONS';
 GRANT: 'GRANT';
 GROUP: 'GROUP';
+HASHED: 'HASHED';
 IF: 'IF';
 IN: 'IN';
 INDEX: 'INDEX';
@@ -431,10 +460,12 @@ KEYSPACES: 'KEYSPACES';
 LIKE: 'LIKE';
 LIMIT: 'LIMIT';
 LIST: 'LIST';
+LOGIN: 'LOGIN';
 MASKED: 'MASKED';
 MATERIALIZED: 'MATERIALIZED';
 MODIFY: 'MODIFY';
 NORECURSIVE: 'NORECURSIVE';
+NOSUPERUSER: 'NOSUPERUSER';
 NOT: 'NOT';
 NULL: 'NULL';
 OF: 'OF';
@@ -443,17 +474,20 @@ ONLY: 'ONLY';
 OR: 'OR';
 ORDER: 'ORDER';
 PARTITION: 'PARTITION';
+PASSWORD: 'PASSWORD';
 PER: 'PER';
 PRIMARY: 'PRIMARY';
 RENAME: 'RENAME';
 REPLACE: 'REPLACE';
 REVOKE: 'REVOKE';
 ROLE: 'ROLE';
+ROLES: 'ROLES';
 SCHEMA: 'SCHEMA';
 SELECT: 'SELECT';
 SET: 'SET';
 STATIC: 'STATIC';
 STORAGE: 'STORAGE';
+SUPERUSER: 'SUPERUSER';
 TABLE: 'TABLE';
 TABLES: 'TABLES';
 TIMESTAMP: 'TIMESTAMP';
@@ -469,6 +503,7 @@ UNSET: 'UNSET';
 UPDATE: 'UPDATE';
 USE: 'USE';
 USER: 'USER';
+USERS: 'USERS';
 USING: 'USING';
 VALUES: 'VALUES';
 VIEW: 'VIEW';

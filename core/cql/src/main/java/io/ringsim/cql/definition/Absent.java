@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Answers statements about what a node does not have: functions and aggregates of one's own, roles, triggers, views. */
-record Absent(Optional<String> inUse) {
+/** Answers statements about what a node does not have: functions and aggregates of one's own, permissions, triggers, views. */
+record Absent(Optional<String> inUse, boolean isLoggedIn) {
     private static final Pattern DROP =
             Pattern.compile("(?is)DROP\\s+(FUNCTION|AGGREGATE)\\s+(IF\\s+EXISTS\\s+)?([\\w.\"]+)\\s*(\\(.*\\))?.*");
     private static final Pattern AGGREGATE = Pattern.compile(
@@ -34,10 +34,10 @@ record Absent(Optional<String> inUse) {
         if (aggregate.matches()) {
             throw invalid("State function " + qualified(aggregate.group(2)) + "(" + aggregate.group(3) + ", "
                     + aggregate.group(1) + ") doesn't exist");
-        } else if (text.matches("(?is)CREATE\\s+(ROLE|USER)\\s.*PASSWORD.*")) {
-            throw invalid("org.apache.cassandra.auth.CassandraRoleManager doesn't support PASSWORD");
-        } else if (text.matches("(?is)(GRANT|REVOKE|LIST|(CREATE|ALTER|DROP)\\s+(ROLE|USER))\\s.*")) {
-            throw CqlError.unauthorized("You have to be logged in and not anonymous to perform this request");
+        } else if (text.matches("(?is)(GRANT|REVOKE|LIST)\\s.*")) {
+            throw isLoggedIn
+                    ? invalid(words + " is not supported: every role that may log in may use all keyspaces")
+                    : Roles.anonymous();
         }
         throw CqlError.unsupported(words);
     }

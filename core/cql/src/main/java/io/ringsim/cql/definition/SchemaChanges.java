@@ -5,6 +5,7 @@ import static io.ringsim.cql.answer.CqlError.check;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.statement.Execution;
+import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.Statement;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A statement that changes the schema. It is worked out for the schema as it is when the statement is executed; if somebody
+ * A statement that changes the schema, or is about its roles. It is worked out for the schema as it is when the statement is executed; if somebody
  * else changes it at that moment, once more.
  *
  * @param schema the latest
@@ -25,29 +26,29 @@ public record SchemaChanges(
         implements Prepared {
     @Override
     public StatementStep execute(Execution request) {
-        return change(schema.get(), request.moment().micros());
+        return change(schema.get(), request.moment().micros(), request.login());
     }
 
-    private StatementStep change(Schema from, long micros) {
-        var change = of(from, micros);
+    private StatementStep change(Schema from, long micros, Optional<Login> login) {
+        var change = of(from, micros, login);
         return change.to()
                 .<StatementStep>map(to -> new StatementStep.Ask<>(
                         SchemaOutcome.class,
                         replyTo -> new Node.ChangeSchema(from, to, replyTo),
-                        outcome -> after(outcome, change, micros)))
+                        outcome -> after(outcome, change, micros, login)))
                 .orElseGet(() -> new StatementStep.Done(change.answer()));
     }
 
-    private StatementStep after(SchemaOutcome outcome, SchemaChange change, long micros) {
+    private StatementStep after(SchemaOutcome outcome, SchemaChange change, long micros, Optional<Login> login) {
         if (outcome instanceof SchemaOutcome.Outdated outdated) {
-            return change(outdated.current(), micros);
+            return change(outdated.current(), micros, login);
         } else if (outcome instanceof SchemaOutcome.Refused refused) {
             throw CqlError.invalid(refused.reason());
         }
         return new StatementStep.Done(change.answer());
     }
 
-    private SchemaChange of(Schema from, long micros) {
+    private SchemaChange of(Schema from, long micros, Optional<Login> login) {
         if (statement instanceof Statement.CreateTable create) {
             return new TableChanges(from, inUse).create(create);
         } else if (statement instanceof Statement.AlterTable alter) {
@@ -75,8 +76,10 @@ public record SchemaChanges(
                     Catalog.keyspaceOf(drop.name(), inUse) + "." + drop.name().name();
             check(drop.ifExists(), "Materialized view '" + name + "' doesn't exist");
             return SchemaChange.NOTHING;
+        } else if (statement instanceof Statement.OfRoles roles) {
+            return Roles.answer(roles, from, login);
         } else if (statement instanceof Statement.Unsupported other) {
-            return new Absent(inUse).answer(other);
+            return new Absent(inUse, login.isPresent()).answer(other);
         }
         throw CqlError.unsupported("This");
     }

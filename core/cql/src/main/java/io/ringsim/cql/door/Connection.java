@@ -61,15 +61,15 @@ final class Connection {
     private final Tracer tracer;
     private final EventFeed events;
     private final Framing framing;
-    private final Passwords passwords;
+    private final Logins logins;
     private volatile State state = State.NEW;
 
-    Connection(RequestExecutor requests, Tracer tracer, EventFeed events, Framing framing, Passwords passwords) {
+    Connection(RequestExecutor requests, Tracer tracer, EventFeed events, Framing framing, Logins logins) {
         this.requests = requests;
         this.tracer = tracer;
         this.events = events;
         this.framing = framing;
-        this.passwords = passwords;
+        this.logins = logins;
     }
 
     /** Tells a client in one frame that it is one too many; {@code first} is how it began. */
@@ -160,7 +160,7 @@ final class Connection {
         } else if (message instanceof Startup startup) {
             return done(error(ErrorCode.PROTOCOL_ERROR, refusal(startup).orElseThrow()));
         } else if (message instanceof AuthResponse response) {
-            return done(logIn(response));
+            return logIn(response);
         }
         if (state != State.READY) {
             return done(error(
@@ -225,20 +225,23 @@ final class Connection {
     }
 
     private ByteString start(Startup startup, int version, int stream) {
-        state = passwords.areWanted() ? State.UNKNOWN : State.READY;
-        var answer = Answer.of(passwords.areWanted() ? new Authenticate(AUTHENTICATOR) : new Ready());
+        state = logins.areWanted() ? State.UNKNOWN : State.READY;
+        var answer = Answer.of(logins.areWanted() ? new Authenticate(AUTHENTICATOR) : new Ready());
         return framing.start(version, stream, answer, compression(startup));
     }
 
-    private Answer logIn(AuthResponse response) {
-        if (passwords.areWanted()) {
-            var token = response.token;
-            var credentials = new byte[token.remaining()];
-            token.duplicate().get(credentials);
-            requests.areOf(passwords.userOf(credentials));
+    private CompletionStage<Answer> logIn(AuthResponse response) {
+        if (!logins.areWanted()) {
+            return done(success());
         }
-        state = state == State.UNKNOWN ? State.READY : state;
-        return success();
+        var token = response.token;
+        var credentials = new byte[token.remaining()];
+        token.duplicate().get(credentials);
+        return logins.check(credentials).thenApply(login -> {
+            requests.areOf(login);
+            state = state == State.UNKNOWN ? State.READY : state;
+            return success();
+        });
     }
 
     @SuppressWarnings("NullAway") // the native protocol's null is that nothing is left to say

@@ -3,6 +3,7 @@ package io.ringsim.cql.door;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -138,9 +139,14 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
     private void bind(NodeService first, Node.State state) {
 
         var moments = new Moments(getContext().getSystem(), state.node().value());
+        var logins = new Logins(
+                admission.passwords(),
+                () -> first.refresh().thenApply(Node.State::schema),
+                getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking()));
         var bound = connections()
                 .toMat(
-                        Sink.foreach(client -> client.handleWith(conversation(client, first, moments), materializer)),
+                        Sink.foreach(client ->
+                                client.handleWith(conversation(client, first, moments, logins), materializer)),
                         Keep.both())
                 .run(materializer);
         getContext()
@@ -172,7 +178,7 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
 
     /** From the client's bytes to the answers, with events between them. */
     private Flow<ByteString, ByteString, ?> conversation(
-            Tcp.IncomingConnection client, NodeService service, Moments moments) {
+            Tcp.IncomingConnection client, NodeService service, Moments moments, Logins logins) {
         var from = client.remoteAddress().getAddress();
         var limits = admission.limits();
         if (feeds.size() >= limits.connections()) {
@@ -188,7 +194,7 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
         feeds.add(feed);
         var requests = new RequestExecutor(service, cache, moments, interceptor, admission.permissions());
         var tracer = new Tracer(service, moments, from);
-        var connection = new Connection(requests, tracer, feed, framing, admission.passwords());
+        var connection = new Connection(requests, tracer, feed, framing, logins);
         return Flow.of(ByteString.class)
                 .via(new Conversation(
                         connection, framing, limits, load, why -> complaints.cutOff(from.getHostAddress(), why)))

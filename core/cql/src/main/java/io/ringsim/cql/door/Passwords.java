@@ -1,8 +1,5 @@
 package io.ringsim.cql.door;
 
-import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
-import com.datastax.oss.protocol.internal.response.Error;
-import io.ringsim.cql.answer.CqlError;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -12,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The users who may log in, each with a password. Without any, everybody may in without a word.
+ * The users of the configuration, each with a password. They may log in, and create roles that may too. Without any, everybody may in without a word.
  *
  * @param byUser as they are kept, by the user's name
  */
@@ -40,22 +37,11 @@ public record Passwords(SortedMap<String, String> byUser, Form form) {
         return !byUser.isEmpty();
     }
 
-    /**
-     * The user who has these credentials: a zero, the user, a zero and the password.
-     *
-     * @throws CqlError when they are wrong
-     */
-    String userOf(byte[] credentials) {
-        var parts = new String(credentials, StandardCharsets.UTF_8).split("\0", -1);
-        if (parts.length != 3) {
-            throw refused("Password must not be null");
-        }
-        var known = byUser.getOrDefault(parts[1], "");
-        boolean isRight = MessageDigest.isEqual(bytes(kept(known)), bytes(form == Form.MD5 ? md5(parts[2]) : parts[2]));
-        if (!isRight || !byUser.containsKey(parts[1])) {
-            throw refused("Provided username " + parts[1] + " and/or password are incorrect");
-        }
-        return parts[1];
+    /** Whether there is such a user, with this password. */
+    boolean has(String user, String password) {
+        var known = byUser.getOrDefault(user, "");
+        boolean isRight = MessageDigest.isEqual(bytes(kept(known)), bytes(form == Form.MD5 ? md5(password) : password));
+        return isRight && byUser.containsKey(user);
     }
 
     private String kept(String password) {
@@ -72,10 +58,6 @@ public record Passwords(SortedMap<String, String> byUser, Form form) {
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException(missing);
         }
-    }
-
-    private static CqlError refused(String why) {
-        return new CqlError(new Error(ErrorCode.AUTH_ERROR, why));
     }
 
     /** The users alone, since settings are printed. */

@@ -42,6 +42,8 @@ public record Permissions(SortedMap<String, SortedMap<String, Level>> byKeyspace
             batch.writes().forEach(write -> check(user, write, inUse));
         } else if (statement instanceof Statement.Select select) {
             check(user, select.table().keyspace().or(() -> inUse), Level.READ);
+        } else if (statement instanceof Statement.OfRoles) {
+            throw CqlError.invalid("Roles are not supported where access.properties says who may use which keyspace");
         } else if (statement instanceof Statement.Use use) {
             check(user, Optional.of(use.keyspace()), Level.READ);
         } else if (!(statement instanceof Statement.Describe || statement instanceof Statement.Unsupported)) {

@@ -18,6 +18,7 @@ import io.ringsim.cql.answer.Answer;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.statement.Execution;
 import io.ringsim.cql.statement.Levels;
+import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.PreparedStatements;
 import io.ringsim.cql.statement.ResultColumn;
@@ -40,15 +41,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the requests of one client, in the keyspace that it uses. */
 final class RequestExecutor {
     private static final TableId NONE = new TableId("none", "none");
-
-    private static final Pattern ROLES =
-            Pattern.compile("(?i)\\s*(GRANT|REVOKE|LIST|(CREATE|ALTER|DROP)\\s+(ROLE|USER))\\s");
 
     private final NodeService node;
     private final PreparedCache cache;
@@ -56,7 +53,7 @@ final class RequestExecutor {
     private final Interceptor interceptor;
     private final Optional<Permissions> permissions;
     private volatile Optional<String> inUse = Optional.empty();
-    private volatile String user = "";
+    private volatile Optional<Login> login = Optional.empty();
 
     RequestExecutor(
             NodeService node,
@@ -72,8 +69,12 @@ final class RequestExecutor {
     }
 
     /** The client has logged in as this user. */
-    void areOf(String name) {
-        user = name;
+    void areOf(Login user) {
+        login = Optional.of(user);
+    }
+
+    private void checkPermissions(String text, Optional<String> keyspace) {
+        permissions.ifPresent(all -> all.check(login.map(Login::user).orElse(""), text, keyspace));
     }
 
     CompletionStage<Answer> query(Query query, Optional<RequestTrace> trace) {
@@ -96,10 +97,7 @@ final class RequestExecutor {
 
     /** The statement of a text. One that names what is not there is looked at again, for the schema may have changed just now. */
     private CompletionStage<Prepared> prepared(String text, Optional<String> keyspace) {
-        if (!user.isEmpty() && ROLES.matcher(text).lookingAt()) {
-            throw CqlError.invalid("Roles are not supported: the configuration of the nodes says who may log in");
-        }
-        permissions.ifPresent(all -> all.check(user, text, keyspace));
+        checkPermissions(text, keyspace);
         try {
             return CompletableFuture.completedFuture(node.prepare(text, keyspace));
         } catch (CqlError perhapsEarly) {
@@ -141,7 +139,8 @@ final class RequestExecutor {
                 options.defaultTimestamp == QueryOptions.NO_DEFAULT_TIMESTAMP
                         ? Optional.empty()
                         : Optional.of(options.defaultTimestamp),
-                moments);
+                moments,
+                login);
     }
 
     private static List<Value> values(
@@ -243,8 +242,7 @@ final class RequestExecutor {
                             + " evicted from the internal cache)",
                     queryId)));
         }
-        permissions.ifPresent(
-                all -> all.check(user, entry.get().text(), entry.get().inUse()));
+        checkPermissions(entry.get().text(), entry.get().inUse());
         var schema = node.state().schema();
         if (entry.get().schema().equals(schema)) {
             return CompletableFuture.completedFuture(entry.get());
@@ -273,7 +271,8 @@ final class RequestExecutor {
                 batch.defaultTimestamp == QueryOptions.NO_DEFAULT_TIMESTAMP
                         ? Optional.empty()
                         : Optional.of(batch.defaultTimestamp),
-                moments);
+                moments,
+                login);
         CompletionStage<List<PreparedStatements.Entry>> entries = CompletableFuture.completedFuture(new ArrayList<>());
         for (int i = 0; i < batch.queriesOrIds.size(); i++) {
             var given = batch.queriesOrIds.get(i);

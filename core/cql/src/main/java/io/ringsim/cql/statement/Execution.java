@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param serial that of conditions
  * @param pageSize rows of a page, {@link Integer#MAX_VALUE} for all
  * @param timestamp of what is written, in microseconds, unless the text has one
+ * @param login empty for an anonymous client
  */
 public record Execution(
         List<Value> values,
@@ -21,7 +22,8 @@ public record Execution(
         int pageSize,
         Optional<ByteBuffer> pagingState,
         Optional<Long> timestamp,
-        Scope.Moment moment) {
+        Scope.Moment moment,
+        Optional<Login> login) {
     public Execution {
         values = List.copyOf(values);
     }
@@ -32,12 +34,12 @@ public record Execution(
 
     /** The same request with another timestamp for what is written. */
     Execution at(long micros) {
-        return new Execution(values, level, serial, pageSize, pagingState, Optional.of(micros), moment);
+        return new Execution(values, level, serial, pageSize, pagingState, Optional.of(micros), moment, login);
     }
 
     /** The same request with other values. */
     public Execution with(List<Value> others) {
-        return new Execution(others, level, serial, pageSize, pagingState, timestamp, moment);
+        return new Execution(others, level, serial, pageSize, pagingState, timestamp, moment, login);
     }
 
     long timestampOrNow() {

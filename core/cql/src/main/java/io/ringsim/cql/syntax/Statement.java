@@ -190,6 +190,31 @@ public sealed interface Statement {
 
     record DropView(QualifiedName name, boolean ifExists) implements Statement {}
 
+    /** A statement about who may log in. */
+    sealed interface OfRoles extends Statement {}
+
+    /** CREATE ROLE and CREATE USER. */
+    record CreateRole(String name, boolean ifNotExists, RoleOptions options) implements OfRoles {}
+
+    record AlterRole(String name, boolean ifExists, RoleOptions options) implements OfRoles {}
+
+    record DropRole(String name, boolean ifExists) implements OfRoles {}
+
+    /** LIST ROLES, or LIST USERS: the roles that may log in. */
+    record ListRoles(Optional<String> of, boolean isOfUsers) implements OfRoles {}
+
+    /** The options that a statement sets; the others are empty. */
+    record RoleOptions(Optional<Password> password, Optional<Boolean> canLogIn, Optional<Boolean> isSuperuser) {}
+
+    /** A password, or its bcrypt hash. */
+    record Password(String text, boolean isHashed) {
+        /** Without the text, which must not get into a log. */
+        @Override
+        public String toString() {
+            return "a password";
+        }
+    }
+
     /** A statement that is known, but not there: the words it begins with, and all of it. */
     record Unsupported(String words, String text) implements Statement {}
 }

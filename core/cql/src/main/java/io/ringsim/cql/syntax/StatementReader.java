@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads statements about rows; those about the schema it hands to the {@link SchemaReader}. */
+/** Reads statements about rows; the others it hands to the {@link SchemaReader} and the {@link RoleReader}. */
 final class StatementReader extends CqlBaseVisitor<Statement> {
     private final TermReader terms = new TermReader();
     private final RelationReader relations = new RelationReader(terms);
     private final SchemaReader schema = new SchemaReader();
 
     Statement read(StatementContext statement) {
+        if (statement.role() != null) {
+            return new RoleReader().visit(statement.role());
+        }
         var only = statement.getChild(0);
         var read = (@Nullable Statement) visit(only);
         return read == null ? schema.visit(only) : read;
