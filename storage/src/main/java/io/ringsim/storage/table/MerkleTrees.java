@@ -85,8 +85,8 @@ final class MerkleTrees {
 
     /** Hashes what was written to the buffer, with the hash so far as the seed. */
     private void add(ByteBuffer written) {
-        high = function.hash(written.array(), 0, written.position(), high);
-        low = function.hash(written.array(), 0, written.position(), low);
+        high = function.hash(written.array(), written.arrayOffset(), written.position(), high);
+        low = function.hash(written.array(), written.arrayOffset(), written.position(), low);
     }
 
     private ByteBuffer room(int bytes) {

@@ -1,0 +1,83 @@
+package io.ringsim.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Prints how soon a ring of three answers in a new JVM with default options, and how much memory that JVM has taken.
+ * {@code -Dringsim.starts=5} says how many JVMs to try.
+ */
+@EnabledOnOs(OS.LINUX)
+@EnabledIfSystemProperty(named = "ringsim.starts", matches = "\\d+")
+class StartSpeedTest {
+    /** What only the other tests of this module need. */
+    private static final Pattern OF_OTHER_TESTS = Pattern.compile("spring|logback|persistence|alpakka|sharding");
+
+    @Test
+    void aRingAnswersInANewJvm() throws IOException, InterruptedException {
+        var classpath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(entry ->
+                        !OF_OTHER_TESTS.matcher(new File(entry).getName()).find())
+                .collect(Collectors.joining(File.pathSeparator));
+        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
+            var began = String.valueOf(System.currentTimeMillis());
+            var process = new ProcessBuilder(java, "-cp", classpath, Start.class.getName(), began)
+                    .redirectErrorStream(true)
+                    .start();
+            var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+            assertThat(process.waitFor()).as(said).isZero();
+            said.lines().filter(line -> line.startsWith("ring after")).forEach(System.out::println);
+        }
+    }
+
+    /** The new JVM. Its argument is the moment at which it was started, in milliseconds. */
+    static final class Start {
+        private Start() {}
+
+        @SuppressWarnings("NullAway") // the ring does not look at JUnit's context
+        public static void main(String[] arguments) throws Exception {
+            long began = Long.parseLong(arguments[0]);
+            var ring = TestRing.ofNodes(3);
+            ring.beforeAll(null);
+            long ringMillis = System.currentTimeMillis() - began;
+            long ringMemory = residentMegabytes();
+            ring.session().execute("SELECT key FROM system.local");
+            long queryMillis = System.currentTimeMillis() - began;
+            long queryMemory = residentMegabytes();
+            ring.afterAll(null);
+
+            long again = System.currentTimeMillis();
+            var second = TestRing.ofNodes(3);
+            second.beforeAll(null);
+            second.session().execute("SELECT key FROM system.local");
+            System.out.printf(
+                    "ring after %d ms in %d MB; first query after %d ms in %d MB; of a second ring after %d ms%n",
+                    ringMillis, ringMemory, queryMillis, queryMemory, System.currentTimeMillis() - again);
+            second.afterAll(null);
+        }
+
+        /** The most that the process has had. */
+        private static long residentMegabytes() throws IOException {
+            for (var line : Files.readAllLines(Path.of("/proc/self/status"))) {
+                if (line.startsWith("VmHWM")) {
+                    return Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1_000_000;
+                }
+            }
+            throw new IllegalStateException("Linux does not tell VmHWM");
+        }
+    }
+}
