@@ -1,10 +1,8 @@
 package io.ringsim.bench;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.RunFolder;
-import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.run.RingRunner;
@@ -12,7 +10,6 @@ import io.ringsim.scenario.run.RunListener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,14 +17,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Measures what it costs to record a run for its report: the same runs with a run folder, and with nobody who listens. */
-@RealWorld("measures processor time")
 public final class RecordBench implements Bench {
     private static final List<String> SUITES = List.of("bootstrap", "bootstrap-with-rows", "chaos");
     private static final int SEED = 1;
-    private static final int WARMING = Effort.of(10, 0);
+    private static final int WARMING = Effort.of(20, 0);
 
     /** Many short ones: now and then Java compiles for longer than a run takes, which must not decide. */
-    private static final int ROUNDS = Effort.of(41, 1);
+    private static final int ROUNDS = Effort.of(81, 1);
 
     @Override
     public String name() {
@@ -49,46 +45,33 @@ public final class RecordBench implements Bench {
         return results;
     }
 
+    /** By the wall clock: the garbage collector and the disk are part of the price. */
     private static BenchResult measure(String suite) {
         var scenario = read(suite);
-        var recorded = new ArrayList<Double>();
-        var silent = new ArrayList<Double>();
-        for (int round = -WARMING; round < ROUNDS; round++) {
-            boolean isFirst = (round & 1) == 0;
-            double one = seconds(scenario, isFirst);
-            double other = seconds(scenario, !isFirst);
-            if (round >= 0) {
-                recorded.add(isFirst ? one : other);
-                silent.add(isFirst ? other : one);
-            }
-        }
+        var rounds = Alternation.of(WARMING, ROUNDS, Alternation.Timer.WALL, () -> recorded(scenario), () -> () -> {
+            new RingRunner().run(scenario, SEED, RunListener.SILENT);
+            return 1;
+        });
         return new BenchResult(
-                suite + "/silent",
-                "CPU s",
-                Figures.of(recorded),
-                Figures.of(silent),
-                "the same without a record",
-                false);
+                suite + "/silent", "runs/s", rounds.ours(), rounds.reference(), "the same without a record", true);
     }
 
-    /** Of the whole process: what the garbage collector takes is a part of the price. */
-    private static double seconds(Scenario scenario, boolean isRecorded) {
-        try (var out = BenchFolder.fresh("record")) {
-            var machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-            long before = machine.getProcessCpuTime();
-            if (isRecorded) {
-                record(scenario, out.path());
-            } else {
-                new RingRunner().run(scenario, SEED, RunListener.SILENT);
+    private static Alternation.Work recorded(Scenario scenario) {
+        var out = BenchFolder.fresh("record");
+        return new Alternation.Work() {
+            @Override
+            public long run() {
+                try (var folder = RunFolder.open(out.path(), scenario.name(), SEED, "")) {
+                    folder.finish(new RingRunner().run(scenario, SEED, folder));
+                }
+                return 1;
             }
-            return (machine.getProcessCpuTime() - before) / 1e9;
-        }
-    }
 
-    private static void record(Scenario scenario, Path out) {
-        try (var folder = RunFolder.open(out, scenario.name(), SEED, "")) {
-            folder.finish(new RingRunner().run(scenario, SEED, folder));
-        }
+            @Override
+            public void finish() {
+                out.close();
+            }
+        };
     }
 
     private static Scenario read(String suite) {

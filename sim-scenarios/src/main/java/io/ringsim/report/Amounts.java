@@ -75,7 +75,11 @@ public final class Amounts {
 
     /** With commas at the thousands. */
     public static String count(long count) {
-        return String.format(Locale.ROOT, "%,d", count);
+        var digits = new StringBuilder(Long.toString(count));
+        for (int at = digits.length() - 3; at > (count < 0 ? 1 : 0); at -= 3) {
+            digits.insert(at, ',');
+        }
+        return digits.toString();
     }
 
     /** A count with its noun: {@code 1 file}, {@code 4 files}. */

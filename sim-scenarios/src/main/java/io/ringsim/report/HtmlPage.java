@@ -9,6 +9,9 @@ import java.util.List;
 final class HtmlPage {
     private static final String STYLES = "default-src 'none'; style-src 'unsafe-inline'";
 
+    /** Characters of a small run's page with the player. */
+    private static final int USUAL_LENGTH = 1 << 17;
+
     private HtmlPage() {}
 
     /** A page without a script. */
@@ -27,7 +30,7 @@ final class HtmlPage {
     }
 
     private static String page(String title, String css, String policy, List<? extends Markup> body) {
-        var out = new StringBuilder("<!DOCTYPE html>\n");
+        var out = new StringBuilder(USUAL_LENGTH).append("<!DOCTYPE html>\n");
         element("html")
                 .with("lang", "en")
                 .add(head(title, css, policy), element("body").add(body))

@@ -107,7 +107,8 @@ sealed interface Markup {
     }
 
     private static void escape(String raw, StringBuilder out) {
-        raw.codePoints().forEach(c -> {
+        for (int i = 0; i < raw.length(); i += Character.charCount(raw.codePointAt(i))) {
+            int c = raw.codePointAt(i);
             switch (c) {
                 case '<' -> out.append("&lt;");
                 case '>' -> out.append("&gt;");
@@ -117,7 +118,7 @@ sealed interface Markup {
                 case '\n', '\r', '\t' -> out.append("&#").append(c).append(';');
                 default -> out.appendCodePoint(isXml(c) ? c : '\uFFFD');
             }
-        });
+        }
     }
 
     /** Whether XML 1.0 can carry the character at all. */
