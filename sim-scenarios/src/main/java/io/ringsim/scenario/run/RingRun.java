@@ -128,18 +128,7 @@ final class RingRun implements AutoCloseable {
         }
         faults.close();
         log.sessions().close(ring.now());
-        invariants.add(
-                FailedStreams.NAME, FailedStreams.withoutCause(log.sessions().ended(), log.faults()));
-        invariants.add(
-                SilentPeers.NAME,
-                SilentPeers.tooLong(
-                        log.sessions().silences(),
-                        log.faults(),
-                        scenario.model().streaming().socketTimeout()));
-        invariants.add(
-                SendingRates.NAME,
-                SendingRates.tooFast(
-                        log.sessions().ended(), scenario.model().streaming().throughput()));
+        new StreamChecks(scenario, ring, log, invariants).check();
         var history = clients.map(crowd -> crowd.clients().history());
         history.ifPresent(listener::onHistory);
         return summary.result(limit, waiting, history);

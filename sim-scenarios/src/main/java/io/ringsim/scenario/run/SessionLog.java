@@ -58,6 +58,7 @@ final class SessionLog implements NetworkObserver {
     private final SortedMap<NodeId, List<RunResult.SessionRun>> ended = new TreeMap<>();
 
     private final List<SilentPeers.Silence> silences = new ArrayList<>();
+    private final List<StrictSources.Fetch> fetches = new ArrayList<>();
 
     /** The sessions of one plan with one peer. */
     private record Key(String plan, NodeId peer) {}
@@ -259,6 +260,11 @@ final class SessionLog implements NetworkObserver {
         return ended.values().stream().flatMap(List::stream).toList();
     }
 
+    /** The ranges that nodes asked of each other. */
+    List<StrictSources.Fetch> fetches() {
+        return List.copyOf(fetches);
+    }
+
     /** The times in which a session waited to hear of its peer. */
     List<SilentPeers.Silence> silences() {
         return List.copyOf(silences);
@@ -305,6 +311,7 @@ final class SessionLog implements NetworkObserver {
             sessionOf(again, from, to).ifPresent(session -> session.forget(clock.get(), to, again));
         }
         if (message instanceof StreamMessage said && isWorthTelling(from, to, said)) {
+            requests(said).forEach(ranges -> fetches.add(new StrictSources.Fetch(from, to, ranges)));
             events.add(
                     clock.get(),
                     "message",
