@@ -27,6 +27,7 @@ final class Suites {
             "hints",
             "one-replica",
             "read-repair",
+            "queues",
             "rebuild",
             "transactions",
             "upkeep",

@@ -34,29 +34,18 @@ import java.util.TreeMap;
  * Clients that add to numbers: to counters, and to cells on the condition that they are what was read. They check at once what they
  * are told. A number has its own partition, so that no other client deletes it.
  */
-final class Adders extends AbstractBehavior<Adders.Command> {
+final class Adders extends AbstractBehavior<SideCommand> {
     static final int CLIENTS = 3;
     private static final Bytes CELL = Bytes.utf8("number");
     private static final Bytes COUNTER = Bytes.utf8("counter");
     private static final Bytes COLUMN = Bytes.utf8("value");
-    private static final String OLD_NEWS = "allowed: %s had not heard yet that the replicas have changed";
 
-    sealed interface Command {}
+    private record Ask(int client) implements SideCommand {}
 
-    /** Ends them when they have the answers they wait for. */
-    enum Finish implements Command {
-        INSTANCE
-    }
-
-    /** Replicas may have lost what they acknowledged. */
-    record Forget(String why) implements Command {}
-
-    private record Ask(int client) implements Command {}
-
-    private record Answered(int client, int line, RequestWatch.Outcome outcome) implements Command {}
+    private record Answered(int client, int line, RequestWatch.Outcome outcome) implements SideCommand {}
 
     /** There is no answer, or it has been judged. */
-    private record Over(int client) implements Command {}
+    private record Over(int client) implements SideCommand {}
 
     private enum Kind {
         ADD,
@@ -92,19 +81,19 @@ final class Adders extends AbstractBehavior<Adders.Command> {
     }
 
     private final Clients.Setup setup;
-    private final TimerScheduler<Command> timers;
+    private final TimerScheduler<SideCommand> timers;
     private final Clock clock;
     private final Key key;
     private final AddedNumber number = new AddedNumber();
     private final SortedMap<Integer, Open> open = new TreeMap<>();
     private final Randomness chance;
     private final Duration pause;
+    private final Excuses excuses = new Excuses();
     private int lines;
-    private int changes;
-    private boolean isFinishing;
-    private String excuse = "";
 
-    private Adders(ActorContext<Command> context, TimerScheduler<Command> timers, Clients.Setup setup) {
+    private boolean isFinishing;
+
+    private Adders(ActorContext<SideCommand> context, TimerScheduler<SideCommand> timers, Clients.Setup setup) {
         super(context);
         this.setup = setup;
         this.timers = timers;
@@ -118,7 +107,7 @@ final class Adders extends AbstractBehavior<Adders.Command> {
         }
     }
 
-    static Behavior<Command> create(Clients.Setup setup) {
+    static Behavior<SideCommand> create(Clients.Setup setup) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new Adders(context, timers, setup)));
     }
 
@@ -128,23 +117,23 @@ final class Adders extends AbstractBehavior<Adders.Command> {
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<SideCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Ask.class, ask -> onAsk(ask.client()))
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(Over.class, over -> onOver(over.client()))
-                .onMessage(Forget.class, forget -> {
-                    excuse = forget.why();
+                .onMessage(SideCommand.Forget.class, forget -> {
+                    excuses.forget(forget.why());
                     return this;
                 })
-                .onMessageEquals(Finish.INSTANCE, () -> {
+                .onMessageEquals(SideCommand.Finish.INSTANCE, () -> {
                     isFinishing = true;
                     return open.isEmpty() ? Behaviors.stopped() : this;
                 })
                 .build();
     }
 
-    private Behavior<Command> onAsk(int client) {
+    private Behavior<SideCommand> onAsk(int client) {
         var contacts = setup.contacts().get();
         if (isFinishing || contacts.isEmpty()) {
             rest(client);
@@ -204,7 +193,7 @@ final class Adders extends AbstractBehavior<Adders.Command> {
                 .sum();
     }
 
-    private Behavior<Command> onAnswered(Answered answered) {
+    private Behavior<SideCommand> onAnswered(Answered answered) {
         var request = open.get(answered.client());
         if (request == null || request.line() != answered.line()) {
             return this;
@@ -231,23 +220,21 @@ final class Adders extends AbstractBehavior<Adders.Command> {
 
     private void tell(Open request, String wrong) {
         var now = clock.now().minus(setup.begin());
-        var why = excuse.isEmpty() && request.contact().changes() < changes
-                ? OLD_NEWS.formatted(request.contact().node())
-                : excuse;
+        var why = excuses.of(request.contact());
         var sentence = request + ", " + wrong;
         setup.watcher()
                 .tell(new Clients.Noticed(new Anomaly(Anomaly.Kind.LOST, now, Clients.name(key), sentence, why)));
     }
 
     /** The client rests until it asks again. */
-    private Behavior<Command> onOver(int client) {
+    private Behavior<SideCommand> onOver(int client) {
         var request = open.remove(client);
         if (request == null) {
             return this;
         }
         getContext().stop(request.answers());
         timers.cancel(new Over(client));
-        changes = Math.max(changes, request.contact().changes());
+        excuses.asked(request.contact());
         if (isFinishing && open.isEmpty()) {
             return Behaviors.stopped();
         }

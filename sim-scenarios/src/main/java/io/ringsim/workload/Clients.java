@@ -113,7 +113,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private final Checker checker;
     private final EnoughReplicas enough;
     private final List<ActorRef<Client.Command>> running = new ArrayList<>();
-    private @Nullable ActorRef<Adders.Command> adders;
+    private final List<ActorRef<SideCommand>> beside = new ArrayList<>();
     private int left;
     private boolean isFinishing;
     private boolean isEnding;
@@ -137,10 +137,10 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         start(client ->
                 new DrawnRequests(workload, client, shares, setup.chance().fork("requests " + client), clock));
         if (workload.mix().adds() > 0) {
-            var started = context.spawnAnonymous(Adders.create(setup));
-            context.watch(started);
-            adders = started;
-            left++;
+            startBeside(Adders.create(setup));
+        }
+        if (workload.mix().queues() > 0) {
+            startBeside(QueueClient.create(setup));
         }
         timers.startTimerWithFixedDelay(Count.INSTANCE, COUNTING);
     }
@@ -188,7 +188,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                 .onMessage(GaveUp.class, this::onGaveUp)
                 .onMessage(Forget.class, forget -> {
                     checker.forget(forget.replica(), forget.since(), forget.why());
-                    tellAdders(new Adders.Forget(forget.why()));
+                    beside.forEach(client -> client.tell(new SideCommand.Forget(forget.why())));
                     return this;
                 })
                 .onMessage(GetHistory.class, asked -> {
@@ -256,15 +256,16 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         if (!isEnding) {
             isEnding = true;
             running.forEach(client -> client.tell(Client.Finish.INSTANCE));
-            tellAdders(Adders.Finish.INSTANCE);
-            adders = null;
+            beside.forEach(client -> client.tell(SideCommand.Finish.INSTANCE));
+            beside.clear();
         }
     }
 
-    private void tellAdders(Adders.Command command) {
-        if (adders != null) {
-            adders.tell(command);
-        }
+    private void startBeside(Behavior<SideCommand> client) {
+        var started = getContext().spawnAnonymous(client);
+        getContext().watch(started);
+        beside.add(started);
+        left++;
     }
 
     private Behavior<Command> resting() {

@@ -45,17 +45,26 @@ public record Workload(
      * @param batches the share of writes that are logged batches of two keys
      * @param scans the share of reads that read a range
      * @param adds so many requests for each of the others add to numbers, or read them
+     * @param queues so many requests for each of the others put rows into queues, delete them, or read them in pages
      */
-    public record Mix(double writes, double deletes, double batches, double scans, double adds) {
-        public static final Mix DEFAULTS = new Mix(0.5, 0.05, 0, 0, 0);
+    public record Mix(double writes, double deletes, double batches, double scans, double adds, double queues) {
+        public static final Mix DEFAULTS = new Mix(0.5, 0.05, 0, 0, 0, 0);
 
         public Mix {
             if (writes < 0 || deletes < 0 || writes + deletes > 1) {
                 throw new IllegalArgumentException(
                         "shares are 0 to 1, and so is their sum: " + writes + ", " + deletes);
             }
-            if (batches < 0 || batches > 1 || scans < 0 || scans > 1 || adds < 0 || adds > 1) {
-                throw new IllegalArgumentException("shares are 0 to 1: " + batches + ", " + scans + ", " + adds);
+            if (batches < 0
+                    || batches > 1
+                    || scans < 0
+                    || scans > 1
+                    || adds < 0
+                    || adds > 1
+                    || queues < 0
+                    || queues > 1) {
+                throw new IllegalArgumentException(
+                        "shares are 0 to 1: " + batches + ", " + scans + ", " + adds + ", " + queues);
             }
         }
 

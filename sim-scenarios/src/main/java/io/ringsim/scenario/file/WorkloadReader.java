@@ -103,6 +103,7 @@ final class WorkloadReader {
         double batches = keys.read("batches", Units::share).orElse(0.0);
         double scans = keys.read("scans", Units::share).orElse(0.0);
         double adds = keys.read("adds", Units::share).orElse(0.0);
+        double queues = keys.read("queues", Units::share).orElse(0.0);
         var reads = keys.read("reads", Units::share);
         double deletes = keys.read("deletes", Units::share).orElse(0.0);
         double writes = keys.read("writes", Units::share)
@@ -117,7 +118,7 @@ final class WorkloadReader {
                     "write mix: { writes: 50%, deletes: 5% }; the others are reads");
             return Optional.empty();
         }
-        return Optional.of(new Workload.Mix(writes, deletes, batches, scans, adds));
+        return Optional.of(new Workload.Mix(writes, deletes, batches, scans, adds, queues));
     }
 
     private KeyChoice keyChoice(Keys keys, KeyChoice otherwise) {
@@ -236,7 +237,8 @@ final class WorkloadReader {
                         + Units.writeShare(workload.mix().deletes()) + ", batches: "
                         + Units.writeShare(workload.mix().batches()) + ", scans: "
                         + Units.writeShare(workload.mix().scans()) + ", adds: "
-                        + Units.writeShare(workload.mix().adds()) + " }");
+                        + Units.writeShare(workload.mix().adds()) + ", queues: "
+                        + Units.writeShare(workload.mix().queues()) + " }");
         yaml.line(
                 1,
                 "keys",

@@ -209,6 +209,7 @@ final class AnyScenario {
                         random.nextInt(8) / 16.0,
                         random.nextInt(8) / 16.0,
                         random.nextInt(8) / 16.0,
+                        random.nextInt(8) / 16.0,
                         random.nextInt(8) / 16.0),
                 new KeyChoice(1 + random.nextInt(99), random.pick(spreads)),
                 List.of(ConsistencyLevel.ANY, ConsistencyLevel.QUORUM),

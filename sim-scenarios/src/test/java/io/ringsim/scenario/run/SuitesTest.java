@@ -47,6 +47,7 @@ class SuitesTest {
         "hints, 2", // a node that left kept the hints of writes that were under way
         "one-replica, 1",
         "read-repair, 1",
+        "queues, 1",
         "upkeep, 42",
         "disks, 10", // a reader saw a write that the commit log had refused, and a crash took it back
         "rebuild, 1",
