@@ -2,17 +2,14 @@ package io.ringsim.storage;
 
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import java.util.Comparator;
 
 /** Names what arrives for one table in one stream session: the files that become visible in one step. */
 public record ReceiveId(String plan, NodeId peer, int session, TableId table) implements Comparable<ReceiveId> {
-    private static final Comparator<ReceiveId> ORDER = Comparator.comparing(ReceiveId::plan)
-            .thenComparing(ReceiveId::peer)
-            .thenComparingInt(ReceiveId::session)
-            .thenComparing(ReceiveId::table);
-
     @Override
     public int compareTo(ReceiveId other) {
-        return ORDER.compare(this, other);
+        int order = plan.compareTo(other.plan);
+        order = order != 0 ? order : peer.compareTo(other.peer);
+        order = order != 0 ? order : Integer.compare(session, other.session);
+        return order != 0 ? order : table.compareTo(other.table);
     }
 }

@@ -60,10 +60,14 @@ public final class Trace {
 
     /** A message to an actor; its name is given as a hash too, because it is only spelled out for a recorder. */
     void sent(long name, Cell receiver, Object message) {
-        var type = message.getClass();
-        add(name, StableNames.hash(type), digest.applyAsLong(message));
+        sent(name, receiver, message, StableNames.hash(message.getClass()));
+    }
+
+    /** The same, by one who knows the hash of the message's class. */
+    void sent(long name, Cell receiver, Object message, long type) {
+        add(name, type, digest.applyAsLong(message));
         if (recordsMessages) {
-            record(StableNames.of(receiver), StableNames.of(type));
+            record(StableNames.of(receiver), StableNames.of(message.getClass()));
         }
     }
 

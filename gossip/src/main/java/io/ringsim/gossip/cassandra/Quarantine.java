@@ -24,7 +24,7 @@ final class Quarantine {
     }
 
     boolean holds(int node) {
-        return since.containsKey(node);
+        return !since.isEmpty() && since.containsKey(node); // asked for each state that is heard, and mostly empty
     }
 
     /** The code of what was known of the node when it was forgotten; 0 if it never was. */

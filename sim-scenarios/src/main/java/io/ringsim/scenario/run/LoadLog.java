@@ -1,6 +1,7 @@
 package io.ringsim.scenario.run;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.VirtualClock;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ final class LoadLog {
 
     private final EventLog events;
     private final SimulatedRing ring;
+    private final VirtualClock clock;
     private final Map<NodeId, Busy> known = new HashMap<>();
     private long period = FIRST_PERIOD;
     private int looks;
@@ -45,11 +47,12 @@ final class LoadLog {
     LoadLog(EventLog events, SimulatedRing ring) {
         this.events = events;
         this.ring = ring;
+        this.clock = ring.simulation().clock();
     }
 
     /** Looks if it is time to. Without a turn of an actor there is no load. */
     void afterTurn() {
-        long now = ring.simulation().clock().nanos();
+        long now = clock.nanos();
         if (now >= next) {
             look(now);
             looks++;

@@ -1,6 +1,5 @@
 package io.ringsim.scenario.run;
 
-import io.ringsim.data.TableId;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
@@ -47,12 +46,9 @@ final class SessionLog implements NetworkObserver {
     /** Shorter silences are no news. */
     private static final Duration SILENCE_MIN = Duration.ofSeconds(1);
 
-    /** A curve has a corner where a session is this share of its bytes off the line. */
-    private static final double CURVE_TOLERANCE = 1 / 400.0;
-
     private final EventLog events;
     private final Supplier<Duration> clock;
-    private final Map<Key, Open> open = new LinkedHashMap<>();
+    private final Map<Key, OpenSession> open = new LinkedHashMap<>();
     private final SortedMap<String, int[]> filesTold = new TreeMap<>();
     /** By the node whose place they change. */
     private final SortedMap<NodeId, List<RunResult.SessionRun>> ended = new TreeMap<>();
@@ -62,50 +58,6 @@ final class SessionLog implements NetworkObserver {
 
     /** The sessions of one plan with one peer. */
     private record Key(String plan, NodeId peer) {}
-
-    /** A file on its way. */
-    private record Moving(NodeId from, TableId table, int session, int sequence) {}
-
-    /** Sessions under way, from the end that began them. */
-    private static final class Open {
-        private final Request request;
-        private final NodeId node;
-        private final Duration began;
-        private final Curve curve;
-        private final Map<Moving, Long> files = new LinkedHashMap<>();
-        private Duration heard;
-        private long sent;
-        private long received;
-        private int begun = 1;
-        private int over;
-
-        Open(Request request, NodeId node, Duration began, long total) {
-            this.request = request;
-            this.node = node;
-            this.began = began;
-            this.heard = began;
-            this.curve = new Curve(began.toMillis(), 0, total * CURVE_TOLERANCE);
-        }
-
-        void add(Duration now, NodeId from, Chunk chunk) {
-            var file = new Moving(from, chunk.table(), chunk.session().index(), chunk.sequence());
-            reach(now, file, chunk.offset() + chunk.length());
-        }
-
-        /** What had arrived of a damaged file counts no more. */
-        void forget(Duration now, NodeId from, Retry again) {
-            reach(now, new Moving(from, again.table(), again.session().index(), again.sequence()), again.offset());
-        }
-
-        private void reach(Duration now, Moving file, long end) {
-            var before = files.put(file, end);
-            long more = end - (before == null ? 0 : before);
-            boolean isOut = file.from().equals(node);
-            sent += isOut ? more : 0;
-            received += isOut ? 0 : more;
-            curve.add(now.toMillis(), sent + received);
-        }
-    }
 
     /**
      * A log without sessions.
@@ -128,7 +80,8 @@ final class SessionLog implements NetworkObserver {
 
     private void onPrepared(Duration now, NodeId node, Request request, Prepared prepared) {
         long total = prepared.bytesToReceive() + prepared.bytesToSend();
-        var known = open.putIfAbsent(new Key(prepared.plan(), prepared.peer()), new Open(request, node, now, total));
+        var known =
+                open.putIfAbsent(new Key(prepared.plan(), prepared.peer()), new OpenSession(request, node, now, total));
         if (known != null) {
             known.begun++;
         }
@@ -224,7 +177,7 @@ final class SessionLog implements NetworkObserver {
         end(now, session -> true, "STREAMING", "");
     }
 
-    private void end(Duration now, Predicate<Open> which, String state, String failure) {
+    private void end(Duration now, Predicate<OpenSession> which, String state, String failure) {
         open.entrySet().removeIf(entry -> {
             var session = entry.getValue();
             if (!which.test(session)) {
@@ -270,7 +223,7 @@ final class SessionLog implements NetworkObserver {
         return List.copyOf(silences);
     }
 
-    private void heard(Duration now, NodeId peer, Open session) {
+    private void heard(Duration now, NodeId peer, OpenSession session) {
         if (now.minus(session.heard).compareTo(SILENCE_MIN) > 0) {
             silences.add(new SilentPeers.Silence(session.node, peer, session.heard, now));
         }
@@ -280,7 +233,7 @@ final class SessionLog implements NetworkObserver {
     /** Content alone tells nothing new: whoever sends it also says now and then that it is there. */
     @Override
     public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-        if (message instanceof StreamMessage said && !(message instanceof Chunk)) {
+        if (!(message instanceof Chunk) && message instanceof StreamMessage said) {
             sessionOf(said, from, to)
                     .filter(session -> session.node.equals(to))
                     .ifPresent(session -> heard(clock.get(), from, session));
@@ -300,7 +253,10 @@ final class SessionLog implements NetworkObserver {
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof Chunk chunk) {
-            sessionOf(chunk, from, to).ifPresent(session -> session.add(clock.get(), from, chunk));
+            var session = sessionOf(chunk, from, to);
+            if (session.isPresent()) {
+                session.get().add(clock.get(), from, chunk);
+            }
             return;
         }
         if (message instanceof Retry again) {
@@ -333,7 +289,7 @@ final class SessionLog implements NetworkObserver {
         }
     }
 
-    private Optional<Open> sessionOf(StreamMessage said, NodeId from, NodeId to) {
+    private Optional<OpenSession> sessionOf(StreamMessage said, NodeId from, NodeId to) {
         var id = said.session();
         return Optional.ofNullable(open.get(new Key(id.plan(), from.equals(id.initiator()) ? to : from)));
     }
