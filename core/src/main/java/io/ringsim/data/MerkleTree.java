@@ -19,6 +19,8 @@ public final class MerkleTree {
     public static final int MAX_DEPTH = 20;
 
     private static final int HASH_LONGS = 2;
+    /** Partitions mostly come in order, so that the leaf of one is within so many after that of the last. */
+    private static final int NEAR = 7;
 
     private final TokenRange range;
     private final int depth;
@@ -26,6 +28,8 @@ public final class MerkleTree {
     private final List<Token> bounds;
     /** Two numbers a node, the root first, then its children; the leaves are the second half. */
     private final long[] hashes;
+
+    private int lastLeaf;
 
     private MerkleTree(TokenRange range, int depth, List<Token> bounds) {
         this.range = range;
@@ -101,8 +105,11 @@ public final class MerkleTree {
     }
 
     private int leafOf(Token token) {
-        int lowest = 0;
-        int highest = bounds.size();
+        boolean isNear = (lastLeaf == 0 || bounds.get(lastLeaf - 1).compareTo(token) < 0)
+                && lastLeaf + NEAR < bounds.size()
+                && bounds.get(lastLeaf + NEAR).compareTo(token) >= 0;
+        int lowest = isNear ? lastLeaf : 0;
+        int highest = isNear ? lastLeaf + NEAR : bounds.size();
         while (lowest < highest) {
             int middle = (lowest + highest) >>> 1;
             if (bounds.get(middle).compareTo(token) < 0) {
@@ -111,6 +118,7 @@ public final class MerkleTree {
                 highest = middle;
             }
         }
+        lastLeaf = lowest;
         return lowest;
     }
 

@@ -26,7 +26,7 @@ class MerkleTreeTest {
             var mine = MerkleTree.over(whole, partitioner, 10);
             var theirs = MerkleTree.over(whole, partitioner, 10);
 
-            keys.forEach(key -> mine.add(key.token(), hash(key, 0)));
+            keys.stream().sorted().forEach(key -> mine.add(key.token(), hash(key, 0)));
             random.shuffle(keys);
             keys.forEach(key -> theirs.add(key.token(), hash(key, key.equals(changed) ? 1 : 0)));
 

@@ -19,11 +19,14 @@ import net.jpountz.xxhash.XXHashFactory;
  * differences but does not resist an attacker. MD5 took half of a validation's time.
  */
 final class MerkleTrees {
+    /** So many bytes are hashed at once, unless a row has more. */
+    private static final int BLOCK = 8192;
+
     private static final long HIGH_SEED = 0;
     private static final long LOW_SEED = 0x9E3779B97F4A7C15L;
 
     private final XXHash64 function = XXHashFactory.fastestInstance().hash64();
-    private ByteBuffer buffer = ByteBuffer.allocate(4096);
+    private ByteBuffer buffer = ByteBuffer.allocate(BLOCK);
     private long high;
     private long low;
 
@@ -61,38 +64,36 @@ final class MerkleTrees {
     private byte[] hash(UnfilteredRows rows) {
         high = HIGH_SEED;
         low = LOW_SEED;
-        var key = room(rows.key().bytes().size());
-        rows.key().bytes().writeTo(key);
-        add(key);
+        rows.key().bytes().writeTo(room(rows.key().bytes().size()));
         if (!rows.deletion().isLive()) {
-            var deletion = room(RowCodec.size(rows.deletion()));
-            RowCodec.write(rows.deletion(), deletion);
-            add(deletion);
+            RowCodec.write(rows.deletion(), room(RowCodec.size(rows.deletion())));
         }
         if (!rows.staticRow().isEmpty()) {
-            var row = room(RowCodec.size(rows.staticRow()));
-            RowCodec.write(rows.staticRow(), row);
-            add(row);
+            RowCodec.write(rows.staticRow(), room(RowCodec.size(rows.staticRow())));
         }
         while (rows.hasNext()) {
             var next = rows.next();
-            var content = room(RowCodec.size(next));
-            RowCodec.write(next, content);
-            add(content);
+            RowCodec.write(next, room(RowCodec.size(next)));
         }
+        hashBuffer();
         return ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array();
     }
 
-    /** Hashes what was written to the buffer, with the hash so far as the seed. */
-    private void add(ByteBuffer written) {
-        high = function.hash(written.array(), written.arrayOffset(), written.position(), high);
-        low = function.hash(written.array(), written.arrayOffset(), written.position(), low);
-    }
-
+    /** The buffer, with room for so many more bytes. Where it is emptied depends on the content alone, as the hash must. */
     private ByteBuffer room(int bytes) {
+        if (buffer.position() + bytes > BLOCK) {
+            hashBuffer();
+        }
         if (buffer.capacity() < bytes) {
             buffer = ByteBuffer.allocate(2 * bytes);
         }
-        return buffer.clear();
+        return buffer;
+    }
+
+    /** Hashes what is in the buffer, with the hash so far as the seed, and empties it. */
+    private void hashBuffer() {
+        high = function.hash(buffer.array(), buffer.arrayOffset(), buffer.position(), high);
+        low = function.hash(buffer.array(), buffer.arrayOffset(), buffer.position(), low);
+        buffer.clear();
     }
 }
