@@ -20,9 +20,13 @@ import java.util.function.Supplier;
  * that guesses takes one core at most. Users of the configuration do not wait for it.
  */
 final class Logins {
+    /** So many checks wait at most, some 15 s of work; further ones are refused as overloaded. */
+    static final int WAITING_MAX = 256;
+
     private final Passwords passwords;
     private final Supplier<CompletionStage<Schema>> schema;
     private final Executor blocking;
+    private int waiting;
     private CompletionStage<?> last = CompletableFuture.completedFuture(true);
 
     /** {@code schema} asks the node, so that a role may log in as soon as it was created. */
@@ -55,11 +59,20 @@ final class Logins {
     }
 
     private synchronized CompletionStage<Login> inTurn(String user, String password) {
+        if (waiting == WAITING_MAX) {
+            return CompletableFuture.failedFuture(
+                    new CqlError(new Error(ErrorCode.OVERLOADED, "Too many logins wait to be checked")));
+        }
+        waiting++;
         var checked = last.handle((before, failure) -> user)
                 .thenCompose(turn -> schema.get())
                 .thenApplyAsync(now -> ofRole(now, user, password), blocking);
-        last = checked;
+        last = checked.whenComplete((login, failure) -> done());
         return checked;
+    }
+
+    private synchronized void done() {
+        waiting--;
     }
 
     private Login ofRole(Schema now, String user, String password) {
