@@ -82,6 +82,9 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
      */
     record Ended(Attempt attempt, @Nullable RingView view) implements Command {}
 
+    /** A request of {@link SideClients} has ended. */
+    record EndedBeside(boolean isSuccess, Duration took) implements Command {}
+
     record GaveUp(WorkloadRequest request) implements Command {}
 
     private enum Count implements Command {
@@ -113,7 +116,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private final Checker checker;
     private final EnoughReplicas enough;
     private final List<ActorRef<Client.Command>> running = new ArrayList<>();
-    private final List<ActorRef<SideCommand>> beside = new ArrayList<>();
+    private final List<ActorRef<SideClients.Command>> beside = new ArrayList<>();
     private int left;
     private boolean isFinishing;
     private boolean isEnding;
@@ -136,11 +139,14 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         var clock = Clock.of(context.getSystem());
         start(client ->
                 new DrawnRequests(workload, client, shares, setup.chance().fork("requests " + client), clock));
+        var partitioner = setup.ring().partitioner();
         if (workload.mix().adds() > 0) {
-            startBeside(Adders.create(setup));
+            var chance = setup.chance().fork("adders");
+            startBeside(new AddingWork(workload, partitioner, chance), chance);
         }
         if (workload.mix().queues() > 0) {
-            startBeside(QueueClient.create(setup));
+            var chance = setup.chance().fork("queues");
+            startBeside(new QueueWork(workload, partitioner, chance, clock), chance);
         }
         timers.startTimerWithFixedDelay(Count.INSTANCE, COUNTING);
     }
@@ -185,10 +191,14 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                     return this;
                 })
                 .onMessage(Ended.class, this::onEnded)
+                .onMessage(EndedBeside.class, ended -> {
+                    count(ended.isSuccess(), ended.took());
+                    return this;
+                })
                 .onMessage(GaveUp.class, this::onGaveUp)
                 .onMessage(Forget.class, forget -> {
                     checker.forget(forget.replica(), forget.since(), forget.why());
-                    beside.forEach(client -> client.tell(new SideCommand.Forget(forget.why())));
+                    beside.forEach(client -> client.tell(new SideClients.Forget(forget.why())));
                     return this;
                 })
                 .onMessage(GetHistory.class, asked -> {
@@ -207,18 +217,22 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
 
     private Behavior<Command> onEnded(Ended ended) {
         var attempt = ended.attempt();
-        if (attempt.result().isSuccess()) {
-            succeeded++;
-            longest = attempt.took().compareTo(longest) > 0 ? attempt.took() : longest;
-        } else {
-            failed++;
-        }
+        count(attempt.result().isSuccess(), attempt.took());
         checker.ended(attempt).ifPresent(anomaly -> setup.watcher().tell(new Noticed(anomaly)));
         Optional.ofNullable(ended.view())
                 .flatMap(view ->
                         enough.judge(attempt, table.keys().get(attempt.request().key()), view))
                 .ifPresent(anomaly -> setup.watcher().tell(new Noticed(anomaly)));
         return this;
+    }
+
+    private void count(boolean isSuccess, Duration took) {
+        if (isSuccess) {
+            succeeded++;
+            longest = took.compareTo(longest) > 0 ? took : longest;
+        } else {
+            failed++;
+        }
     }
 
     private Behavior<Command> onGaveUp(GaveUp gaveUp) {
@@ -256,13 +270,15 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         if (!isEnding) {
             isEnding = true;
             running.forEach(client -> client.tell(Client.Finish.INSTANCE));
-            beside.forEach(client -> client.tell(SideCommand.Finish.INSTANCE));
+            beside.forEach(client -> client.tell(SideClients.Finish.INSTANCE));
             beside.clear();
         }
     }
 
-    private void startBeside(Behavior<SideCommand> client) {
-        var started = getContext().spawnAnonymous(client);
+    private void startBeside(SideWork work, Randomness chance) {
+        var started = getContext()
+                .spawnAnonymous(
+                        SideClients.create(setup, work, chance, getContext().getSelf()));
         getContext().watch(started);
         beside.add(started);
         left++;
