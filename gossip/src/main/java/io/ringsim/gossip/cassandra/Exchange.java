@@ -31,7 +31,7 @@ final class Exchange {
         int requests = 0;
         long bytes = 0;
         for (int from = 0; from < out.length; from += PeerVersions.BLOCK) {
-            int to = from + PeerVersions.BLOCK;
+            int to = endOfBlock(from);
             int hasStates = 0;
             for (int i = from; i < to; i++) {
                 int isOlder = ((theirs[i] - mine[i]) >> 31) & (-theirs[i] >> 31);
@@ -67,7 +67,7 @@ final class Exchange {
         int states = 0;
         long bytes = 0;
         for (int from = 0; from < out.length; from += PeerVersions.BLOCK) {
-            int to = from + PeerVersions.BLOCK;
+            int to = endOfBlock(from);
             int hasStates = 0;
             for (int i = from; i < to; i++) {
                 int isAnswer = (asked[i] >> 31) & ((~asked[i] - mine[i]) >> 31);
@@ -82,6 +82,11 @@ final class Exchange {
             }
         }
         return delta(out, states, 0, bytes);
+    }
+
+    /** The last block ends with the last node, so that a small ring does not pay for a whole one. */
+    private int endOfBlock(int from) {
+        return Math.min(from + PeerVersions.BLOCK, directory.size());
     }
 
     private long applicationStates(int[] since, int[] out, int from, int to) {
@@ -113,7 +118,7 @@ final class Exchange {
         int[] entries = delta.entries().codes;
         view.grow(directory.room());
         for (int from = 0; from < entries.length; from += PeerVersions.BLOCK) {
-            int to = from + PeerVersions.BLOCK;
+            int to = endOfBlock(from);
             if (view.isCareful(from / PeerVersions.BLOCK) || hasMoreThanHeartbeats(view.codes, entries, from, to)) {
                 for (int i = from; i < to; i++) {
                     if (entries[i] > 0 && i != view.self) {

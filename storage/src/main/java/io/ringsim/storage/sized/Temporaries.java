@@ -4,7 +4,9 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.ReceiveId;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -19,7 +21,7 @@ final class Temporaries {
 
     private static final Temporary BEGUN = new Temporary(0, false, Coverage.NONE);
 
-    private final SortedMap<ReceiveId, SortedMap<Integer, Temporary>> files = new TreeMap<>();
+    private final Map<ReceiveId, SortedMap<Integer, Temporary>> files = new LinkedHashMap<>();
     private long bytes;
 
     long bytes() {
