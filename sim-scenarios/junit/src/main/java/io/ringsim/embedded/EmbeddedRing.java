@@ -1,9 +1,9 @@
 package io.ringsim.embedded;
 
+import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
-import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.ConsistencyLevel;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.door.CqlDoor;
@@ -68,8 +68,7 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private EmbeddedRing(NodeStores stores, Passwords passwords) {
         this.facts = new NodeFacts("RingSim", node -> Optional.ofNullable(addresses.get(node)));
-        var config = ConfigFactory.parseResources(EmbeddedRing.class, "embedded.conf")
-                .withFallback(ConfigFactory.load());
+
         this.hindrances = new Hindrances();
         var users = List.copyOf(passwords.byUser().keySet());
         this.login = users.stream().findFirst().map(user -> new Login(user, users));
@@ -77,7 +76,7 @@ public final class EmbeddedRing implements AutoCloseable {
                 RingGuardian.create(
                         stores, facts, hindrances, (asked, node) -> interceptor.answer(asked, node), passwords),
                 "ringsim",
-                config);
+                BootstrapSetup.create(RingResources.INSTANCE.config()).withClassloader(RingResources.INSTANCE));
     }
 
     private static InetSocketAddress loopback(int port) {

@@ -2,8 +2,9 @@ package io.ringsim.junit;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
-import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.config.OptionsMap;
+import com.datastax.oss.driver.api.core.config.TypedDriverOption;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
@@ -22,24 +23,24 @@ final class TestSessions {
     private TestSessions() {}
 
     static CqlSession open(List<InetSocketAddress> contactPoints, String keyspace, Passwords users) {
-        var config = DriverConfigLoader.programmaticBuilder()
-                .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(1))
-                // the native clock takes a third of a second to load, and each further thread 4 MiB
-                .withBoolean(DefaultDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true)
-                .withInt(DefaultDriverOption.NETTY_IO_SIZE, 1)
-                .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
-                .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
-                .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION)
-                .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1))
-                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(10))
-                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofSeconds(10))
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofSeconds(10))
-                .build();
+        // Not from application.conf: its contact points would be added to these, and may be those of a real cluster.
+        var options = OptionsMap.driverDefaults();
+        options.put(TypedDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(1));
+        // the native clock takes a third of a second to load, and each further thread 4 MiB
+        options.put(TypedDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true);
+        options.put(TypedDriverOption.NETTY_IO_SIZE, 1);
+        options.put(TypedDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0);
+        options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0);
+        options.put(TypedDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION);
+        options.put(TypedDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1));
+        options.put(TypedDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(10));
+        options.put(TypedDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofSeconds(10));
+        options.put(TypedDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofSeconds(10));
         var session = CqlSession.builder()
                 .addContactPoints(contactPoints)
                 .withLocalDatacenter("datacenter1")
                 .withKeyspace(keyspace)
-                .withConfigLoader(config);
+                .withConfigLoader(DriverConfigLoader.fromMap(options));
         users.byUser().forEach(session::withAuthCredentials);
         return session.build();
     }

@@ -2,12 +2,17 @@ package io.ringsim.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.cql.door.Passwords;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -27,24 +32,81 @@ class StartSpeedTest {
 
     @Test
     void aRingAnswersInANewJvm() throws IOException, InterruptedException {
+        for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
+            printFigures(start(Start.class, String.valueOf(System.currentTimeMillis())));
+        }
+    }
+
+    /** As a server is measured: its clients are in another process. */
+    @Test
+    void aRingServesADriverInAnotherJvm() throws IOException, InterruptedException {
+        for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
+            var ring = start(Serve.class, "");
+            try {
+                printFigures(start(
+                        Ask.class, ring.inputReader(StandardCharsets.UTF_8).readLine()));
+            } finally {
+                ring.getOutputStream().close();
+            }
+            printFigures(ring);
+        }
+    }
+
+    private static Process start(Class<?> main, String argument) throws IOException {
         var classpath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry ->
                         !OF_OTHER_TESTS.matcher(new File(entry).getName()).find())
                 .collect(Collectors.joining(File.pathSeparator));
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
-            var began = String.valueOf(System.currentTimeMillis());
-            var process = new ProcessBuilder(java, "-cp", classpath, Start.class.getName(), began)
-                    .redirectErrorStream(true)
-                    .start();
-            var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new ProcessBuilder(java, "-cp", classpath, main.getName(), argument).start();
+    }
 
-            assertThat(process.waitFor()).as(said).isZero();
-            said.lines().filter(line -> line.startsWith("ring after")).forEach(System.out::println);
+    private static void printFigures(Process process) throws IOException, InterruptedException {
+        process.inputReader(StandardCharsets.UTF_8).lines().forEach(System.out::println);
+        var errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(errors).isZero();
+    }
+
+    /** The most that the process has had. */
+    private static long residentMegabytes() throws IOException {
+        for (var line : Files.readAllLines(Path.of("/proc/self/status"))) {
+            if (line.startsWith("VmHWM")) {
+                return Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1_000_000;
+            }
+        }
+        throw new IllegalStateException("Linux does not tell VmHWM");
+    }
+
+    /** A JVM with a ring and no driver. It prints a node's port, and serves until its input ends. */
+    static final class Serve {
+        private Serve() {}
+
+        @SuppressWarnings("NullAway") // the ring does not look at JUnit's context
+        public static void main(String[] arguments) throws Exception {
+            var ring = TestRing.ofNodes(3);
+            ring.beforeAll(null);
+            System.out.println(ring.contactPoints().get(0).getPort());
+            System.in.transferTo(OutputStream.nullOutputStream());
+            System.out.printf("the ring that answered it in %d MB%n", residentMegabytes());
+            ring.afterAll(null);
         }
     }
 
-    /** The new JVM. Its argument is the moment at which it was started, in milliseconds. */
+    /** A JVM with a driver and no ring. Its argument is a node's port. */
+    static final class Ask {
+        private Ask() {}
+
+        public static void main(String[] arguments) throws IOException {
+            var node = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
+            try (var session = TestSessions.open(List.of(node), "test", Passwords.NONE)) {
+                session.execute("SELECT key FROM system.local");
+                System.out.printf("a driver alone in %d MB%n", residentMegabytes());
+            }
+        }
+    }
+
+    /** A JVM with a ring and a driver. Its argument is the moment at which it was started, in milliseconds. */
     static final class Start {
         private Start() {}
 
@@ -68,16 +130,6 @@ class StartSpeedTest {
                     "ring after %d ms in %d MB; first query after %d ms in %d MB; of a second ring after %d ms%n",
                     ringMillis, ringMemory, queryMillis, queryMemory, System.currentTimeMillis() - again);
             second.afterAll(null);
-        }
-
-        /** The most that the process has had. */
-        private static long residentMegabytes() throws IOException {
-            for (var line : Files.readAllLines(Path.of("/proc/self/status"))) {
-                if (line.startsWith("VmHWM")) {
-                    return Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1_000_000;
-                }
-            }
-            throw new IllegalStateException("Linux does not tell VmHWM");
         }
     }
 }
