@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.workload.History;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,5 +134,32 @@ class SuitesTest {
     @Test
     void aRangeThatIsTooNarrowForOneByteIsNotMissed() {
         check("cassandra-pitfalls/source-stops-paused", 42, List.of("timeline.0.tokens=[100]"));
+    }
+
+    @Test
+    void requestsToQueuesAreCountedWithTheOthersAlsoWhenTheyFail() {
+        var file = Source.read(SUITES.resolve("queues.yaml"));
+        var counted = new TreeMap<String, Integer>();
+        var listener = new RunListener() {
+            @Override
+            public void onEvent(Event event) {
+                if (event.kind().equals("requests")) {
+                    event.fields().forEach((name, count) -> counted.merge(name, Integer.valueOf(count), Integer::sum));
+                }
+            }
+
+            @Override
+            public void onHistory(History ofKeys) {
+                ofKeys.attempts()
+                        .forEach(attempt ->
+                                counted.merge(attempt.result().isSuccess() ? "succeeded" : "failed", -1, Integer::sum));
+            }
+        };
+
+        new RingRunner()
+                .run(ScenarioReader.read(file, SUITES, List.of("timeline.1.at=6s"), new Problems()), 1, listener);
+
+        assertThat(counted.get("succeeded")).isPositive();
+        assertThat(counted.get("failed")).as("two of three nodes were down").isPositive();
     }
 }
