@@ -364,10 +364,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private Behavior<Command> onOperation(Operation.Event event) {
         watcher.tell(new OperationMoved(settings.node(), operations.running().orElseThrow(), event));
         if (event instanceof Operation.Remember what && standing.mode() != Mode.DRAINED) {
-            standing.remember(standing.record()
-                    .with(what.stage())
-                    .withTokens(what.tokens())
-                    .withDone(what.done()));
+            standing.remember(what);
             if (what.stage() == Stage.DECOMMISSIONED) {
                 parts.coordinator().tell(Coordinator.HandOver.INSTANCE);
             }

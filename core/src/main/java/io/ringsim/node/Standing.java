@@ -1,10 +1,12 @@
 package io.ringsim.node;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.spi.Housekeeping;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import java.util.ArrayList;
@@ -78,6 +80,14 @@ final class Standing {
         watcher.tell(new Node.ModeChanged(node, next));
         tellWatchers();
         return true;
+    }
+
+    void remember(Operation.Remember what) {
+        record = record.with(what.stage()).withTokens(what.tokens()).withDone(what.done());
+        store.tell(
+                what.replyTo().isPresent()
+                        ? new Housekeeping.Note(record, what.replyTo().get())
+                        : new LocalStore.Remember(record));
     }
 
     void remember(NodeRecord next) {

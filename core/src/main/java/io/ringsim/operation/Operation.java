@@ -15,6 +15,7 @@ import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -91,11 +92,25 @@ public interface Operation {
     /** The operation has come to a step, in the words an operator knows from the log. */
     record Step(String text) implements Event {}
 
-    /** The state that the node must remember across a restart from now on. */
-    record Remember(NodeRecord.Stage stage, List<Token> tokens, List<Transfer> done) implements Event {
+    /**
+     * The state that the node must remember across a restart from now on.
+     *
+     * @param replyTo told whether it is on disk
+     */
+    record Remember(
+            NodeRecord.Stage stage,
+            List<Token> tokens,
+            List<Transfer> done,
+            Optional<ActorRef<Housekeeping.Kept>> replyTo)
+            implements Event {
         public Remember {
             tokens = List.copyOf(tokens);
             done = List.copyOf(done);
+        }
+
+        /** Nobody waits for the disk. */
+        public Remember(NodeRecord.Stage stage, List<Token> tokens, List<Transfer> done) {
+            this(stage, tokens, done, Optional.empty());
         }
     }
 

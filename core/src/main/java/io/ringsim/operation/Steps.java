@@ -37,6 +37,7 @@ import io.ringsim.spi.NodeRecord.Stage;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -50,6 +51,8 @@ import java.util.function.UnaryOperator;
 final class Steps {
     /** Longer than any membership asks others before it goes on with what it has, however short the ring delay is. */
     private static final Duration LOOK_MIN = Duration.ofSeconds(10);
+
+    private static final Duration WRITING_AGAIN = Duration.ofSeconds(5);
 
     /** Ends the sentence that says how to go on after a failure. */
     static final String AGAIN = " again to stream what is missing.";
@@ -314,11 +317,26 @@ final class Steps {
         operation.owner().tell(new Remember(Stage.COMPLETED, operation.record().tokens(), List.of()));
     }
 
-    /** Announces the node as a member. Next: completed, with these words. */
+    /**
+     * Announces the node as a member, once that is on disk: otherwise it would not know it after a restart. While the disk refuses,
+     * it tries again. It cannot be called back any more. Next: completed, with these words.
+     */
     Behavior<Command> joined(List<Token> tokens, Completed outcome, String done) {
-        operation.owner().tell(new Remember(Stage.COMPLETED, tokens, List.of()));
-        operation.membership().tell(new Announce(Status.NORMAL, tokens, List.of()));
-        return becomingNormal(outcome, done);
+        var replyTo = context.messageAdapter(Housekeeping.Kept.class, Kept::new);
+        operation.owner().tell(new Remember(Stage.COMPLETED, tokens, List.of(), Optional.of(replyTo)));
+        return Behaviors.receive(Command.class)
+                .onMessage(Kept.class, kept -> {
+                    if (kept.outcome() instanceof Housekeeping.Failed failed) {
+                        say("Cannot write down its tokens, and tries again: " + failed.reason());
+                        wakeAfter(WRITING_AGAIN);
+                        return Behaviors.same();
+                    }
+                    operation.membership().tell(new Announce(Status.NORMAL, tokens, List.of()));
+                    return becomingNormal(outcome, done);
+                })
+                .onMessageEquals(Waited.INSTANCE, () -> joined(tokens, outcome, done))
+                .onAnyMessage(meanwhile -> Behaviors.same())
+                .build();
     }
 
     /** Waiting to see itself among the members. It cannot be called back any more. */

@@ -14,6 +14,7 @@ import io.ringsim.storage.engine.PendingWrite;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.table.Io;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
@@ -21,7 +22,14 @@ import java.util.concurrent.Executor;
  * {@link OpenHousekeeping} have the others.
  */
 final class OpenStore {
+    private static final Duration WRITING_AGAIN = Duration.ofSeconds(10);
+
     private record NotRemembered(IOException reason) implements LocalStore.Extension {}
+
+    /** It is time to try once more to write the node's record. */
+    private enum Again implements LocalStore.Extension {
+        INSTANCE
+    }
 
     /** The node's record was written to disk. */
     private enum Written implements LocalStore.Extension {
@@ -36,6 +44,7 @@ final class OpenStore {
     private final OpenStreams streams;
 
     private NodeRecord record;
+    private boolean triesAgain;
 
     OpenStore(
             ActorContext<LocalStore.Command> context,
@@ -65,6 +74,10 @@ final class OpenStore {
                 .onMessage(LocalStore.Remember.class, this::onRemember)
                 .onMessage(Housekeeping.Note.class, this::onNote)
                 .onMessage(NotRemembered.class, this::onNotRemembered)
+                .onMessageEquals(Again.INSTANCE, () -> {
+                    triesAgain = false;
+                    return onRemember(new LocalStore.Remember(record));
+                })
                 .onMessageEquals(Written.INSTANCE, Behaviors::same)
                 .onMessage(Housekeeping.GetOpen.class, this::onGetOpen)
                 .onSignal(PostStop.class, stop -> onStop());
@@ -146,7 +159,14 @@ final class OpenStore {
     }
 
     private Behavior<LocalStore.Command> onNotRemembered(NotRemembered failed) {
-        context.getLog().error("what this node is could not be written down: {}", DiskOutcomes.why(failed.reason()));
+        context.getLog()
+                .error(
+                        "what this node is could not be written down, and is tried again: {}",
+                        DiskOutcomes.why(failed.reason()));
+        if (!triesAgain) {
+            triesAgain = true;
+            context.scheduleOnce(WRITING_AGAIN, context.getSelf(), Again.INSTANCE);
+        }
         return Behaviors.same();
     }
 

@@ -146,6 +146,24 @@ class StorageTest {
     }
 
     @Test
+    void aRecordThatAFullDiskRefusedIsWrittenOnceThereIsRoom() {
+        var record = NodeRecord.NEW.startedAt(Instant.EPOCH).with(NodeRecord.Stage.COMPLETED);
+        var store = world.rows(disk, PERIODIC);
+        world.apply(store, 0, 1);
+        disk.faults().noSpaceFrom(0);
+        store.tell(new LocalStore.Remember(record));
+        world.simulation().runFor(Duration.ofSeconds(15));
+        disk.faults().spaceAgain();
+        world.simulation().runFor(Duration.ofSeconds(15));
+
+        var after = disk.crash(Randomness.of(1));
+        world.stop(store);
+
+        assertThat(world.ask(world.rows(after, PERIODIC), LocalStore.Recall::new))
+                .isEqualTo(record);
+    }
+
+    @Test
     void whatIsAskedWhileItOpensIsAnsweredAfter() {
         var slow = SimulatedDisk.empty(new SimulatedDiskSettings(1L << 40, 1_000, 1_000, 1_000_000, 1_000_000_000));
         var answers = new ArrayList<Object>();
