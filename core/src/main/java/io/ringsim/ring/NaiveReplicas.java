@@ -54,11 +54,11 @@ public final class NaiveReplicas {
         return strategy instanceof EverywhereStrategy ? ring.nodes() : List.of();
     }
 
-    /** The ring when the one change of a view is done; nothing when there is none, or more than one. */
+    /** The ring when the changes of a view are done; nothing unless there is one change, or all of them are nodes that leave. */
     public static Optional<TokenRing> after(RingView view) {
         int changes =
                 view.joining().size() + view.leaving().size() + view.moving().size();
-        if (changes != 1) {
+        if (changes == 0 || (changes > 1 && changes > view.leaving().size())) {
             return Optional.empty();
         }
         if (!view.leaving().isEmpty()) {

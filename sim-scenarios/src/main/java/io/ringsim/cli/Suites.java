@@ -40,6 +40,12 @@ final class Suites {
 
     /** Suites of several scenarios, each under the name of the suite and its own. */
     private static final List<String> IN_FOLDERS = List.of(
+            "storms/batches",
+            "storms/disks",
+            "storms/gossip",
+            "storms/quorums",
+            "storms/repairs",
+            "storms/streams",
             "cassandra-pitfalls/corrupt-file-2.1",
             "cassandra-pitfalls/corrupt-file-4.1",
             "cassandra-pitfalls/two-joins-0.6",

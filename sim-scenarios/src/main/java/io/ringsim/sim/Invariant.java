@@ -94,6 +94,18 @@ public interface Invariant {
                         .orElseGet(Invariant::nobody));
     }
 
+    /**
+     * A replica has every write that it acknowledged itself, whatever became of the others. It does not hold with a commit log that
+     * is synced only now and then, or after files were corrupt.
+     */
+    static Invariant replicasKeepWhatTheyAcknowledged(RingClients clients) {
+        return of(
+                "replicas keep what they acknowledged",
+                ring -> truth(ring)
+                        .map(view -> new ReplicaData(ring, clients).dropped(view.ring()))
+                        .orElseGet(List::of));
+    }
+
     /** When clients rest, all of a logged batch is written or nothing, unless a peer that keeps it is down for good. */
     static Invariant batchesAreWhole(RingClients clients) {
         return of(
@@ -138,7 +150,7 @@ public interface Invariant {
                         .toList());
     }
 
-    /** Writes go to all replicas there are and will be, by each node's own view, when one node changes its place. */
+    /** Writes go to all replicas there are and will be, by each node's own view, when one node changes its place or several leave. */
     static Invariant writesReachAllReplicas() {
         return of(
                 "writes go to present and future replicas",
@@ -271,7 +283,9 @@ public interface Invariant {
             }
             boolean member = view.get().ring().isMember(node.id());
             boolean leaves = leaves(last.get());
-            if (!leaves && member != last.get().isCompleted() && !wasMember(ring, node)) {
+            boolean joined = last.get().isCompleted()
+                    || (last.get().isCutShort() && node.disk().stage() == NodeRecord.Stage.COMPLETED);
+            if (!leaves && member != joined && !wasMember(ring, node)) {
                 wrong.add(node
                         + (member
                                 ? " is a member though its " + last.get().name() + " failed"

@@ -38,7 +38,7 @@ final class PlacementCheck {
 
     /**
      * The writes that some node would not send to every present and every future replica. Only views in which one node
-     * changes its place are judged.
+     * changes its place, or in which nodes only leave, are judged.
      */
     static List<String> missedWrites(List<Node.State> states, List<Keyspace> keyspaces) {
         var views = new LinkedHashMap<RingView, NodeId>();

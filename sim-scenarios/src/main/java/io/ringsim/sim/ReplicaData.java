@@ -1,7 +1,9 @@
 package io.ringsim.sim;
 
 import io.ringsim.coordinator.ConsistencyLevel;
+import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Replace;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
@@ -96,6 +98,20 @@ final class ReplicaData {
                 || ring.operations().stream()
                         .noneMatch(operation -> operation.started().compareTo(write.ended()) <= 0
                                 && operation.ended().orElseGet(ring::now).compareTo(write.began()) >= 0);
+    }
+
+    /** A replica that lacks a write that it acknowledged, and that neither a cleanup nor a new disk has taken from it. */
+    List<String> dropped(TokenRing members) {
+        return lacking(
+                members,
+                (write, replica) ->
+                        write.replicas().contains(replica) && write.began().compareTo(lastEmptied(replica)) > 0
+                                ? Optional.of("yet it had acknowledged that itself")
+                                : Optional.empty());
+    }
+
+    private Duration lastEmptied(NodeId replica) {
+        return lastChange(any -> any.node().equals(replica) && (any.is(Cleanup.class) || any.is(Replace.class)));
     }
 
     /** A replica that lacks a write, which is older than a repair of one of the key's replicas. */

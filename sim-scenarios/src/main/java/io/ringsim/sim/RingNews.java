@@ -51,4 +51,9 @@ final class RingNews {
     Known of(NodeId node) {
         return known.getOrDefault(node, new Known(RingView.of(rings.get(0)), 0));
     }
+
+    /** The newest ring that a node has known. */
+    TokenRing latest() {
+        return rings.get(rings.size() - 1);
+    }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -108,8 +109,15 @@ final class Workloads {
         var serving = ring.nodes().stream()
                 .filter(node -> node.isRunning() && SERVING.contains(node.mode()))
                 .toList();
-        var members = serving.stream().map(SimulatedNode::id).toList();
-        return serving.stream().map(node -> contact(node, members)).toList();
+        var members = new TreeSet<>(news.latest().nodes());
+        serving.forEach(node -> members.add(node.id()));
+        ring.operations().stream().filter(Workloads::willBeResumed).forEach(join -> members.add(join.node()));
+        return serving.stream().map(node -> contact(node, List.copyOf(members))).toList();
+    }
+
+    /** A join that goes on keeps what it has fetched. As in Cassandra it misses what was written meanwhile by nodes that did not know it. */
+    private static boolean willBeResumed(RunningOperation operation) {
+        return operation.is(Bootstrap.class) && operation.isBegun() && operation.isDone() && !operation.isCompleted();
     }
 
     private Contact contact(SimulatedNode node, List<NodeId> members) {

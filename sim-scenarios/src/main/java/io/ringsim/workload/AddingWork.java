@@ -8,7 +8,9 @@ import io.ringsim.coordinator.RequestWatch;
 import io.ringsim.coordinator.WriteOutcome;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
+import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
+import io.ringsim.data.Liveness;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
@@ -51,7 +53,12 @@ final class AddingWork implements SideWork {
      *
      * @param certain what the number was at least when it began
      */
-    private record Request(int client, Kind kind, NodeId through, Duration began, long certain) {
+    private record Request(long number, int client, Kind kind, NodeId through, Duration began, long certain) {
+        /** The column in which its client notes it. */
+        Bytes note() {
+            return Bytes.utf8("by " + client);
+        }
+
         @Override
         public String toString() {
             return String.format(
@@ -68,6 +75,7 @@ final class AddingWork implements SideWork {
     private final Key key;
     private final Randomness chance;
     private final AddedNumber number = new AddedNumber();
+    private long requests;
 
     AddingWork(Workload workload, Partitioner partitioner, Randomness chance) {
         this.workload = workload;
@@ -88,28 +96,30 @@ final class AddingWork implements SideWork {
     @Override
     public Ask next(int client, NodeId through, Duration now) {
         var kind = chance.pick(List.of(Kind.values()));
-        var request =
-                new Request(client, kind, through, now, kind == Kind.READ_COUNTER ? number.counted() : number.least());
+        var request = new Request(
+                ++requests, client, kind, through, now, kind == Kind.READ_COUNTER ? number.counted() : number.least());
         if (kind == Kind.COUNT) {
             number.count();
         }
         return new Ask(
-                replyTo -> command(kind, replyTo),
+                replyTo -> command(request, replyTo),
                 outcome -> judge(request, outcome)
                         .<Step>map(wrong -> new Wrong(Anomaly.Kind.LOST, key, request + ", " + wrong))
                         .orElse(Right.INSTANCE));
     }
 
-    private Node.Command command(Kind kind, ActorRef<RequestWatch.Outcome> replyTo) {
+    private Node.Command command(Request request, ActorRef<RequestWatch.Outcome> replyTo) {
+        var kind = request.kind();
         return switch (kind) {
             case ADD ->
                 new ClientCommand.WriteIf(
                         query(CELL),
-                        (current, timestamp) -> Optional.of(write(CELL, timestamp, number(current) + 1)),
+                        (current, timestamp) -> Optional.of(add(request, current, timestamp)),
                         kind.level,
                         ConsistencyLevel.QUORUM,
                         replyTo);
-            case COUNT -> new ClientCommand.Count(write(COUNTER, 0, 1), kind.level, replyTo);
+            case COUNT ->
+                new ClientCommand.Count(write(COUNTER, Cell.live(COLUMN, 0, Bytes.ofLong(1))), kind.level, replyTo);
             case READ -> new ClientCommand.Read(query(CELL), kind.level, replyTo);
             case READ_COUNTER -> new ClientCommand.Read(query(COUNTER), kind.level, replyTo);
         };
@@ -119,25 +129,36 @@ final class AddingWork implements SideWork {
         return PartitionQuery.named(workload.table(), key, List.of(row));
     }
 
-    private Mutation write(Bytes row, long timestamp, long value) {
-        var cell = Cell.live(COLUMN, timestamp, Bytes.ofLong(value));
-        return Mutation.of(workload.table(), Partition.of(key, Row.of(row, cell)));
+    /** Beside the number each client notes its last request. So a request that is done a second time finds its own note. */
+    private Mutation add(Request request, Partition current, long timestamp) {
+        return write(
+                CELL,
+                Cell.live(request.note(), timestamp, Bytes.ofLong(request.number())),
+                Cell.live(COLUMN, timestamp, Bytes.ofLong(sum(current, COLUMN) + 1)));
+    }
+
+    private Mutation write(Bytes row, Cell... cells) {
+        return Mutation.of(
+                workload.table(), Partition.of(key, Row.of(row, Liveness.NONE, Deletion.LIVE, List.of(cells))));
     }
 
     /** The value of a cell, or the sum of a counter's elements. */
-    private static long number(Partition partition) {
+    private static long sum(Partition partition, Bytes column) {
         return partition.rows().stream()
                 .flatMap(row -> row.cells().stream())
+                .filter(cell -> cell.column().equals(column))
                 .mapToLong(cell -> cell.value().longAt(0))
                 .sum();
     }
 
     private Optional<String> judge(Request request, RequestWatch.Outcome outcome) {
         if (outcome instanceof Decided decided && decided.applied()) {
-            return number.added(request.toString(), number(decided.current()), request.certain());
+            return sum(decided.current(), request.note()) == request.number()
+                    ? Optional.of("added one twice, and asked for it once")
+                    : number.added(request.toString(), sum(decided.current(), COLUMN), request.certain());
         }
         if (outcome instanceof ReadOutcome.Found found) {
-            long there = number(found.partition());
+            long there = sum(found.partition(), COLUMN);
             return request.kind() == Kind.READ
                     ? number.found(there, request.certain())
                     : number.foundCount(there, request.certain());

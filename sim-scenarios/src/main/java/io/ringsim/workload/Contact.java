@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param view the ring as the node knows it
  * @param changes how many changes of the ring it has heard of
- * @param members the nodes that really serve now
+ * @param members the nodes that really are members now, whether they run or not, and those that will go on with a join
  * @param clockAhead by how much its clock is ahead of the true time
  */
 public record Contact(

@@ -26,7 +26,7 @@ final class DrawnFaults {
     /** A node waits for the ring delay before it streams. */
     private static final int DELAYS = 4;
 
-    private static final Duration SHORTEST = Duration.ofMillis(100);
+    private static final Duration SHORTEST = Draws.Pace.LEAST;
 
     /** An operation, and a moment in or shortly after it. */
     private record During(Duration moment, NodeId node) {}
@@ -41,13 +41,16 @@ final class DrawnFaults {
 
     /** The steps, in order of time. */
     List<Step> draw(Draws draws) {
-        if (chance.chance(CALM)) {
+        if (draws.pace().isEmpty() && chance.chance(CALM)) {
             return List.of();
         }
         var kinds = DrawnMoments.some(draws.kinds(), chance);
         var span = draws.until().minus(draws.from());
-        double gap = (double) span.toMillis() / (1 + chance.nextInt(MOST));
-        var longest = lasting(span);
+        double gap = draws.pace()
+                .map(pace -> (double) pace.every().toMillis())
+                .orElseGet(() -> (double) span.toMillis() / (1 + chance.nextInt(MOST)));
+        var shortest = draws.pace().map(Draws.Pace::shortest).orElse(SHORTEST);
+        var longest = draws.pace().map(Draws.Pace::longest).orElseGet(() -> lasting(SHORTEST, span));
         var steps = new ArrayList<Step>();
         var at = draws.from();
         while (true) {
@@ -59,7 +62,12 @@ final class DrawnFaults {
             var begin = during.map(During::moment).orElse(at);
             var left = draws.until().minus(begin);
             var most = longest.compareTo(left) < 0 ? longest : left;
-            var stroke = new Stroke(scenario, lasting(most), left, during.map(During::node), chance);
+            var stroke = new Stroke(
+                    scenario,
+                    lasting(shortest.compareTo(most) < 0 ? shortest : most, most),
+                    left,
+                    during.map(During::node),
+                    chance);
             var moment = new Step.At(begin);
             Faults.draw(chance.pick(kinds), stroke).ifPresent(fault -> steps.add(new Step(moment, fault)));
         }
@@ -83,8 +91,8 @@ final class DrawnFaults {
     }
 
     /** Short ones are as likely as long ones, by orders of magnitude. */
-    private Duration lasting(Duration most) {
-        double shortest = SHORTEST.toMillis();
+    private Duration lasting(Duration least, Duration most) {
+        double shortest = least.toMillis();
         return Duration.ofMillis(
                 Math.round(shortest * StrictMath.pow(most.toMillis() / shortest, chance.nextDouble())));
     }

@@ -21,9 +21,7 @@ import io.ringsim.scenario.Profile;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
-import io.ringsim.scenario.draw.DrawnOperations;
 import io.ringsim.scenario.expectation.Expectations;
-import io.ringsim.scenario.fault.Faults;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.workload.Workload;
 import java.nio.file.Path;
@@ -111,9 +109,8 @@ public final class ScenarioReader {
         imported.ifPresent(ring -> timeline.addAll(ImportReader.underway(ring)));
         List<Yaml> steps = keys.list("timeline");
         timeline.addAll(new TimelineReader(known, rings, model).read(steps));
-        Optional<Draws> operations =
-                keys.map("operations").flatMap(map -> DrawsReader.read(map, DrawnOperations.KINDS, known));
-        Optional<Draws> faults = keys.map("faults").flatMap(map -> DrawsReader.read(map, Faults.drawn(), known));
+        Optional<Draws> operations = keys.map("operations").flatMap(map -> DrawsReader.operations(map, known));
+        Optional<Draws> faults = keys.map("faults").flatMap(map -> DrawsReader.faults(map, known));
         var expect = new ArrayList<Expectation>();
         for (Yaml item : keys.list("expect")) {
             Keys.of(item, "expect", problems)

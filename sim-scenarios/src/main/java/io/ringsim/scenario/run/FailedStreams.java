@@ -17,6 +17,10 @@ final class FailedStreams {
     /** Faults that streams have to bear. */
     private static final Set<String> BORNE = new TreeSet<>(List.of("duplicate", "reorder"));
 
+    /** Faults of one node, whose detail begins with its name. */
+    private static final Set<String> OF_A_NODE =
+            new TreeSet<>(List.of("crash", "pause", "slow-disk", "stuck-disk", "disk-full"));
+
     private FailedStreams() {}
 
     /** One sentence for each. */
@@ -31,11 +35,26 @@ final class FailedStreams {
 
     /** What arrives corrupt is asked for again, and only when that was of no use the session may fail, however much later. */
     private static boolean explains(FaultRun fault, SessionRun session) {
-        if (fault.started().compareTo(session.ended()) > 0 || BORNE.contains(fault.fault())) {
+        if (fault.started().compareTo(session.ended()) > 0
+                || BORNE.contains(fault.fault())
+                || isOfAnother(fault, session)) {
             return false;
         }
         return fault.fault().startsWith("corrupt")
                 ? session.failure().contains("damaged")
-                : fault.ended().plus(AFTERMATH).compareTo(session.started()) >= 0;
+                : fault.ended().plus(aftermath(fault)).compareTo(session.started()) >= 0;
+    }
+
+    private static boolean isOfAnother(FaultRun fault, SessionRun session) {
+        var node = fault.detail().split("[, ]", 2)[0];
+        return OF_A_NODE.contains(fault.fault())
+                && !node.equals(session.node().value())
+                && !node.equals(session.peer().value());
+    }
+
+    /** TCP doubles its waits, so after a partition a connection may be silent for as long again. */
+    private static Duration aftermath(FaultRun fault) {
+        var lasted = fault.ended().minus(fault.started());
+        return fault.fault().equals("partition") && lasted.compareTo(AFTERMATH) > 0 ? lasted : AFTERMATH;
     }
 }

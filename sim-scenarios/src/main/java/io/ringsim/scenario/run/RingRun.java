@@ -52,6 +52,7 @@ final class RingRun implements AutoCloseable {
     private final FaultInjector faults;
     private final Settling settling;
     private final Noticing noticing;
+    private final ForgottenMembers forgotten;
     private final List<Step> waiting = new ArrayList<>();
     private final InvariantChecks invariants;
     private final AskedOperations operations;
@@ -73,12 +74,14 @@ final class RingRun implements AutoCloseable {
         this.invariants = new InvariantChecks(ring, log, scenario.expect());
         this.judge = new Judge(scenario, ring, log, clients.map(RunClients::clients), settling, invariants);
         this.noticing = new Noticing(ring, log, faults, scenario.model());
+        this.forgotten = new ForgottenMembers(ring, invariants, scenario.model().ringDelay());
 
         var operator = new Operator(ring, start.told(scenario));
         this.operations = new AskedOperations(ring, operator, agenda, log, judge, settling, invariants, faults);
         this.reports = new ProgressReports(ring, log, listener);
         this.summary = new RunSummary(scenario, ring, log, judge, operations, invariants);
         ring.listen(log);
+        ring.listen(forgotten);
         ring.network().observe(log.sessions());
     }
 
@@ -142,7 +145,7 @@ final class RingRun implements AutoCloseable {
             doWaiting();
             operations.judgeEnded();
             for (var mover : log.takeMovers()) {
-                if (faults.isCalmFor(newsIsFree())) {
+                if (faults.isCalmFor(newsIsFree()) && !forgotten.mayBeInQuarantine(mover)) {
                     invariants.checkAlways(Invariant.pendingRangesAreKnown(mover));
                 }
                 invariants.checkAlways(Invariant.writesReachAllReplicas());
@@ -235,6 +238,9 @@ final class RingRun implements AutoCloseable {
         var crowd = clients.get().clients();
         if (!awaitHints(crowd)) {
             return Optional.of("interrupted");
+        }
+        if (RunClients.keepAcknowledged(scenario)) {
+            invariants.check(Invariant.replicasKeepWhatTheyAcknowledged(crowd));
         }
         if (Upkeep.isRepaired(ring) && RunClients.keepWrites(scenario)) {
             invariants.check(Invariant.repairsReachReplicas(crowd));

@@ -49,10 +49,14 @@ final class RunClients {
 
     /** Whether replicas have for good what they acknowledged, and no disk refuses a write. */
     static boolean keepWrites(Scenario scenario) {
+        return keepAcknowledged(scenario)
+                && scenario.timeline().stream().noneMatch(step -> step.action() instanceof DiskFull);
+    }
+
+    /** Whether replicas have for good what they acknowledged. */
+    static boolean keepAcknowledged(Scenario scenario) {
         return !(scenario.model().commitLogSync() instanceof SyncMode.Periodic)
-                && scenario.timeline().stream()
-                        .noneMatch(
-                                step -> step.action() instanceof DiskFull || step.action() instanceof CorruptTransfer);
+                && scenario.timeline().stream().noneMatch(step -> step.action() instanceof CorruptTransfer);
     }
 
     /** Whether a replica may have missed something before others copied it. A node that died for good is copied by nobody. */

@@ -253,10 +253,7 @@ final class SessionLog implements NetworkObserver {
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof Chunk chunk) {
-            var session = sessionOf(chunk, from, to);
-            if (session.isPresent()) {
-                session.get().add(clock.get(), from, chunk);
-            }
+            sessionOf(chunk, from, to).ifPresent(session -> onChunk(clock.get(), from, to, session, chunk));
             return;
         }
         if (message instanceof Retry again) {
@@ -286,6 +283,14 @@ final class SessionLog implements NetworkObserver {
                     said instanceof File file ? file.header().bytes() - file.offset() : 0,
                     "text",
                     said instanceof SessionFailed failed ? failed.reason() : "");
+        }
+    }
+
+    /** A sender does not wait for its peer as long as it may send content. */
+    private void onChunk(Duration now, NodeId from, NodeId to, OpenSession session, Chunk chunk) {
+        session.add(now, from, chunk);
+        if (session.node.equals(from)) {
+            heard(now, to, session);
         }
     }
 

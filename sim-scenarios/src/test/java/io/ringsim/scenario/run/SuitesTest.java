@@ -53,6 +53,13 @@ class SuitesTest {
         "upkeep, 42",
         "disks, 10", // a reader saw a write that the commit log had refused, and a crash took it back
         "rebuild, 1",
+        "storms/batches, 1",
+        "storms/disks, 1",
+        "storms/gossip, 6", // a node that had stood still forgot a joiner, and ignored its news
+        "storms/gossip, 17", // a sender's peer was silent while content still left
+        "storms/quorums, 1",
+        "storms/repairs, 1",
+        "storms/streams, 212", // a join went on after all nodes had crashed
         "transactions, 1",
         "datacenters, 8", // a node that left replayed a batch for ever to a dead replica
         "story-join, 42",

@@ -1,0 +1,30 @@
+# Batches and conditional writes use tables of their own, so several tables share the commit log.
+ringsim: 1
+name: storm-disks
+description: Disks are full or stuck and nodes crash, again and again. Every replica must keep what it acknowledged.
+profile: "2.1"
+ring:
+  partitioner: Murmur3Partitioner
+  datacenters:
+    dc1: { nodes: 3, num_tokens: 2 }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 2 }
+    tables:
+      orders: { rows: 30, row: 50B }
+model:
+  commitlog_sync: batch
+  storage: drawn
+  read_repair_chance: 0%
+workload:
+  clients: 4
+  rate: 10/s
+  mix: { writes: 70%, deletes: 5%, batches: 20%, adds: 10% }
+  keys: { count: 40 }
+  value: 200B
+  for: 1m
+timeline: []
+faults: { mix: [crash, disk-full, stuck-disk], until: 1m, pace: { every: 2s, shortest: 200ms, longest: 5s } }
+expect:
+  - { settles_within: 10m }
+limits: { virtual: 2h, events: 5M }

@@ -1,0 +1,31 @@
+# Many writes reach only one replica. What a quorum has read once, every later quorum must read.
+ringsim: 1
+name: storm-quorums
+description: Clients share two keys and one number while messages are lost, late or cut off, and nobody keeps hints.
+profile: "2.1"
+ring:
+  partitioner: Murmur3Partitioner
+  datacenters:
+    dc1: { nodes: 3, num_tokens: 2 }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 3 }
+    tables:
+      orders: { rows: 30, row: 50B }
+model:
+  commitlog_sync: batch
+  max_hint_window: 0s
+  read_repair_chance: 0%
+  network: { latency: lognormal(p50=10ms, p99=200ms) }
+workload:
+  clients: 16
+  rate: 100/s
+  mix: { writes: 10%, deletes: 2%, scans: 20%, adds: 15% }
+  keys: { count: 2 }
+  value: 20B
+  for: 20s
+timeline: []
+faults: { mix: [partition, hold, loss, delay], until: 20s, pace: { every: 1s, shortest: 200ms, longest: 4s } }
+expect:
+  - { settles_within: 10m }
+limits: { virtual: 2h, events: 5M }

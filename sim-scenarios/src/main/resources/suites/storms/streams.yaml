@@ -1,0 +1,35 @@
+# What both replicas acknowledged is read from one alone, so no other replica hides what a stream leaves out.
+ringsim: 1
+name: storm-streams
+description: A node joins and then another leaves, while disks are full and nodes crash. All data must arrive.
+profile: "2.1"
+ring:
+  partitioner: Murmur3Partitioner
+  datacenters:
+    dc1: { nodes: 3, num_tokens: 2 }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 2 }
+    tables:
+      orders: { rows: 30, row: 50B }
+model:
+  commitlog_sync: batch
+  ring_delay: 15s
+  stream_throughput_outbound: 256B/s
+  streaming_socket_timeout: 15s
+  storage: drawn
+workload:
+  clients: 2
+  rate: 4/s
+  mix: { writes: 70%, deletes: 5% }
+  keys: { count: 30 }
+  consistency: { write: ALL, read: ONE }
+  value: 30B
+  for: 2m
+timeline:
+  - { at: 5s, do: bootstrap, node: n4, retry: 10s }
+  - { when: "n4 is NORMAL", do: decommission, node: n1, retry: 10s }
+faults: { mix: [crash, disk-full], until: 2m, pace: { every: 8s, shortest: 500ms, longest: 10s } }
+expect:
+  - { settles_within: 10m }
+limits: { virtual: 2h, events: 5M }
