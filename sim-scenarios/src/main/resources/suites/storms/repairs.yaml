@@ -1,7 +1,7 @@
 # Writes at ONE leave replicas that differ in every way. A repair of any one of them must bring all up to date.
 ringsim: 1
 name: storm-repairs
-description: Nodes crash and are cut off while clients write at ONE and nobody keeps hints. Then one node is repaired.
+description: Nodes crash and are cut off while clients write at ONE and nobody keeps hints. Then one node is repaired, while the faults go on.
 profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
@@ -16,6 +16,8 @@ model:
   commitlog_sync: batch
   max_hint_window: 0s
   read_repair_chance: 0%
+  stream_throughput_outbound: 2KiB/s
+  streaming_socket_timeout: 15s
   storage: drawn
 workload:
   clients: 6
@@ -26,8 +28,8 @@ workload:
   value: 20B
   for: 40s
 timeline:
-  - { at: 80s, do: repair, node: n2, retry: 20s }
-faults: { mix: [crash, partition], until: 40s, pace: { every: 4s, shortest: 2s, longest: 20s } }
+  - { at: 42s, do: repair, node: n2, retry: 3s }
+faults: { mix: [crash, partition], until: 2m, pace: { every: 6s, shortest: 1s, longest: 15s } }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 2h, events: 5M }

@@ -27,9 +27,13 @@ workload:
   value: 30B
   for: 2m
 timeline:
+  # Slow disks leave time for a fault between the last byte of a file and its being part of a table.
+  - { at: 6s, fault: slow-disk, node: n2, factor: 100, for: 2m }
+  - { at: 6s, fault: slow-disk, node: n3, factor: 100, for: 2m }
+  - { at: 6s, fault: slow-disk, node: n4, factor: 100, for: 2m }
   - { at: 5s, do: bootstrap, node: n4, retry: 10s }
   - { when: "n4 is NORMAL", do: decommission, node: n1, retry: 10s }
-faults: { mix: [crash, disk-full], until: 2m, pace: { every: 8s, shortest: 500ms, longest: 10s } }
+faults: { mix: [crash, disk-full], until: 2m, pace: { every: 5s, shortest: 500ms, longest: 5s } }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 2h, events: 5M }

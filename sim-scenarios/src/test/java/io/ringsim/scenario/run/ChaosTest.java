@@ -11,14 +11,17 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.draw.DrawnScenario;
+import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.file.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +78,24 @@ class ChaosTest {
         assertThat(lock.operations()).isEmpty();
         assertThat(lock.faults()).isEmpty();
         assertThat(run(lock, 7).traceHash()).isEqualTo(run(CHAOS, 7).traceHash());
+    }
+
+    @Test
+    void aPaceSaysHowOftenFaultsStrikeAndHowLongTheyLast() {
+        var settings = List.of("faults.mix=crash");
+        var storm =
+                ScenarioReader.read(Source.read(SUITES.resolve("storms/disks.yaml")), SUITES, settings, new Problems());
+        var crashes = LongStream.rangeClosed(1, 100)
+                .mapToObj(seed -> DrawnScenario.of(storm, seed).timeline())
+                .flatMap(List::stream)
+                .toList();
+
+        assertThat(crashes).as("one every 2s of a minute").hasSizeBetween(2_700, 3_300);
+        assertThat(crashes)
+                .filteredOn(step -> ((Step.At) step.start()).time().toSeconds() < 59)
+                .allSatisfy(step -> assertThat(
+                                ((Crash) step.action()).restartAfter().orElseThrow())
+                        .isBetween(Duration.ofMillis(200), Duration.ofSeconds(5)));
     }
 
     @Test
