@@ -1,9 +1,11 @@
 package io.ringsim.embedded;
 
+import akka.Done;
 import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
+import akka.pattern.Patterns;
 import io.ringsim.coordinator.ConsistencyLevel;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.door.CqlDoor;
@@ -38,6 +40,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +56,9 @@ public final class EmbeddedRing implements AutoCloseable {
 
     /** For an operation, which moves data. */
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(10);
+
+    private static final Duration BINDING_AGAIN = Duration.ofMillis(50);
+    private static final int BINDINGS = 100;
 
     private final ActorSystem<RingGuardian.Command> system;
     private final NodeFacts facts;
@@ -120,6 +126,8 @@ public final class EmbeddedRing implements AutoCloseable {
             for (int i = 0; i < nodes; i++) {
                 ring.listening(ring.nodes.get(i), opening.get(i));
             }
+            CompletionStage<Done> formed = ring.ask(RingGuardian.Form::new, PATIENCE);
+            formed.toCompletableFuture().join();
             return ring;
         } catch (IOException | RuntimeException failed) {
             ring.close();
@@ -186,7 +194,7 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private void end(NodeId node) {
         hindrances.end(node);
-        CompletionStage<RingGuardian.Stopped> stopped = ask(replyTo -> new RingGuardian.Stop(node, replyTo), PATIENCE);
+        CompletionStage<Done> stopped = ask(replyTo -> new RingGuardian.Stop(node, replyTo), PATIENCE);
         stopped.toCompletableFuture().join();
     }
 
@@ -200,7 +208,16 @@ public final class EmbeddedRing implements AutoCloseable {
             return;
         }
         system.tell(new RingGuardian.Start(node, List.of()));
-        listening(node, open(node, addresses.getOrDefault(node, loopback(0)).getPort()));
+        listening(
+                node, openAgain(node, addresses.getOrDefault(node, loopback(0)).getPort(), BINDINGS));
+    }
+
+    /** A node that has just stopped gives its port back a moment later. */
+    private CompletionStage<CqlDoor.Opened> openAgain(NodeId node, int port, int attempts) {
+        return open(node, port)
+                .thenCompose(opened -> opened instanceof CqlDoor.Closed && attempts > 1
+                        ? Patterns.after(BINDING_AGAIN, system, () -> openAgain(node, port, attempts - 1))
+                        : CompletableFuture.completedFuture(opened));
     }
 
     /** Has a node hang: it neither takes nor gives anything until it resumes, but nobody finds it down. */
@@ -237,7 +254,8 @@ public final class EmbeddedRing implements AutoCloseable {
         }
     }
 
-    private Node.State state() {
+    /** Of the first node that runs. */
+    Node.State state() {
         CompletionStage<Node.State> known = ask(replyTo -> new RingGuardian.Tell(new Node.GetState(replyTo)), PATIENCE);
         return known.toCompletableFuture().join();
     }

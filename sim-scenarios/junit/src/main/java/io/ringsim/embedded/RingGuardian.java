@@ -1,5 +1,6 @@
 package io.ringsim.embedded;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Terminated;
@@ -72,11 +73,12 @@ final class RingGuardian extends AbstractBehavior<RingGuardian.Command> {
     record Part(Collection<NodeId> nodes) implements Command {}
 
     /** Ends a node at once, with its door. Answered when the others find it down. */
-    record Stop(NodeId node, ActorRef<? super Stopped> replyTo) implements Command {}
+    record Stop(NodeId node, ActorRef<? super Done> replyTo) implements Command {}
 
-    record Stopped(NodeId node) {}
+    /** Answered when every node that runs has all others in its ring, and finds them up. */
+    record Form(ActorRef<? super Done> replyTo) implements Command {}
 
-    private record Gone(NodeId node, ActorRef<? super Stopped> replyTo) implements Command {}
+    private record Gone(NodeId node, ActorRef<? super Done> replyTo) implements Command {}
 
     private final RingWiring wiring;
     private final NodeFacts facts;
@@ -124,10 +126,15 @@ final class RingGuardian extends AbstractBehavior<RingGuardian.Command> {
                     wiring.partition().set(part.nodes());
                     return this;
                 })
+                .onMessage(Form.class, this::onForm)
                 .onMessage(Stop.class, this::onStop)
                 .onMessage(Gone.class, gone -> {
                     wiring.stopped(gone.node());
-                    getContext().spawnAnonymous(FoundDown.create(gone.node(), new TreeMap<>(running), gone.replyTo()));
+                    getContext()
+                            .spawnAnonymous(AllKnow.create(
+                                    new TreeMap<>(running),
+                                    known -> !known.up().contains(gone.node()),
+                                    gone.replyTo()));
                     return this;
                 })
                 .onSignal(Terminated.class, ended -> this)
@@ -148,12 +155,24 @@ final class RingGuardian extends AbstractBehavior<RingGuardian.Command> {
         return this;
     }
 
+    private Behavior<Command> onForm(Form form) {
+        int nodes = running.size();
+        getContext()
+                .spawnAnonymous(AllKnow.create(
+                        new TreeMap<>(running),
+                        known -> known.view().ring().nodes().size() == nodes
+                                && known.up().size() == nodes - 1,
+                        form.replyTo()));
+        return this;
+    }
+
     private Behavior<Command> onOpen(Open open) {
         var node = running.get(open.node());
         if (node == null) {
             open.replyTo().tell(new CqlDoor.Closed(open.node() + " does not run"));
             return this;
         }
+        starts++;
         var door = CqlDoor.create(node, open.address(), facts, interceptor, Admission.of(passwords), open.replyTo());
         doors.put(open.node(), getContext().spawn(door, "door-" + open.node() + "-" + starts));
         return this;
@@ -177,7 +196,7 @@ final class RingGuardian extends AbstractBehavior<RingGuardian.Command> {
         }
         var node = running.remove(stop.node());
         if (node == null) {
-            stop.replyTo().tell(new Stopped(stop.node()));
+            stop.replyTo().tell(Done.done());
             return this;
         }
         getContext().watchWith(node, new Gone(stop.node(), stop.replyTo()));

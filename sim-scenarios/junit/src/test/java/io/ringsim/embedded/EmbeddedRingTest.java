@@ -30,4 +30,26 @@ class EmbeddedRingTest {
             assertThat(session.getMetadata().getNodes()).hasSize(3);
         }
     }
+
+    @Test
+    void itsNodesKnowEachOtherAsSoonAsItHasStarted() throws Exception {
+        for (int round = 0; round < 10; round++) {
+            try (var ring = EmbeddedRing.ofNodes(3)) {
+                assertThat(ring.state().knowledge().up()).hasSize(2);
+            }
+        }
+    }
+
+    @Test
+    void aNodeStartsAgainAtOnceOnItsPort() throws Exception {
+        try (var ring = EmbeddedRing.ofNodes(1)) {
+            var before = ring.contactPoints();
+            for (int round = 0; round < 20; round++) {
+                ring.stop(1);
+                ring.start(1);
+            }
+
+            assertThat(ring.contactPoints()).isEqualTo(before);
+        }
+    }
 }

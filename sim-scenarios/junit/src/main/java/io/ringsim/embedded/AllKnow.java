@@ -1,17 +1,20 @@
 package io.ringsim.embedded;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.node.Node;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/** Waits until all others find a stopped node down, so that the next request of a test does not wait for it in vain. */
-final class FoundDown {
+/** Waits until some nodes all know something, so that the next request of a test does not come too early. Gives up after 5 s. */
+final class AllKnow {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     interface Event {}
@@ -22,42 +25,35 @@ final class FoundDown {
         INSTANCE
     }
 
-    private FoundDown() {}
+    private AllKnow() {}
 
-    /**
-     * An actor that ends when it has told that.
-     *
-     * @param others the nodes that run
-     */
+    /** An actor that ends when it has told that it is done. */
     static Behavior<Event> create(
-            NodeId stopped,
-            Map<NodeId, ActorRef<Node.Command>> others,
-            ActorRef<? super RingGuardian.Stopped> replyTo) {
+            Map<NodeId, ActorRef<Node.Command>> nodes,
+            Predicate<RingKnowledge> isKnown,
+            ActorRef<? super Done> replyTo) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startSingleTimer(TimedOut.INSTANCE, PATIENCE);
             var watcher = context.messageAdapter(Node.State.class, Learnt::new);
-            others.values().forEach(node -> node.tell(new Node.Watch(watcher)));
-            return waiting(stopped, new TreeSet<>(others.keySet()), replyTo);
+            nodes.values().forEach(node -> node.tell(new Node.Watch(watcher)));
+            return waiting(new TreeSet<>(nodes.keySet()), isKnown, replyTo);
         }));
     }
 
     private static Behavior<Event> waiting(
-            NodeId stopped, Set<NodeId> left, ActorRef<? super RingGuardian.Stopped> replyTo) {
+            Set<NodeId> left, Predicate<RingKnowledge> isKnown, ActorRef<? super Done> replyTo) {
         if (left.isEmpty()) {
-            replyTo.tell(new RingGuardian.Stopped(stopped));
+            replyTo.tell(Done.done());
             return Behaviors.stopped();
         }
         return Behaviors.receive(Event.class)
                 .onMessage(Learnt.class, learnt -> {
-                    if (!learnt.state().knowledge().up().contains(stopped)) {
+                    if (isKnown.test(learnt.state().knowledge())) {
                         left.remove(learnt.state().node());
                     }
-                    return waiting(stopped, left, replyTo);
+                    return waiting(left, isKnown, replyTo);
                 })
-                .onMessageEquals(TimedOut.INSTANCE, () -> {
-                    left.clear();
-                    return waiting(stopped, left, replyTo);
-                })
+                .onMessageEquals(TimedOut.INSTANCE, () -> waiting(new TreeSet<>(), isKnown, replyTo))
                 .build();
     }
 }
