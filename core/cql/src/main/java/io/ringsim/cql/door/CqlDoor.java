@@ -63,7 +63,7 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
     private final Load load;
     private final Complaints complaints = new Complaints();
     private @Nullable NodeService service;
-    private Optional<Tcp.ServerBinding> binding = Optional.empty();
+    private Optional<CompletionStage<Tcp.ServerBinding>> binding = Optional.empty();
 
     private CqlDoor(
             ActorContext<Command> context,
@@ -116,7 +116,7 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
                                         .map(why -> ": " + why.getMessage())
                                         .orElse("")))
                 .onSignal(PostStop.class, stop -> {
-                    binding.ifPresent(Tcp.ServerBinding::unbind);
+                    binding.ifPresent(CqlDoor::unbind);
                     return this;
                 })
                 .build();
@@ -148,7 +148,10 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
                         Sink.foreach(client ->
                                 client.handleWith(conversation(client, first, moments, logins), materializer)),
                         Keep.both())
-                .run(materializer);
+                // It outlives the door, to unbind in order: a listener that is killed keeps its port until other
+                // sockets have work.
+                .run(getContext().getSystem());
+        binding = Optional.of(bound.first());
         getContext()
                 .pipeToSelf(
                         bound.first(),
@@ -165,10 +168,13 @@ public final class CqlDoor extends AbstractBehavior<CqlDoor.Command> {
     }
 
     private Behavior<Command> onBound(Bound bound) {
-        binding = Optional.of(bound.binding());
         opened.tell(new Listening(bound.binding().localAddress()));
         getContext().pipeToSelf(bound.listening(), (done, failure) -> new Deaf(Optional.ofNullable(failure)));
         return this;
+    }
+
+    private static void unbind(CompletionStage<Tcp.ServerBinding> binding) {
+        binding.thenCompose(Tcp.ServerBinding::unbind);
     }
 
     private Behavior<Command> close(String why) {
