@@ -104,10 +104,17 @@ final class ReplicaData {
     List<String> dropped(TokenRing members) {
         return lacking(
                 members,
-                (write, replica) ->
-                        write.replicas().contains(replica) && write.began().compareTo(lastEmptied(replica)) > 0
-                                ? Optional.of("yet it had acknowledged that itself")
-                                : Optional.empty());
+                (write, replica) -> write.replicas().contains(replica)
+                                && !isOfBatch(write)
+                                && write.began().compareTo(lastEmptied(replica)) > 0
+                        ? Optional.of("yet it had acknowledged that itself")
+                        : Optional.empty());
+    }
+
+    /** The outcome of a batch names the replicas of all its writes, and not who acknowledged which. */
+    private boolean isOfBatch(Attempt write) {
+        return write.client() > clients.workload().clients()
+                || !((Write) write.request()).together().isEmpty();
     }
 
     private Duration lastEmptied(NodeId replica) {

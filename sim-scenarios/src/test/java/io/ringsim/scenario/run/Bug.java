@@ -5,6 +5,7 @@ import static io.ringsim.spi.NodeRecord.Stage.COMPLETED;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.Status;
+import io.ringsim.spi.Housekeeping;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
@@ -86,7 +87,9 @@ enum Bug {
     FORGETS_THAT_IT_JOINED {
         @Override
         void store(BrokenParts.Memory node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
-            if (!(command instanceof LocalStore.Remember remember
+            if (command instanceof Housekeeping.Note note && note.record().stage() == COMPLETED) {
+                note.replyTo().tell(new Housekeeping.Done(0));
+            } else if (!(command instanceof LocalStore.Remember remember
                     && remember.record().stage() == COMPLETED
                     && node.has("began"))) {
                 next.accept(command);

@@ -53,13 +53,6 @@ class SuitesTest {
         "upkeep, 42",
         "disks, 10", // a reader saw a write that the commit log had refused, and a crash took it back
         "rebuild, 1",
-        "storms/batches, 1",
-        "storms/disks, 1",
-        "storms/gossip, 6", // a node that had stood still forgot a joiner, and ignored its news
-        "storms/gossip, 17", // a sender's peer was silent while content still left
-        "storms/quorums, 1",
-        "storms/repairs, 1",
-        "storms/streams, 212", // a join went on after all nodes had crashed
         "transactions, 1",
         "datacenters, 8", // a node that left replayed a batch for ever to a dead replica
         "story-join, 42",
@@ -168,5 +161,25 @@ class SuitesTest {
 
         assertThat(counted.get("succeeded")).isPositive();
         assertThat(counted.get("failed")).as("two of three nodes were down").isPositive();
+    }
+
+    /** Sessions are cut off in these, so not every byte that moved belongs to one that ended. */
+    @ParameterizedTest
+    @CsvSource({
+        "chaos, 561", // the outcome of a batch was taken for that of each of its writes
+        "storms/batches, 1",
+        "storms/disks, 1",
+        "storms/gossip, 6", // a node that had stood still forgot a joiner, and ignored its news
+        "storms/gossip, 17", // a sender's peer was silent while content still left
+        "storms/quorums, 1",
+        "storms/repairs, 1",
+        "storms/streams, 212", // a join went on after all nodes had crashed
+    })
+    void survivesAStorm(String suite, long seed) {
+        var scenario = ScenarioReader.read(SUITES.resolve(suite + ".yaml"));
+
+        var run = new RingRunner().run(scenario, seed, RunListener.SILENT);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
     }
 }
