@@ -1,7 +1,7 @@
 # Batches and conditional writes use tables of their own, so several tables share the commit log.
 ringsim: 1
 name: storm-disks
-description: Disks are full or stuck and nodes crash, again and again. Every replica must keep what it acknowledged.
+description: Disks are full, stuck or hung and nodes crash, again and again. Every replica must keep what it acknowledged.
 profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
@@ -24,7 +24,7 @@ workload:
   value: 200B
   for: 1m
 timeline: []
-faults: { mix: [crash, disk-full, stuck-disk], until: 1m, pace: { every: 2s, shortest: 200ms, longest: 5s } }
+faults: { mix: [crash, disk-full, stuck-disk, hung-disk], until: 1m, pace: { every: 2s, shortest: 200ms, longest: 5s } }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 2h, events: 5M }

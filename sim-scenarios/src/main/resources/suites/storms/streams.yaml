@@ -1,7 +1,7 @@
 # What both replicas acknowledged is read from one alone, so no other replica hides what a stream leaves out.
 ringsim: 1
 name: storm-streams
-description: A node joins and then another leaves, while disks are full and nodes crash. All data must arrive.
+description: A node joins and then another leaves, while disks are full or hang and nodes crash. All data must arrive.
 profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner
@@ -33,7 +33,7 @@ timeline:
   - { at: 6s, fault: slow-disk, node: n4, factor: 100, for: 2m }
   - { at: 5s, do: bootstrap, node: n4, retry: 10s }
   - { when: "n4 is NORMAL", do: decommission, node: n1, retry: 10s }
-faults: { mix: [crash, disk-full], until: 2m, pace: { every: 5s, shortest: 500ms, longest: 5s } }
+faults: { mix: [crash, disk-full, hung-disk], until: 2m, pace: { every: 5s, shortest: 500ms, longest: 5s } }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 2h, events: 5M }

@@ -252,6 +252,10 @@ final class Steps {
         }
         var movement = (RangeMovement) plan;
         movement.warnings().forEach(this::say);
+        if (operation.missing(movement.transfers()).size()
+                < movement.transfers().size()) {
+            say("JOINING: keeps what it fetched before. If it was down or cut off since, repair it when it has joined");
+        }
         say("JOINING: Starting to bootstrap...");
         return stream(
                 "Bootstrap",

@@ -49,10 +49,23 @@ public interface NodeDisk {
     void corruptFiles(int files);
 
     /** Every operation takes so many times as long; 1 heals. */
-    void slowDown(double factor);
+    default void slowDown(double factor) {
+        slowDown(factor, Optional.empty());
+    }
+
+    /** The same, of a disk that will be healed after so long: work that is not over by then goes on at the usual speed. */
+    void slowDown(double factor, Optional<Duration> lasting);
 
     /** Nothing that is asked of it ends before so long. */
     void stall(Duration lasting);
+
+    /**
+     * It stops in the middle of its work, when it has created, renamed or deleted a file or synced a directory so many more times.
+     * From then on nothing reaches it and nothing ends, until the next {@link #crash}. A disk of sizes stops at once, for so long.
+     *
+     * @return calls it off
+     */
+    Runnable hang(int changes, Duration lasting);
 
     /** Nothing can be written any more; {@code false} heals. */
     void readOnly(boolean broken);

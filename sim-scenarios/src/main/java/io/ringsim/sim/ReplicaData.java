@@ -221,7 +221,7 @@ final class ReplicaData {
 
     private String lack(NodeId replica, Held held, Attempt write) {
         return replica + " has " + what(held.value()) + " of "
-                + history.keys().get(write.request().key()) + ", and never got "
+                + history.keys().get(write.request().key()) + ", and lacks "
                 + version(write) + ", which client " + write.client() + " wrote through " + write.through() + " at "
                 + seconds(write.ended());
     }

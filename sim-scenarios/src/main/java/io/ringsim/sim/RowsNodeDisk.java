@@ -13,6 +13,7 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.Tracing;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.Storage;
@@ -63,6 +64,8 @@ final class RowsNodeDisk implements NodeDisk {
     private SimulatedDisk disk;
     private DiskQueue queue;
     private long stuckUntil;
+    private double slowdown = 1;
+    private long slowUntil;
     private boolean running;
     private Optional<StorageEngine> engine = Optional.empty();
 
@@ -121,6 +124,7 @@ final class RowsNodeDisk implements NodeDisk {
         disk = disk.crash(chance);
         queue = new DiskQueue(disk, world.clock());
         queue.stuckUntil(stuckUntil);
+        queue.slowDown(slowdown, slowUntil);
         running = false;
         engine = Optional.empty();
     }
@@ -135,7 +139,7 @@ final class RowsNodeDisk implements NodeDisk {
 
     @Override
     public NodeRecord.Stage stage() {
-        return outside(() -> new NodeRecordFile(disk, world.partitioner()).read())
+        return outside(() -> new NodeRecordFile(disk.reached(), world.partitioner()).read())
                 .stage();
     }
 
@@ -151,7 +155,9 @@ final class RowsNodeDisk implements NodeDisk {
 
     @Override
     public Optional<Partition> read(TableId table, Key key) {
-        return ofServed(table, engine -> Optional.of(engine.read(PartitionQuery.all(table, key))));
+        // not by the engine, which would sync the commit log for it
+        return ofServed(
+                table, engine -> Optional.of(engine.table(table).read(PartitionQuery.all(table, key), Tracing.NONE)));
     }
 
     @Override
@@ -304,14 +310,21 @@ final class RowsNodeDisk implements NodeDisk {
     }
 
     @Override
-    public void slowDown(double factor) {
-        disk.faults().slowDown(factor);
+    public void slowDown(double factor, Optional<Duration> lasting) {
+        slowdown = factor;
+        slowUntil = lasting.map(time -> world.clock().nanos() + time.toNanos()).orElse(Long.MAX_VALUE);
+        queue.slowDown(slowdown, slowUntil);
     }
 
     @Override
     public void stall(Duration lasting) {
         stuckUntil = world.clock().nanos() + lasting.toNanos();
         queue.stuckUntil(stuckUntil);
+    }
+
+    @Override
+    public Runnable hang(int changes, Duration lasting) {
+        return disk.faults().hangAfter(changes, chance);
     }
 
     @Override

@@ -106,13 +106,19 @@ final class SizedNodeDisk implements NodeDisk {
     }
 
     @Override
-    public void slowDown(double factor) {
+    public void slowDown(double factor, Optional<Duration> lasting) {
         disk.faults().slowDown(factor);
     }
 
     @Override
     public void stall(Duration lasting) {
         disk.faults().stuckUntil(clock.nanos() + lasting.toNanos());
+    }
+
+    @Override
+    public Runnable hang(int changes, Duration lasting) {
+        stall(lasting);
+        return () -> {};
     }
 
     @Override

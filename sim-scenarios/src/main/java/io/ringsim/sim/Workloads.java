@@ -3,6 +3,7 @@ package io.ringsim.sim;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Replace;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -78,6 +80,7 @@ final class Workloads {
                         ring.design().ring(),
                         requests,
                         this::contacts,
+                        (replica, key, since) -> value(clients, replica, key, since),
                         chance,
                         ring.simulation().now().minus(ring.now()),
                         watcher),
@@ -86,6 +89,21 @@ final class Workloads {
         ring.runUntil(clients::isStarted, Duration.ofNanos(1));
         running.add(clients);
         return clients;
+    }
+
+    private OptionalLong value(RingClients clients, NodeId replica, int key, Duration since) {
+        boolean mayHaveDropped = ring.operations().stream()
+                .anyMatch(operation -> operation.is(Cleanup.class)
+                        && operation.node().equals(replica)
+                        && operation.ended().orElseGet(ring::now).compareTo(since) >= 0);
+        if (mayHaveDropped || !clients.wasThereSince(replica, since)) {
+            return OptionalLong.empty();
+        }
+        var table = clients.table();
+        long now = ring.simulation().clock().instant().getEpochSecond();
+        return ring.node(replica).disk().read(table.table(), table.keys().get(key)).stream()
+                .mapToLong(partition -> table.number(partition, now))
+                .findFirst();
     }
 
     /** The process of a node begins. */

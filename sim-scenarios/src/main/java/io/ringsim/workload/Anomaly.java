@@ -21,7 +21,9 @@ public record Anomaly(Kind kind, Duration at, String key, String sentence, Strin
         /** The coordinator had said that it sent the write to nobody. */
         NOT_SENT,
         /** Fewer replicas answered than the consistency level asks for. */
-        TOO_FEW
+        TOO_FEW,
+        /** A read was answered before one of the replicas that it asked had what it found. */
+        NOT_REPAIRED
     }
 
     /** Whether a fault that the settings do not protect from explains it. */

@@ -4,6 +4,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.workload.Attempt.Found;
 import io.ringsim.workload.Register.Contradiction;
 import io.ringsim.workload.Register.Floor;
+import io.ringsim.workload.WorkloadRequest.Read;
 import io.ringsim.workload.WorkloadRequest.Write;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,6 +61,29 @@ final class Checker {
         var anomaly = register(attempt).read(attempt, found, floor).map(wrong -> anomaly(attempt, found, wrong));
         anomaly.ifPresent(anomalies::add);
         return anomaly;
+    }
+
+    /**
+     * A replica that a read of one key asked, and that lacks what the read has just found. A later read that asks it could go back to
+     * an older value, though few do.
+     */
+    Optional<Anomaly> unrepaired(Attempt read, Disks disks) {
+        if (!(read.request() instanceof Read request && read.result() instanceof Found found)
+                || request.from().isPresent()
+                || found.replicas().size() < 2) {
+            return Optional.empty();
+        }
+        var key = keys.get(request.key());
+        return found.replicas().stream()
+                .filter(replica -> disks.value(replica, request.key(), read.began()).stream()
+                        .anyMatch(held -> register(read).isBehind(held, found.value())))
+                .findFirst()
+                .map(replica -> new Anomaly(
+                        Anomaly.Kind.NOT_REPAIRED,
+                        read.ended(),
+                        key,
+                        Sentences.unrepaired(read, found, key, replica),
+                        ""));
     }
 
     private Anomaly anomaly(Attempt read, Found found, Contradiction wrong) {

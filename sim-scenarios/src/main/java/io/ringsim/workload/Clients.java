@@ -48,6 +48,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             TokenRing ring,
             TableRequests table,
             Supplier<List<Contact>> contacts,
+            Disks disks,
             Randomness chance,
             Duration begin,
             ActorRef<? super Event> watcher) {}
@@ -219,6 +220,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         var attempt = ended.attempt();
         count(attempt.result().isSuccess(), attempt.took());
         checker.ended(attempt).ifPresent(anomaly -> setup.watcher().tell(new Noticed(anomaly)));
+        checker.unrepaired(attempt, setup.disks())
+                .ifPresent(anomaly -> setup.watcher().tell(new Noticed(anomaly)));
         Optional.ofNullable(ended.view())
                 .flatMap(view ->
                         enough.judge(attempt, table.keys().get(attempt.request().key()), view))

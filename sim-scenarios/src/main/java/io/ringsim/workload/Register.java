@@ -174,11 +174,19 @@ final class Register {
                 isFirm ? "" : missing.excuse()));
     }
 
-    /** Nothing may be seen when a deletion that is as new may have been done. */
+    /** Whether a replica with this value is behind one that has the other. */
+    boolean isBehind(long held, long found) {
+        var wanted = written.get(found);
+        var there = written.get(held);
+        return wanted != null && isOlder(there == null ? null : there.version, wanted.version);
+    }
+
     private boolean isMissing(@Nullable Certain floor, @Nullable Version seen) {
-        if (floor == null) {
-            return false;
-        }
-        return seen == null ? deletions.ceiling(floor.version()) == null : seen.compareTo(floor.version()) < 0;
+        return floor != null && isOlder(seen, floor.version());
+    }
+
+    /** Nothing may be seen when a deletion that is as new may have been done. */
+    private boolean isOlder(@Nullable Version seen, Version version) {
+        return seen == null ? deletions.ceiling(version) == null : seen.compareTo(version) < 0;
     }
 }

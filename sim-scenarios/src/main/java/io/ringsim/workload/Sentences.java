@@ -42,6 +42,12 @@ final class Sentences {
                 + (afterwards ? " once the ring has changed, " : ", ") + names(expected);
     }
 
+    static String unrepaired(Attempt read, Found found, String key, NodeId behind) {
+        return client(read) + " read " + key + asked(read) + " and found value " + found.value() + "; "
+                + names(found.replicas()) + " answered. But " + behind + " does not have that value at "
+                + time(read.ended()) + ", and a read repairs those it asks before it answers";
+    }
+
     private static String client(Attempt attempt) {
         return "client " + attempt.client();
     }

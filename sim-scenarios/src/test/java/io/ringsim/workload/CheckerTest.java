@@ -19,6 +19,7 @@ import io.ringsim.workload.Attempt.Unsure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -208,5 +209,22 @@ class CheckerTest {
             {:index 4, :time 3000000000, :type :invoke, :process 1, :f :read, :value [0 nil]}
             {:index 5, :time 4000000000, :type :ok, :process 1, :f :read, :value [0 1], :level :quorum, :node "n3", :replicas ["n1" "n2"]}
             """);
+    }
+
+    @Test
+    void aReadIsNotAnsweredBeforeThoseItAskedHaveWhatItFound() {
+        write(1, UNSURE);
+        write(2, UNSURE);
+        var second = TWO.get(1);
+        var read = begin(2, new WorkloadRequest.Read(9, 0, ConsistencyLevel.QUORUM))
+                .ended(Duration.ofSeconds(9), new Found(2, TWO));
+
+        assertThat(checker.unrepaired(read, (replica, key, since) -> OptionalLong.of(2)))
+                .isEmpty();
+        assertThat(checker.unrepaired(read, (replica, key, since) -> OptionalLong.empty()))
+                .isEmpty();
+        assertThat(checker.unrepaired(read, (replica, key, since) -> OptionalLong.of(replica.equals(second) ? 1 : 2)))
+                .hasValueSatisfying(
+                        anomaly -> assertThat(anomaly.sentence()).contains(second + " does not have that value"));
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.embedded;
 
-import akka.Done;
 import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -126,8 +125,7 @@ public final class EmbeddedRing implements AutoCloseable {
             for (int i = 0; i < nodes; i++) {
                 ring.listening(ring.nodes.get(i), opening.get(i));
             }
-            CompletionStage<Done> formed = ring.ask(RingGuardian.Form::new, PATIENCE);
-            formed.toCompletableFuture().join();
+            ring.await(RingGuardian.Form::new, "that the other nodes are up");
             return ring;
         } catch (IOException | RuntimeException failed) {
             ring.close();
@@ -194,8 +192,14 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private void end(NodeId node) {
         hindrances.end(node);
-        CompletionStage<Done> stopped = ask(replyTo -> new RingGuardian.Stop(node, replyTo), PATIENCE);
-        stopped.toCompletableFuture().join();
+        await(replyTo -> new RingGuardian.Stop(node, replyTo), "that " + node + " is down");
+    }
+
+    private void await(Function<ActorRef<AllKnow.Waited>, RingGuardian.Command> command, String news) {
+        var unaware = ask(command, PATIENCE).toCompletableFuture().join().unaware();
+        if (!unaware.isEmpty()) {
+            throw new IllegalStateException(unaware + " did not hear " + news + "; is the machine overloaded?");
+        }
     }
 
     /** Starts a node that was stopped, at the port it had. One that runs goes on. */

@@ -1,6 +1,5 @@
 package io.ringsim.embedded;
 
-import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Terminated;
@@ -73,12 +72,12 @@ final class RingGuardian extends AbstractBehavior<RingGuardian.Command> {
     record Part(Collection<NodeId> nodes) implements Command {}
 
     /** Ends a node at once, with its door. Answered when the others find it down. */
-    record Stop(NodeId node, ActorRef<? super Done> replyTo) implements Command {}
+    record Stop(NodeId node, ActorRef<AllKnow.Waited> replyTo) implements Command {}
 
     /** Answered when every node that runs has all others in its ring, and finds them up. */
-    record Form(ActorRef<? super Done> replyTo) implements Command {}
+    record Form(ActorRef<AllKnow.Waited> replyTo) implements Command {}
 
-    private record Gone(NodeId node, ActorRef<? super Done> replyTo) implements Command {}
+    private record Gone(NodeId node, ActorRef<AllKnow.Waited> replyTo) implements Command {}
 
     private final RingWiring wiring;
     private final NodeFacts facts;
@@ -156,12 +155,12 @@ final class RingGuardian extends AbstractBehavior<RingGuardian.Command> {
     }
 
     private Behavior<Command> onForm(Form form) {
-        int nodes = running.size();
+        var nodes = List.copyOf(running.keySet());
         getContext()
                 .spawnAnonymous(AllKnow.create(
                         new TreeMap<>(running),
-                        known -> known.view().ring().nodes().size() == nodes
-                                && known.up().size() == nodes - 1,
+                        known -> known.view().ring().nodes().containsAll(nodes)
+                                && known.up().size() == nodes.size() - 1,
                         form.replyTo()));
         return this;
     }
@@ -196,7 +195,7 @@ final class RingGuardian extends AbstractBehavior<RingGuardian.Command> {
         }
         var node = running.remove(stop.node());
         if (node == null) {
-            stop.replyTo().tell(Done.done());
+            stop.replyTo().tell(new AllKnow.Waited(List.of()));
             return this;
         }
         getContext().watchWith(node, new Gone(stop.node(), stop.replyTo()));

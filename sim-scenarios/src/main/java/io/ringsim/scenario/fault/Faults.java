@@ -32,6 +32,7 @@ public final class Faults {
                         CorruptTransfer.KIND,
                         SlowDisk.KIND,
                         StuckDisk.KIND,
+                        HungDisk.KIND,
                         DiskFull.KIND,
                         WrongClock.KIND)
                 .forEach(kind -> KINDS.put(kind.name(), kind));

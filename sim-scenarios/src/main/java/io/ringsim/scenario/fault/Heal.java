@@ -6,7 +6,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultSite;
 import java.util.Optional;
 
-/** Ends every fault that lasts, at once. Crashed nodes stay as they are, and stuck disks go on in their time. */
+/** Ends every fault that lasts, at once. Crashed nodes stay as they are, and stuck and hung disks go on in their time. */
 public record Heal() implements Fault {
     static final String NAME = "heal";
     static final FaultKind KIND = new FaultKind(NAME, Shape.EMPTY, step -> Optional.of(new Heal()), null);
@@ -26,6 +26,6 @@ public record Heal() implements Fault {
 
     @Override
     public void strike(FaultSite site) {
-        site.end(fault -> !(fault instanceof Crash || fault instanceof StuckDisk));
+        site.end(fault -> !(fault instanceof Crash || fault instanceof StuckDisk || fault instanceof HungDisk));
     }
 }

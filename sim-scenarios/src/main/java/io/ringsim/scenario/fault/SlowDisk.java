@@ -120,7 +120,7 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> la
         site.find(this, node).map(SimulatedNode::disk).ifPresent(disk -> {
             var usual = site.disk();
             double factor = Math.max(slowdown(usual.read(), read), slowdown(usual.write(), write));
-            disk.slowDown(factor);
+            disk.slowDown(factor, lasting);
             var detail = String.format(Locale.ROOT, "%s, %.3g times slower", node, factor);
             site.begun(this, detail, lasting, () -> disk.slowDown(1));
         });

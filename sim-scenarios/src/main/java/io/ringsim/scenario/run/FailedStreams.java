@@ -19,7 +19,7 @@ final class FailedStreams {
 
     /** Faults of one node, whose detail begins with its name. */
     private static final Set<String> OF_A_NODE =
-            new TreeSet<>(List.of("crash", "pause", "slow-disk", "stuck-disk", "disk-full"));
+            new TreeSet<>(List.of("crash", "pause", "slow-disk", "stuck-disk", "hung-disk", "disk-full"));
 
     private FailedStreams() {}
 

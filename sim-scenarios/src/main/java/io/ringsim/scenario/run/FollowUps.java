@@ -25,7 +25,7 @@ import java.util.TreeMap;
 final class FollowUps {
     private final SimulatedRing ring;
 
-    /** Nodes that left during a fault, each with its step. All who heard of it may have crashed, or nobody heard. */
+    /** Nodes that left or were removed during a fault, each with its step. All who heard of it may have crashed, or nobody heard. */
     private final SortedMap<NodeId, Step> unheard = new TreeMap<>();
 
     /** A step after which replicas may lack data. A later operation copies such a gap to other nodes. */
@@ -42,14 +42,14 @@ final class FollowUps {
      * @return the repairs of the replicas that it says miss data
      */
     List<Step> ended(RunningOperation operation, Step step, boolean wasCalm) {
-        if (operation.is(Decommission.class) && !wasCalm) {
+        boolean takesOut = operation.is(Decommission.class) || operation.is(RemoveNode.class);
+        if (takesOut && !wasCalm) {
             unheard.put(operation.node(), step);
         }
         var missing = operation.outcome().orElseThrow() instanceof Operation.Completed completed
                 ? completed.missing()
                 : List.<MissingData>of();
-        boolean isUntold =
-                operation.isCutShort() && (operation.is(RemoveNode.class) || operation.is(Decommission.class));
+        boolean isUntold = operation.isCutShort() && takesOut;
         if (isUntold || !missing.isEmpty()) {
             doubtful = Optional.of(step);
         }
@@ -71,7 +71,7 @@ final class FollowUps {
     }
 
     private boolean isStillListed(NodeId node) {
-        if (!ring.node(node).mode().hasLeft()) {
+        if (!ring.node(node).mode().hasLeft() && !wasRemoved(node)) {
             return false;
         }
         var members = ring.look().stream()
@@ -80,6 +80,13 @@ final class FollowUps {
         return !members.isEmpty()
                 && members.stream()
                         .allMatch(state -> state.knowledge().view().ring().isMember(node));
+    }
+
+    private boolean wasRemoved(NodeId node) {
+        return !ring.node(node).isRunning()
+                && ring.operations().stream()
+                        .anyMatch(
+                                each -> each.is(RemoveNode.class) && each.node().equals(node) && each.isCompleted());
     }
 
     /** The repairs of all members, if replicas may lack data; for when the ring changes no more. They are returned once. */

@@ -8,8 +8,6 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Checks at once when a node forgets another. Silence alone never takes a member out of the ring: it has to leave, or an
@@ -19,24 +17,12 @@ import java.util.TreeMap;
 final class ForgottenMembers implements RingListener {
     static final String NAME = "members are not forgotten";
 
-    /** A quarantine lasts two ring delays at most, and news needs another one to spread. */
-    private static final int DELAYS = 3;
-
     private final SimulatedRing ring;
     private final InvariantChecks invariants;
-    private final Duration ringDelay;
-    private final SortedMap<NodeId, Duration> forgottenAt = new TreeMap<>();
 
-    ForgottenMembers(SimulatedRing ring, InvariantChecks invariants, Duration ringDelay) {
+    ForgottenMembers(SimulatedRing ring, InvariantChecks invariants) {
         this.ring = ring;
         this.invariants = invariants;
-        this.ringDelay = ringDelay;
-    }
-
-    /** Whether a peer may still ignore news of the node, as Cassandra does for a while after it forgot a silent joiner. */
-    boolean mayBeInQuarantine(NodeId node) {
-        var at = forgottenAt.get(node);
-        return at != null && ring.now().minus(at).compareTo(ringDelay.multipliedBy(DELAYS)) < 0;
     }
 
     @Override
@@ -45,7 +31,6 @@ final class ForgottenMembers implements RingListener {
     @Override
     public void learnt(Duration now, NodeId node, Membership.Event news) {
         if (news instanceof Membership.EndpointRemoved removed) {
-            forgottenAt.put(removed.node(), now);
             invariants.addAlways(
                     NAME,
                     isMember(removed.node())

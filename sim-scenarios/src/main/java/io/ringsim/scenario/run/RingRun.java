@@ -52,7 +52,7 @@ final class RingRun implements AutoCloseable {
     private final FaultInjector faults;
     private final Settling settling;
     private final Noticing noticing;
-    private final ForgottenMembers forgotten;
+    private final Quarantines quarantines;
     private final List<Step> waiting = new ArrayList<>();
     private final InvariantChecks invariants;
     private final AskedOperations operations;
@@ -74,14 +74,15 @@ final class RingRun implements AutoCloseable {
         this.invariants = new InvariantChecks(ring, log, scenario.expect());
         this.judge = new Judge(scenario, ring, log, clients.map(RunClients::clients), settling, invariants);
         this.noticing = new Noticing(ring, log, faults, scenario.model());
-        this.forgotten = new ForgottenMembers(ring, invariants, scenario.model().ringDelay());
+        this.quarantines = new Quarantines(scenario.model().ringDelay());
 
         var operator = new Operator(ring, start.told(scenario));
         this.operations = new AskedOperations(ring, operator, agenda, log, judge, settling, invariants, faults);
         this.reports = new ProgressReports(ring, log, listener);
         this.summary = new RunSummary(scenario, ring, log, judge, operations, invariants);
         ring.listen(log);
-        ring.listen(forgotten);
+        ring.listen(quarantines);
+        ring.listen(new ForgottenMembers(ring, invariants));
         ring.network().observe(log.sessions());
     }
 
@@ -145,7 +146,7 @@ final class RingRun implements AutoCloseable {
             doWaiting();
             operations.judgeEnded();
             for (var mover : log.takeMovers()) {
-                if (faults.isCalmFor(newsIsFree()) && !forgotten.mayBeInQuarantine(mover)) {
+                if (faults.isCalmFor(newsIsFree()) && !quarantines.mayHold(mover, ring.now())) {
                     invariants.checkAlways(Invariant.pendingRangesAreKnown(mover));
                 }
                 invariants.checkAlways(Invariant.writesReachAllReplicas());

@@ -6,7 +6,7 @@ import { circle, drawBadge, drawCross, write } from './strokes.js';
 /** A node in the ring: how full it is, and how it is. */
 
 const STATES = { JOINING: 'joining', LEAVING: 'leaving', MOVING: 'moving', DRAINED: 'drained', LEFT: 'left' };
-const ILLS = { 'slow-disk': 'slow disk', 'disk-full': 'disk full', 'stuck-disk': 'stuck', pause: 'paused' };
+const ILLS = { 'slow-disk': 'slow disk', 'disk-full': 'disk full', 'stuck-disk': 'stuck', 'hung-disk': 'disk hangs', pause: 'paused' };
 
 export function drawNode(pen, view, ring, node, i, g) {
   const { run, t, side, paint, chosen } = view;

@@ -40,6 +40,7 @@ import io.ringsim.scenario.fault.DiskFull;
 import io.ringsim.scenario.fault.Duplicate;
 import io.ringsim.scenario.fault.Heal;
 import io.ringsim.scenario.fault.Hold;
+import io.ringsim.scenario.fault.HungDisk;
 import io.ringsim.scenario.fault.Links;
 import io.ringsim.scenario.fault.Loss;
 import io.ringsim.scenario.fault.NetworkPartition;
@@ -251,7 +252,7 @@ final class AnyScenario {
     private Step.Action action(RingSpec ring) {
         NodeId node = random.pick(nodes);
         Optional<Duration> lasting = random.chance(0.5) ? Optional.of(time()) : Optional.empty();
-        return switch (random.nextInt(19)) {
+        return switch (random.nextInt(20)) {
             case 0 -> bootstrap(ring);
             case 1, 10 -> asked(ring, random.pick(RequestForms.ALL), node);
             case 2 -> new Crash(node, lasting);
@@ -267,6 +268,7 @@ final class AnyScenario {
             case 15 -> new Duplicate(links(), random.nextDouble(), lasting);
             case 16 -> new CorruptMessage(links(), random.nextDouble(), lasting);
             case 17 -> new StuckDisk(node, time());
+            case 19 -> new HungDisk(node, random.nextInt(50), time());
             case 18 -> new WrongClock(node, random.chance(0.5) ? time() : time().negated(), lasting);
             case 8 -> nodes.size() < 2 ? new Heal() : new NetworkPartition(some(), lasting);
             default -> nodes.size() < 2 ? new Heal() : new Hold(some(), lasting);

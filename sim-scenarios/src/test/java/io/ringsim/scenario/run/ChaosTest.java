@@ -124,6 +124,7 @@ class ChaosTest {
                         "disk-full",
                         "duplicate",
                         "hold",
+                        "hung-disk",
                         "loss",
                         "partition",
                         "pause",

@@ -10,6 +10,8 @@ public final class DiskQueue {
     private final BusyTime busy = new BusyTime();
     private long kept;
     private long freeAt;
+    private double slowdown = 1;
+    private long slowUntil;
 
     public DiskQueue(SimulatedDisk disk, Clock clock) {
         this.disk = disk;
@@ -19,6 +21,16 @@ public final class DiskQueue {
     /** Nothing ends before this moment of the clock. */
     public void stuckUntil(long nanos) {
         freeAt = Math.max(freeAt, nanos);
+    }
+
+    /**
+     * The disk takes so many times as long until this moment of the clock. Work that is not over by then goes on at the usual speed.
+     *
+     * @param factor 1 heals
+     */
+    public void slowDown(double factor, long untilNanos) {
+        slowdown = factor;
+        slowUntil = untilNanos;
     }
 
     /** Nanoseconds from now until what was done since the last call is over; {@link Long#MAX_VALUE} if it never is. */
@@ -33,9 +45,14 @@ public final class DiskQueue {
             return 0;
         }
         long now = clock.nanos();
-        freeAt = Math.max(now, freeAt) + cost;
+        freeAt = endOf(Math.max(now, freeAt), cost);
         busy.add(now, freeAt);
         return freeAt - now;
+    }
+
+    private long endOf(long begin, long cost) {
+        double doneSlowly = Math.min(cost, Math.max(0, slowUntil - begin) / slowdown);
+        return begin + cost + (long) (doneSlowly * (slowdown - 1));
     }
 
     /** Nanoseconds in which there was something to do, also while it was stuck. */

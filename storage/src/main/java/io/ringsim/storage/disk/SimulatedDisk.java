@@ -7,6 +7,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A disk in memory on which everything can go wrong that goes wrong with disks, and the same again from the same seed.
@@ -21,6 +22,9 @@ public final class SimulatedDisk implements Disk {
     private final SimulatedDiskSettings settings;
     private final SimulatedFaults faults;
     private final FileNames names;
+    /** What is left of a disk that hangs. */
+    private Optional<FileNames> hung = Optional.empty();
+
     private boolean down;
     private boolean locked;
     private long operations;
@@ -57,9 +61,9 @@ public final class SimulatedDisk implements Disk {
         return operations;
     }
 
-    /** Nanoseconds that the operations since the last call took; {@link Long#MAX_VALUE} if one never ends. */
+    /** Nanoseconds that the operations since the last call took; {@link Long#MAX_VALUE} if one never ends, or it hangs. */
     public long takeCost() {
-        long taken = cost;
+        long taken = hung.isPresent() ? Long.MAX_VALUE : cost;
         cost = 0;
         return taken;
     }
@@ -71,7 +75,13 @@ public final class SimulatedDisk implements Disk {
     public SimulatedDisk crash(Randomness chance) {
         down = true;
         faults.powerIsBack();
-        return new SimulatedDisk(settings, faults, names.afterCrash(chance));
+        return new SimulatedDisk(settings, faults, hung.orElseGet(() -> names.afterCrash(chance)));
+    }
+
+    /** What has reached it, to be read only: itself, unless it hangs. */
+    public SimulatedDisk reached() {
+        return hung.map(left -> new SimulatedDisk(settings, new SimulatedFaults(), left))
+                .orElse(this);
     }
 
     /**
@@ -109,6 +119,7 @@ public final class SimulatedDisk implements Disk {
             throw new NoSpaceLeft(path);
         }
         var file = names.create(path);
+        faults.namesChanged();
         end(path);
         return new SimulatedFile(path, this, file, true);
     }
@@ -162,6 +173,7 @@ public final class SimulatedDisk implements Disk {
             throw new NoSuchFileException(from, to, "no such directory, or it is one");
         }
         names.rename(from, to, file);
+        faults.namesChanged();
         end(from);
     }
 
@@ -175,6 +187,7 @@ public final class SimulatedDisk implements Disk {
             names.deleteDirectory(path);
         }
         names.find(path).ifPresent(file -> names.delete(path, file));
+        faults.namesChanged();
         end(path);
     }
 
@@ -186,6 +199,7 @@ public final class SimulatedDisk implements Disk {
         }
         if (beginForce(directory)) {
             names.sync(directory);
+            faults.namesChanged();
         }
     }
 
@@ -212,6 +226,9 @@ public final class SimulatedDisk implements Disk {
         DiskPath.checked(path);
         checkUp(path);
         operations++;
+        if (hung.isEmpty()) {
+            hung = faults.takeHang().map(names::afterCrash);
+        }
         charge((double) settings.nanosPerOperation());
     }
 

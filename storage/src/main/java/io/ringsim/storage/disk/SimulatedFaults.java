@@ -11,6 +11,8 @@ public final class SimulatedFaults {
     private static final long NEVER = Long.MAX_VALUE;
 
     private Optional<Randomness> shortReads = Optional.empty();
+    private Optional<Randomness> hang = Optional.empty();
+    private int changesLeft;
     private long powerLossAt = NEVER;
     private long noSpaceFrom = NEVER;
     private boolean lyingForces;
@@ -27,6 +29,19 @@ public final class SimulatedFaults {
     /** The power goes at that operation, which may be half done; see {@link SimulatedDisk#crash}. */
     public void failAt(long operation) {
         powerLossAt = operation;
+    }
+
+    /**
+     * The disk hangs once it has created, renamed or deleted a file or synced a directory so many more times, also after a crash.
+     * Nothing that it does from then on ends or outlasts the next crash. Whoever uses it sees no error.
+     *
+     * @param chance decides what is left of what was not safe by then
+     * @return calls it off, unless it hangs already
+     */
+    public Runnable hangAfter(int changes, Randomness chance) {
+        hang = Optional.of(chance);
+        changesLeft = changes;
+        return () -> hang = Optional.empty();
     }
 
     /** The disk is full for all operations from that one on. */
@@ -69,6 +84,20 @@ public final class SimulatedFaults {
 
     boolean isDownAt(long operation) {
         return operation >= powerLossAt;
+    }
+
+    void namesChanged() {
+        changesLeft = Math.max(0, changesLeft - 1);
+    }
+
+    /** The chance of a hang that is due; it is returned once. */
+    Optional<Randomness> takeHang() {
+        if (changesLeft > 0) {
+            return Optional.empty();
+        }
+        var due = hang;
+        hang = Optional.empty();
+        return due;
     }
 
     boolean isFullAt(long operation) {

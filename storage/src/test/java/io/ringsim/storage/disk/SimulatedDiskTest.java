@@ -264,6 +264,25 @@ class SimulatedDiskTest {
         assertThat(measured.operations()).isEqualTo(5);
     }
 
+    @Test
+    void thatHangsEndsNothingAndKeepsOnlyWhatWasSafeBefore() throws IOException {
+        var hanging = SimulatedDisk.empty();
+        hanging.faults().hangAfter(2, Randomness.of(1));
+        for (var path : List.of("before", "after")) {
+            assertThat(hanging.takeCost()).isLessThan(Long.MAX_VALUE);
+            try (var file = hanging.create(path)) {
+                file.force(true);
+            }
+            hanging.syncDirectory("");
+        }
+
+        assertThat(hanging.takeCost()).isEqualTo(Long.MAX_VALUE);
+        assertThat(hanging.reached().list("")).containsExactly("before");
+        var reset = hanging.crash(Randomness.of(1));
+        assertThat(reset.list("")).containsExactly("before");
+        assertThat(reset.takeCost()).isLessThan(Long.MAX_VALUE);
+    }
+
     private static byte[] filled(int size, int value) {
         var bytes = new byte[size];
         Arrays.fill(bytes, (byte) value);
