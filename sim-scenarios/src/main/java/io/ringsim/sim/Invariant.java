@@ -83,14 +83,13 @@ public interface Invariant {
      * and does not hold after disks were full or corrupt, or lost what was acknowledged.
      *
      * @param isSinceEver whether new replicas have it too: when no fault came before the last of them
-     * @param areHintsHandedOver whether no message of a node that leaves is lost: then others bring what it would have brought
+     * @param hasOnlyCrashes whether no message is lost and no disk is late: then hints outlast a restart and a decommission
      */
-    static Invariant replicasGetEveryWrite(RingClients clients, boolean isSinceEver, boolean areHintsHandedOver) {
+    static Invariant replicasGetEveryWrite(RingClients clients, boolean isSinceEver, boolean hasOnlyCrashes) {
         return of(
                 "every replica gets every write",
                 ring -> truth(ring)
-                        .map(view ->
-                                new ReplicaData(ring, clients).missed(view.ring(), isSinceEver, areHintsHandedOver))
+                        .map(view -> new ReplicaData(ring, clients).missed(view.ring(), isSinceEver, hasOnlyCrashes))
                         .orElseGet(Invariant::nobody));
     }
 
@@ -291,13 +290,23 @@ public interface Invariant {
                                 ? " is a member though its " + last.get().name() + " failed"
                                 : " joined but is no member"));
             }
-            boolean left = last.get().isCompleted() || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
+            boolean left =
+                    isCompletedMeanwhile(ring, last.get()) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
             boolean isOpen = !left && last.get().leadsTo(Status.REMOVED) && isCutShort(ring, node);
             if (leaves && !isOpen && member == left) {
                 wrong.add(node + (member ? " is a member though it left" : " is no member though it failed to leave"));
             }
         }
         return wrong;
+    }
+
+    /** Whether it completed, or the same operation that ran beside it: of two removals of a node one fails. */
+    private static boolean isCompletedMeanwhile(SimulatedRing ring, RunningOperation operation) {
+        return ring.operations().stream()
+                .filter(each ->
+                        each.node().equals(operation.node()) && each.name().equals(operation.name()))
+                .anyMatch(
+                        each -> each.isCompleted() && each.ended().orElseThrow().compareTo(operation.started()) >= 0);
     }
 
     /** Whether a removal of the node ended with its coordinator, which may have announced the end just before. */

@@ -1,6 +1,7 @@
 package io.ringsim.sim;
 
 import io.ringsim.coordinator.ConsistencyLevel;
+import io.ringsim.node.Mode;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Replace;
@@ -33,6 +34,9 @@ import java.util.function.Predicate;
  * with it every write that was lost on its way, on the disk, or in a merge. Writes leave marks, so a later write hides none.
  */
 final class ReplicaData {
+    /** A hint is stored when the write's time is over. */
+    private static final Duration HINTING = Duration.ofSeconds(5);
+
     /** A key on the disk of one node. */
     private record Place(NodeId replica, int key) {}
 
@@ -74,19 +78,33 @@ final class ReplicaData {
      * wrote must have known the replica: one that forgot a silent joiner does not listen to news of it for a while.
      *
      * @param isSinceEver whether new replicas have it too: when those they copied lacked nothing
-     * @param areHintsHandedOver whether no message of a node that leaves is lost
+     * @param hasOnlyCrashes whether no message is lost and no disk is late: then hints outlast a restart and a decommission
      */
-    List<String> missed(TokenRing members, boolean isSinceEver, boolean areHintsHandedOver) {
+    List<String> missed(TokenRing members, boolean isSinceEver, boolean hasOnlyCrashes) {
         var changed = isSinceEver ? Duration.ZERO : lastChange(any -> true);
-        var lost = areHintsHandedOver ? lastChange(any -> !any.is(Decommission.class)) : changed;
+        var lost = hasOnlyCrashes ? lastChange(any -> !any.is(Decommission.class)) : changed;
         return lacking(members, (write, replica) -> {
             boolean isKnown = isSinceEver || write.began().compareTo(clients.knowsTheRingSince(write.through())) > 0;
             boolean isMeant = (isKnown && write.began().compareTo(changed) > 0)
                     || (write.knew(replica) && write.began().compareTo(lost) > 0);
-            return isMeant && clients.wasThereSince(write.through(), write.began()) && wasSentOrCopied(write, replica)
+            boolean isHinted =
+                    clients.wasThereSince(write.through(), write.began()) || (hasOnlyCrashes && isHintOnDisk(write));
+            return isMeant && isHinted && wasSentOrCopied(write, replica)
                     ? Optional.of(write.replicas() + " acknowledged it")
                     : Optional.empty();
         });
+    }
+
+    /** Whether the node that wrote had the time to store a hint, and is a member with the same disk now. */
+    private boolean isHintOnDisk(Attempt write) {
+        var node = ring.node(write.through());
+        return clients.wasThere(node.id(), write.began(), write.ended().plus(HINTING))
+                && node.isRunning()
+                && node.mode() == Mode.NORMAL
+                && write.began()
+                                .compareTo(lastChange(any ->
+                                        any.is(Replace.class) && any.node().equals(node.id())))
+                        > 0;
     }
 
     /**

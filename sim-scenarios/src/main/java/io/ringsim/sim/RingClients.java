@@ -110,6 +110,12 @@ public final class RingClients {
                 .noneMatch(gap -> gap.until().compareTo(moment) >= 0);
     }
 
+    /** Whether the node could answer all the time between these moments. */
+    boolean wasThere(NodeId node, Duration from, Duration until) {
+        return gaps.getOrDefault(node, List.of()).stream()
+                .noneMatch(gap -> gap.until().compareTo(from) >= 0 && gap.from().compareTo(until) <= 0);
+    }
+
     /** Since when the node knows the members that there are. */
     Duration knowsTheRingSince(NodeId node) {
         return learnt.getOrDefault(node, Duration.ZERO);

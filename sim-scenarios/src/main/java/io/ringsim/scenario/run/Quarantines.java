@@ -3,26 +3,47 @@ package io.ringsim.scenario.run;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.sim.RingListener;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.NodeRecord;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The nodes whose news a peer may ignore, as Cassandra does for a while after it forgot a silent joiner. */
+/** The nodes whose news a peer may ignore, as Cassandra does for a while after it forgot a silent node that is no member. */
 final class Quarantines implements RingListener {
-    /** A quarantine lasts two ring delays at most, and news needs another one to spread. */
-    private static final int DELAYS = 3;
-
+    private final SimulatedRing ring;
+    private final RunLog log;
     private final Duration longest;
     private final SortedMap<NodeId, Duration> forgottenAt = new TreeMap<>();
 
-    Quarantines(Duration ringDelay) {
-        this.longest = ringDelay.multipliedBy(DELAYS);
+    /**
+     * Those of one run.
+     *
+     * @param longest a quarantine, and the time that news needs to spread after it
+     */
+    Quarantines(SimulatedRing ring, RunLog log, Duration longest) {
+        this.ring = ring;
+        this.log = log;
+        this.longest = longest;
     }
 
-    boolean mayHold(NodeId node, Duration now) {
+    boolean mayHold(NodeId node) {
         var at = forgottenAt.get(node);
-        return at != null && now.minus(at).compareTo(longest) < 0;
+        return (at != null && isRecent(at)) || wasDownBeforeItJoined(node);
+    }
+
+    /** No event tells that a peer forgot a node which had not announced any status yet. */
+    private boolean wasDownBeforeItJoined(NodeId node) {
+        return ring.node(node).disk().stage() != NodeRecord.Stage.COMPLETED
+                && log.faults().stream()
+                        .filter(fault ->
+                                fault.fault().equals("crash") && fault.detail().equals(node.value()))
+                        .anyMatch(fault -> isRecent(fault.ended()));
+    }
+
+    private boolean isRecent(Duration moment) {
+        return ring.now().minus(moment).compareTo(longest) < 0;
     }
 
     @Override

@@ -74,7 +74,9 @@ final class RingRun implements AutoCloseable {
         this.invariants = new InvariantChecks(ring, log, scenario.expect());
         this.judge = new Judge(scenario, ring, log, clients.map(RunClients::clients), settling, invariants);
         this.noticing = new Noticing(ring, log, faults, scenario.model());
-        this.quarantines = new Quarantines(scenario.model().ringDelay());
+        var quarantine = start.settings().gossip().timeouts().quarantine();
+        this.quarantines =
+                new Quarantines(ring, log, quarantine.plus(scenario.model().ringDelay()));
 
         var operator = new Operator(ring, start.told(scenario));
         this.operations = new AskedOperations(ring, operator, agenda, log, judge, settling, invariants, faults);
@@ -146,7 +148,7 @@ final class RingRun implements AutoCloseable {
             doWaiting();
             operations.judgeEnded();
             for (var mover : log.takeMovers()) {
-                if (faults.isCalmFor(newsIsFree()) && !quarantines.mayHold(mover, ring.now())) {
+                if (faults.isCalmFor(newsIsFree()) && !quarantines.mayHold(mover)) {
                     invariants.checkAlways(Invariant.pendingRangesAreKnown(mover));
                 }
                 invariants.checkAlways(Invariant.writesReachAllReplicas());

@@ -3,6 +3,7 @@ package io.ringsim.scenario.run;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedRing;
 
 /** Checks the stream sessions of a run that is over. */
@@ -17,18 +18,18 @@ record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, Invariant
         invariants.add(
                 SilentPeers.NAME, SilentPeers.tooLong(sessions.silences(), log.faults(), settings.socketTimeout()));
         invariants.add(SendingRates.NAME, SendingRates.tooFast(sessions.ended(), settings.throughput()));
-        if (ScenarioRing.isStrict(scenario.profile(), scenario.model()) && isOneUndisturbedBootstrap()) {
+        if (ScenarioRing.isStrict(scenario.profile(), scenario.model()) && isOneBootstrap()) {
             checkSources(ring.operations().get(0).node());
         }
     }
 
-    /** Only then is the ring known from which the joiner chose its sources. */
-    private boolean isOneUndisturbedBootstrap() {
+    /** Only then is the ring known from which the joiner chose its sources. It may have taken several attempts. */
+    private boolean isOneBootstrap() {
         var operations = ring.operations();
-        return log.faults().isEmpty()
-                && operations.size() == 1
-                && operations.get(0).is(Bootstrap.class)
-                && operations.get(0).isCompleted();
+        return operations.stream().anyMatch(RunningOperation::isCompleted)
+                && operations.stream()
+                        .allMatch(each -> each.is(Bootstrap.class)
+                                && each.node().equals(operations.get(0).node()));
     }
 
     private void checkSources(NodeId joiner) {

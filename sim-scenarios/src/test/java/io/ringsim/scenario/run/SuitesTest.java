@@ -49,6 +49,9 @@ class SuitesTest {
         "hints, 2", // a node that left kept the hints of writes that were under way
         "one-replica, 1",
         "read-repair, 1",
+        "corrupt-rows, 1",
+        "abandoned, 1",
+        "long-absence, 1",
         "queues, 1",
         "upkeep, 42",
         "disks, 10", // a reader saw a write that the commit log had refused, and a crash took it back
@@ -171,6 +174,8 @@ class SuitesTest {
         "storms/disks, 1",
         "storms/gossip, 6", // a node that had stood still forgot a joiner, and ignored its news
         "storms/gossip, 17", // a sender's peer was silent while content still left
+        "storms/gossip, 11", // a node was removed twice at the same time
+        "storms/hints, 63", // a peer forgot a joiner that had crashed before it announced itself
         "storms/quorums, 1",
         "storms/repairs, 1",
         "storms/streams, 212", // a join went on after all nodes had crashed

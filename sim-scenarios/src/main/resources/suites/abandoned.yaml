@@ -1,0 +1,45 @@
+# Nobody asks again here. What an operation has announced must be gone from every node, or the last join is refused.
+ringsim: 1
+name: abandoned
+description: A decommission, a move, a join and a removal are begun and never finished. Then a node joins.
+profile: "2.1"
+ring:
+  partitioner: Murmur3Partitioner
+  datacenters:
+    dc1: { nodes: 4, num_tokens: 1, tokens: even }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 2 }
+    tables:
+      orders: { rows: 60, row: 100B }
+model:
+  ring_delay: 10s
+  commitlog_sync: batch
+  stream_throughput_outbound: 256B/s
+  streaming_socket_timeout: 15s
+workload:
+  clients: 2
+  rate: 2/s
+  mix: { writes: 60%, deletes: 10% }
+  keys: { count: 20, spread: on-tokens }
+  value: 30B
+  for: 6m
+timeline:
+  - { at: 5s, do: decommission, node: n1 }
+  - { when: "n1 streams", fault: crash, node: n1, restart_after: 2s }
+  - { at: 45s, do: move, node: n2, token: -1000000000000000000 }
+  - { at: 54s, fault: crash, node: n2, restart_after: 2s }
+  - { at: 90s, do: bootstrap, node: n5 }
+  - { when: "n5 streams", fault: crash, node: n5 }
+  # n3 is only cut off, and is back before its removal is announced.
+  - { at: 180s, fault: partition, between: [n3, [n1, n2, n4]], for: 41s }
+  - { at: 220s, do: remove, node: n3 }
+  - { at: 280s, do: bootstrap, node: n6 }
+expect:
+  - { operation: decommission n1, outcome: failed }
+  - { operation: move n2, outcome: failed }
+  - { operation: bootstrap n5, outcome: failed }
+  - { operation: remove n3, outcome: failed }
+  - { operation: bootstrap n6, outcome: completed }
+  - { acknowledged_writes_lost: 0 }
+limits: { virtual: 1h, events: 5M }

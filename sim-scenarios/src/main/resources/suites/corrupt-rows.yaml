@@ -1,0 +1,29 @@
+# A replica that finds its file corrupt refuses to read, and the next one is asked.
+ringsim: 1
+name: corrupt-rows
+description: Bits flip in the files of one replica while clients read. Nobody may read a value that nobody wrote.
+profile: "2.1"
+ring:
+  partitioner: Murmur3Partitioner
+  datacenters:
+    dc1: { nodes: 3, num_tokens: 1, tokens: even }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 3 }
+    tables:
+      orders: { rows: 60, row: 100B }
+model:
+  commitlog_sync: batch
+  storage: { memtable: 4KiB, commitlog_segment: 16KiB, min_threshold: 4 }
+workload:
+  clients: 4
+  rate: 20/s
+  mix: { writes: 15%, deletes: 2%, scans: 20% }
+  keys: { count: 40 }
+  value: 300B
+  for: 1m
+timeline:
+  - { at: 30s, fault: corrupt-file, node: n1, files: 10 }
+expect:
+  - { acknowledged_writes_lost: 0 }
+limits: { virtual: 1h, events: 5M }

@@ -1,0 +1,34 @@
+# Reads repair little here, and nothing but crashes goes wrong. So hints must bring every write to every replica.
+ringsim: 1
+name: storm-hints
+description: Nodes crash again and again, also those that keep hints for others, while a node joins.
+profile: "2.1"
+ring:
+  partitioner: Murmur3Partitioner
+  datacenters:
+    dc1: { nodes: 4, num_tokens: 2 }
+keyspaces:
+  shop:
+    replication: { class: SimpleStrategy, replication_factor: 3 }
+    tables:
+      orders: { rows: 60, row: 100B }
+model:
+  ring_delay: 15s
+  commitlog_sync: batch
+  read_repair_chance: 0%
+  storage: drawn
+  streaming_socket_timeout: 15s
+workload:
+  clients: 3
+  rate: 4/s
+  mix: { writes: 90%, deletes: 10% }
+  keys: { count: 60 }
+  consistency: ONE
+  value: 20B
+  for: 100s
+timeline: []
+operations: { mix: [bootstrap], from: 1s, until: 10s }
+faults: { mix: [crash], until: 3m, pace: { every: 12s, shortest: 2s, longest: 1m } }
+expect:
+  - { settles_within: 10m }
+limits: { virtual: 2h, events: 5M }
