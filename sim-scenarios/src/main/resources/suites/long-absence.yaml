@@ -1,7 +1,7 @@
 # Gossip has to remember who left until the last node has heard it.
 ringsim: 1
 name: long-absence
-description: One node is down for an hour and one is cut off, while others leave and join. The one that is cut off is removed. Then both are back.
+description: One node is down for an hour while another leaves. A third is cut off and is removed. Then it is back.
 profile: "2.1"
 ring:
   partitioner: Murmur3Partitioner

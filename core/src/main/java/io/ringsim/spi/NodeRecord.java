@@ -6,6 +6,7 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.schema.Schema;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state that a node keeps on disk across restarts (Cassandra's system tables local, peers and available_ranges).
@@ -62,6 +63,17 @@ public record NodeRecord(
     /** Whether the node was a member when it last ran, and has the data of one. */
     public boolean isMember() {
         return stage == Stage.COMPLETED;
+    }
+
+    /**
+     * Why the node must not answer for any range: it has started, and has not joined yet. Its peers may still take it for the member
+     * of that name whose disk was lost. Cassandra refuses reads while it bootstraps.
+     */
+    public Optional<String> whyNoReplica() {
+        boolean hasNotJoined = stage == Stage.NEEDS_BOOTSTRAP || stage == Stage.IN_PROGRESS;
+        return generation > 0 && hasNotJoined
+                ? Optional.of("the node has not joined the ring yet, and lacks its data")
+                : Optional.empty();
     }
 
     public NodeRecord with(Stage next) {

@@ -20,15 +20,17 @@ final class ScenarioFiles {
     /** The scenario of a file, of a shipped suite, or of standard input where the name is {@code -}. */
     static Scenario read(String name, List<String> overrides, Problems problems, Shell shell) {
         Path file = Path.of(name);
-        if (!name.equals("-") && !Files.exists(file)) {
-            Optional<Source> suite = Suites.source(bare(name));
-            if (suite.isPresent()) {
-                return ScenarioReader.read(suite.get(), Path.of("."), overrides, problems);
-            }
-            if (!name.contains(".") && !bare(name).contains("/")) {
-                throw BadInput.in(
-                        name, "there is no such file and no such suite", Suggestion.remedy(bare(name), Suites.names()));
-            }
+        Optional<Source> suite = Suites.source(bare(name));
+        // a directory of that name may hold the runs of the suite
+        if (suite.isPresent() && (!Files.exists(file) || Files.isDirectory(file))) {
+            return ScenarioReader.read(suite.get(), Path.of("."), overrides, problems);
+        }
+        if (!name.equals("-")
+                && !Files.exists(file)
+                && !name.contains(".")
+                && !bare(name).contains("/")) {
+            throw BadInput.in(
+                    name, "there is no such file and no such suite", Suggestion.remedy(bare(name), Suites.names()));
         }
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("."));
         return ScenarioReader.read(shell.read(name), folder, overrides, problems);

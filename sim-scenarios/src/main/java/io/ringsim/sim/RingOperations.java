@@ -9,13 +9,18 @@ import io.ringsim.operation.Operation.Streaming;
 import io.ringsim.operation.Request;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The operations that nodes of a simulated ring were asked for, each followed to its outcome. */
 final class RingOperations {
     private final SimulatedRing ring;
     private final Questions questions;
     private final List<RunningOperation> all = new ArrayList<>();
+    /** Those without an outcome, and whom each was asked of. A node that starts may have been asked for several. */
+    private final Map<RunningOperation, SimulatedNode> open = new LinkedHashMap<>();
+
     private int ended;
 
     RingOperations(SimulatedRing ring, Questions questions) {
@@ -39,6 +44,7 @@ final class RingOperations {
             node.operating(operation);
         }
         all.add(operation);
+        open.put(operation, node);
         questions.ask(
                 Outcome.class,
                 replyTo -> process.tell(new Node.Operate(request, replyTo)),
@@ -46,17 +52,20 @@ final class RingOperations {
         return operation;
     }
 
-    /** The node's process is gone, and its operation with it. */
+    /** The node's process is gone, and its operations with it. */
     void gone(SimulatedNode node, String how) {
-        node.operation().filter(operation -> !operation.isDone()).ifPresent(operation -> {
-            operation.cutShort();
-            end(operation, new Failed(node + " " + how, List.of()));
-        });
+        for (var operation : List.copyOf(open.keySet())) {
+            if (node.equals(open.get(operation))) {
+                operation.cutShort();
+                end(operation, new Failed(node + " " + how, List.of()));
+            }
+        }
     }
 
     private void end(RunningOperation operation, Outcome outcome) {
         if (!operation.isDone()) {
             operation.end(outcome, ring.now());
+            open.remove(operation);
             ended++;
         }
     }

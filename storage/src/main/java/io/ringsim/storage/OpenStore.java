@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.TableId;
 import io.ringsim.spi.Housekeeping;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
@@ -59,7 +60,7 @@ final class OpenStore {
         this.records = records;
         this.engine = engine;
         this.record = record;
-        this.streams = new OpenStreams(context, engine, io);
+        this.streams = new OpenStreams(context, engine, io, () -> this.record);
     }
 
     Behavior<LocalStore.Command> behavior() {
@@ -89,7 +90,18 @@ final class OpenStore {
         return Behaviors.same();
     }
 
+    /** Answers that rows of the ring are not read here yet, if that is so. */
+    private boolean refuses(TableId table, ActorRef<? super LocalStore.Refused> replyTo) {
+        var why = record.whyNoReplica()
+                .filter(any -> LocalStore.OWN.stream().noneMatch(own -> own.id().equals(table)));
+        why.ifPresent(reason -> replyTo.tell(new LocalStore.Refused(reason)));
+        return why.isPresent();
+    }
+
     private Behavior<LocalStore.Command> onRead(LocalStore.Read read) {
+        if (refuses(read.query().table(), read.replyTo())) {
+            return Behaviors.same();
+        }
         io.run(
                 Io.Lane.READ,
                 () -> engine.read(read.query(), read.tracing()),
@@ -98,6 +110,9 @@ final class OpenStore {
     }
 
     private Behavior<LocalStore.Command> onReadRange(LocalStore.ReadRange read) {
+        if (refuses(read.query().table(), read.replyTo())) {
+            return Behaviors.same();
+        }
         io.run(
                 Io.Lane.READ,
                 () -> engine.read(read.query()),

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.spi.Housekeeping;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.StorageEngine;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** The verbs of an open store that a streamer needs: files are selected and read, or received and made part of their tables. */
 final class OpenStreams implements Closeable {
@@ -34,12 +36,18 @@ final class OpenStreams implements Closeable {
     private final ActorContext<LocalStore.Command> context;
     private final ExecutorIo io;
     private final StorageEngine engine;
+    private final Supplier<NodeRecord> record;
     private final OutgoingFiles outgoing = new OutgoingFiles();
     private final IncomingFiles incoming;
     /** Selections that were asked for and are not there yet. */
     private final TreeSet<String> choosing = new TreeSet<>();
 
-    OpenStreams(ActorContext<LocalStore.Command> context, StorageEngine engine, ExecutorIo io) {
+    OpenStreams(
+            ActorContext<LocalStore.Command> context,
+            StorageEngine engine,
+            ExecutorIo io,
+            Supplier<NodeRecord> record) {
+        this.record = record;
         this.context = context;
         this.io = io;
         this.engine = engine;
@@ -71,6 +79,11 @@ final class OpenStreams implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onSelect(StreamStore.Select select) {
+        var refusal = select.refusalBy(record.get());
+        if (refusal.isPresent()) {
+            select.replyTo().tell(refusal.get());
+            return Behaviors.same();
+        }
         choosing.add(select.selection());
         engine.tables().flush(keyspaces(select), FlushReason.STREAMING, new Io.Outcome<Long>() {
             @Override

@@ -6,7 +6,9 @@ import io.ringsim.data.TableId;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.NodeRecord;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The messages by which streaming uses a node's store, beyond those of {@link LocalStore}.
@@ -40,6 +42,11 @@ public interface StreamStore {
             implements Command {
         public Select {
             requests = List.copyOf(requests);
+        }
+
+        /** The answer of a node that has no data to give yet. */
+        public Optional<IoFailed> refusalBy(NodeRecord node) {
+            return requests.isEmpty() ? Optional.empty() : node.whyNoReplica().map(IoFailed::new);
         }
     }
 

@@ -6,6 +6,7 @@ import static io.ringsim.storage.StoreWorld.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.data.PartitionQuery;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
@@ -143,6 +144,23 @@ class StorageTest {
 
         assertThat(world.ask(again, LocalStore.Recall::new)).isEqualTo(record);
         assertThat(world.count(again, 0, ROWS)).isEqualTo(ROWS);
+    }
+
+    @Test
+    void aNodeThatHasNotJoinedTakesWritesAndGivesNoRowsAndNoFiles() {
+        var joining = NodeRecord.NEW.startedAt(Instant.EPOCH).with(NodeRecord.Stage.IN_PROGRESS);
+        var ranges = List.of(new KeyspaceRanges("shop", List.of(new TokenRange(key(3).token(), key(4).token()))));
+        var store = world.rows(disk, PERIODIC);
+        store.tell(new LocalStore.Remember(joining));
+        world.apply(store, 0, ROWS);
+
+        assertThat(world.ask(store, replyTo -> new LocalStore.Read(PartitionQuery.all(TABLE, key(1)), replyTo)))
+                .isInstanceOf(LocalStore.Refused.class);
+        assertThat(world.ask(store, replyTo -> new StreamStore.Select("s", ranges, replyTo)))
+                .isEqualTo(new StreamStore.IoFailed("the node has not joined the ring yet, and lacks its data"));
+
+        store.tell(new LocalStore.Remember(joining.with(NodeRecord.Stage.COMPLETED)));
+        assertThat(world.count(store, 0, ROWS)).isEqualTo(ROWS);
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -37,6 +38,15 @@ class StartSpeedTest {
         }
     }
 
+    /** By default a JVM sizes its heap by the machine, whatever it needs. Gradle gives tests this limit. */
+    @Test
+    void aRingAnswersInAHeapOf512Megabytes() throws IOException, InterruptedException {
+        for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
+            System.out.print("with -Xmx512m: ");
+            printFigures(start(Start.class, String.valueOf(System.currentTimeMillis()), "-Xmx512m"));
+        }
+    }
+
     /** As a server is measured: its clients are in another process. */
     @Test
     void aRingServesADriverInAnotherJvm() throws IOException, InterruptedException {
@@ -52,13 +62,16 @@ class StartSpeedTest {
         }
     }
 
-    private static Process start(Class<?> main, String argument) throws IOException {
+    private static Process start(Class<?> main, String argument, String... options) throws IOException {
         var classpath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry ->
                         !OF_OTHER_TESTS.matcher(new File(entry).getName()).find())
                 .collect(Collectors.joining(File.pathSeparator));
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return new ProcessBuilder(java, "-cp", classpath, main.getName(), argument).start();
+        var command = new ArrayList<>(List.of(java, "-cp", classpath));
+        command.addAll(List.of(options));
+        command.addAll(List.of(main.getName(), argument));
+        return new ProcessBuilder(command).start();
     }
 
     private static void printFigures(Process process) throws IOException, InterruptedException {

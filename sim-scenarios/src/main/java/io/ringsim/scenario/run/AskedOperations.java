@@ -3,6 +3,7 @@ package io.ringsim.scenario.run;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.node.Mode;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.NodeId;
@@ -14,6 +15,7 @@ import io.ringsim.scenario.fault.Restart;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.spi.NodeRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -146,7 +148,8 @@ final class AskedOperations {
             // refused before others heard of its new life, which would wipe out what they know of the old one
             mode.filter(Mode.STARTING::equals)
                     .ifPresent(any -> new Crash(failed.node(), Optional.empty()).strike(processes));
-        } else if (mode.filter(Mode.JOINING::equals).isPresent()) {
+        } else if (mode.filter(is -> is == Mode.JOINING || (is == Mode.STARTING && hasBegunToJoin(failed)))
+                .isPresent()) {
             stopped.add(failed.node());
             hasStoppedNodes = true;
             new Crash(failed.node(), Optional.empty()).strike(processes);
@@ -154,6 +157,14 @@ final class AskedOperations {
             hasStoppedNodes = true;
             new Crash(failed.node(), Optional.of(RESTARTING)).strike(processes);
         }
+    }
+
+    /** Peers take a node that restarted in its join for joining, for as long as it runs. */
+    private boolean hasBegunToJoin(OperatorAction failed) {
+        return ring.node(failed.node()).disk().stage() != NodeRecord.Stage.COMPLETED
+                && ring.operations().stream()
+                        .anyMatch(each ->
+                                each.is(Bootstrap.class) && each.node().equals(failed.node()) && each.isBegun());
     }
 
     /** Whether an operation was taken back by stopping its node. To the ring that is a crash. */

@@ -151,6 +151,11 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onSelect(StreamStore.Select select) {
+        var refusal = select.refusalBy(disk.record());
+        if (refusal.isPresent()) {
+            select.replyTo().tell(refusal.get());
+            return this;
+        }
         var files = select.requests().stream()
                 .flatMap(request ->
                         disk.store().filesFor(request.keyspace(), request.ranges(), settings.model()).stream())
