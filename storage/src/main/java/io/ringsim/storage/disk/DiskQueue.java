@@ -51,7 +51,7 @@ public final class DiskQueue {
     }
 
     private long endOf(long begin, long cost) {
-        double doneSlowly = Math.min(cost, Math.max(0, slowUntil - begin) / slowdown);
+        double doneSlowly = Math.min((double) cost, (double) Math.max(0, slowUntil - begin) / slowdown);
         return begin + cost + (long) (doneSlowly * (slowdown - 1));
     }
 
