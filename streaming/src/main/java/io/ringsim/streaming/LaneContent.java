@@ -18,6 +18,7 @@ import io.ringsim.streaming.lane.DataChannels;
 import io.ringsim.streaming.lane.IncomingLane;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,8 @@ import org.slf4j.LoggerFactory;
 final class LaneContent implements SessionContent {
     /** Files are sent in pieces of this size: throttled, and told as progress. */
     private static final int PIECE_BYTES = 4 << 20;
+
+    private static final Duration EXPLAINING = Duration.ofMillis(500);
 
     private static final String SEND_DISPATCHER = "ringsim.streaming.send-dispatcher";
     private static final String RECEIVE_DISPATCHER = "ringsim.streaming.receive-dispatcher";
@@ -157,7 +160,7 @@ final class LaneContent implements SessionContent {
 
     private RunnableGraph<AsyncCallback<IncomingLane>> receivingGraph() {
         var readSize = new ReadSizeHint();
-        return Source.fromGraph(new LaneSource(id, wire, readSize, this::tell))
+        return Source.fromGraph(new LaneSource(id, wire, readSize, this::tellUnlessPeerExplains))
                 .toMat(new AppendSink(id, wire, limits, readSize, store, this::tell), Keep.left())
                 .withAttributes(ActorAttributes.dispatcher(RECEIVE_DISPATCHER));
     }
@@ -181,6 +184,16 @@ final class LaneContent implements SessionContent {
     @Override
     public boolean isApart() {
         return true;
+    }
+
+    /** A sender that fails closes its lane and says why on another connection. Its reason is worth a short wait. */
+    private void tellUnlessPeerExplains(StreamSession.Local what) {
+        if (what instanceof StreamSession.ContentFailed && !closed) {
+            var system = context.getSystem();
+            system.scheduler().scheduleOnce(EXPLAINING, () -> tell(what), system.executionContext());
+        } else {
+            tell(what);
+        }
     }
 
     private void tell(StreamSession.Local what) {
