@@ -50,7 +50,6 @@ class SuitesTest {
         "one-replica, 1",
         "read-repair, 1",
         "corrupt-rows, 1",
-        "abandoned, 1",
         "long-absence, 1",
         "queues, 1",
         "upkeep, 42",
@@ -169,6 +168,7 @@ class SuitesTest {
     /** Sessions are cut off in these, so not every byte that moved belongs to one that ended. */
     @ParameterizedTest
     @CsvSource({
+        "abandoned, 1",
         "chaos, 561", // the outcome of a batch was taken for that of each of its writes
         "storms/batches, 1",
         "storms/disks, 1",
