@@ -1,22 +1,19 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
-import io.ringsim.operation.Operation.Completed;
 import io.ringsim.ring.Keyspace;
-import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
-import io.ringsim.spi.Housekeeping;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Has a member delete what lies in ranges of which it is no replica any more. It is refused while the node is about to gain
- * ranges, for their data would go too.
+ * ranges, for their data would go too, and it stops when that comes about.
  */
 public record Cleanup(NodeId node) implements Request {
     static final RequestForm FORM = RequestForm.of(
@@ -50,15 +47,6 @@ public record Cleanup(NodeId node) implements Request {
 
     @Override
     public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
-        return Steps.begin(operation, steps -> {
-            var plan = movement(now.view(), now.keyspaces(), steps.sources(false, now.alive(node)));
-            if (plan instanceof Refusal refusal) {
-                return steps.refused(refusal.reason());
-            }
-            var owned = KeyspaceRanges.owned(now.keyspaces(), now.view().ring(), node);
-            return steps.keep(
-                    replyTo -> new Housekeeping.Cleanup(owned, replyTo),
-                    freed -> steps.completed(new Completed(List.of()), "cleanup freed " + freed + " bytes"));
-        });
+        return CleanupSteps.create(operation, this, now);
     }
 }

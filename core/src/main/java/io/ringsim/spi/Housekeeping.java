@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** The messages by which operators maintain a node's store, and observers see whether it is at rest. */
 public interface Housekeeping {
     sealed interface Command extends LocalStore.Extension
-            permits Note, Flush, Compact, Cleanup, Drop, Validate, Halve, GetOpen {}
+            permits Note, Flush, Compact, Cleanup, StopCleanup, Drop, Validate, Halve, GetOpen {}
 
     /** Replaces the node's record, as {@link LocalStore.Remember} does, and answers once it is on disk. */
     record Note(NodeRecord record, ActorRef<? super Kept> replyTo) implements Command {}
@@ -33,6 +33,11 @@ public interface Housekeeping {
         public Cleanup {
             owned = List.copyOf(owned);
         }
+    }
+
+    /** The cleanup under way takes no further SSTables, so it spares all that is written or received from now on. */
+    enum StopCleanup implements Command {
+        INSTANCE
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The verbs of an open store that keep it in order: flush, compact, clean up, drop, and hash for a repair. */
 final class OpenHousekeeping {
@@ -29,6 +30,8 @@ final class OpenHousekeeping {
 
     private final ExecutorIo io;
     private final StorageEngine engine;
+    /** How often cleanups were stopped. The threads of the disk read it. */
+    private final AtomicLong stops = new AtomicLong();
 
     OpenHousekeeping(StorageEngine engine, ExecutorIo io) {
         this.engine = engine;
@@ -39,6 +42,10 @@ final class OpenHousekeeping {
         return store.onMessage(Housekeeping.Flush.class, this::onFlush)
                 .onMessage(Housekeeping.Compact.class, this::onCompact)
                 .onMessage(Housekeeping.Cleanup.class, this::onCleanup)
+                .onMessageEquals(Housekeeping.StopCleanup.INSTANCE, () -> {
+                    stops.incrementAndGet();
+                    return Behaviors.same();
+                })
                 .onMessage(Housekeeping.Drop.class, this::onDrop)
                 .onMessage(Housekeeping.Validate.class, this::onValidate)
                 .onMessage(Housekeeping.Halve.class, this::onHalve);
@@ -55,12 +62,13 @@ final class OpenHousekeeping {
     }
 
     private Behavior<LocalStore.Command> onCleanup(Housekeeping.Cleanup cleanup) {
+        long stopsBefore = stops.get();
         var owned = new TreeMap<String, List<TokenRange>>();
         cleanup.owned().forEach(each -> owned.put(each.keyspace(), each.ranges()));
         engine.tables().flush(List.copyOf(owned.keySet()), FlushReason.OWNED_RANGES_CHANGE, new Io.Outcome<Long>() {
             @Override
             public void succeeded(Long bytes) {
-                engine.tables().cleanup(owned, keeping(cleanup.replyTo()));
+                engine.tables().cleanup(owned, () -> stops.get() > stopsBefore, keeping(cleanup.replyTo()));
             }
 
             @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 
 /** The tables of one node: they come and go with its schema, and are flushed and compacted one after another. */
 public final class Tables {
@@ -157,11 +158,12 @@ public final class Tables {
     }
 
     /** Drops keys the node does not own, in the keyspaces named; tells how many bytes that freed. */
-    public void cleanup(SortedMap<String, List<TokenRange>> owned, Io.Outcome<? super Long> then) {
+    public void cleanup(
+            SortedMap<String, List<TokenRange>> owned, BooleanSupplier isStopped, Io.Outcome<? super Long> then) {
         InTurn.run(
                 of(owned.keySet()),
                 (table, next) ->
-                        table.cleanup(owned.getOrDefault(table.table().id().keyspace(), List.of()), next),
+                        table.cleanup(owned.getOrDefault(table.table().id().keyspace(), List.of()), isStopped, next),
                 then);
     }
 

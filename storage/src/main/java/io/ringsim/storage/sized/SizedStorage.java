@@ -78,6 +78,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(LocalStore.Recall.class, this::onRecall)
                 .onMessage(LocalStore.Remember.class, this::onRemember)
                 .onMessage(Housekeeping.Cleanup.class, this::onCleanup)
+                .onMessageEquals(Housekeeping.StopCleanup.INSTANCE, () -> this)
                 .onMessage(Housekeeping.Validate.class, this::onValidate)
                 .onMessage(Housekeeping.Halve.class, this::onHalve)
                 .onMessage(Housekeeping.GetOpen.class, this::onGetOpen)

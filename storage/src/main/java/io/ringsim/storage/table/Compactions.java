@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,15 +89,15 @@ final class Compactions {
     }
 
     /** Rewrites, without their foreign keys, all that have some. Waits for compactions under way, whose output may have some too. */
-    void cleanup(List<TokenRange> owned, Io.Outcome<? super Long> then) {
+    void cleanup(List<TokenRange> owned, BooleanSupplier isStopped, Io.Outcome<? super Long> then) {
         List<SSTableReader> foreign;
         boolean isClaimed;
         synchronized (this) {
             foreign = store.view().sstables().stream()
-                    .filter(sstable -> hasForeignKeys(sstable, owned))
+                    .filter(sstable -> !isStopped.getAsBoolean() && hasForeignKeys(sstable, owned))
                     .toList();
             if (!foreign.stream().allMatch(this::isIdle)) {
-                cleanupLater(owned, then);
+                cleanupLater(owned, isStopped, then);
                 return;
             }
             isClaimed = claim(foreign);
@@ -108,11 +109,11 @@ final class Compactions {
         }
     }
 
-    private void cleanupLater(List<TokenRange> owned, Io.Outcome<? super Long> then) {
+    private void cleanupLater(List<TokenRange> owned, BooleanSupplier isStopped, Io.Outcome<? super Long> then) {
         context.io().runAfter(WAITING, Io.Lane.COMPACTION, () -> true, new Io.Outcome<Boolean>() {
             @Override
             public void succeeded(Boolean any) {
-                cleanup(owned, then);
+                cleanup(owned, isStopped, then);
             }
 
             @Override

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -346,9 +347,9 @@ public final class TableStore {
         compactions.compactAll(then);
     }
 
-    /** Rewrites every SSTable that has keys out of these ranges, without them. Tells how many bytes that freed. */
-    public void cleanup(List<TokenRange> owned, Io.Outcome<? super Long> then) {
-        compactions.cleanup(TokenRange.normalise(owned), then);
+    /** Rewrites every SSTable that has keys out of these ranges, without them, unless it is stopped first. Tells how many bytes that freed. */
+    public void cleanup(List<TokenRange> owned, BooleanSupplier isStopped, Io.Outcome<? super Long> then) {
+        compactions.cleanup(TokenRange.normalise(owned), isStopped, then);
     }
 
     public int sstableCount() {

@@ -35,13 +35,14 @@ class TableLifeTest extends TableWorld {
         write(200, 300, 2);
         flush();
 
-        long freed = settled(then -> orders.cleanup(List.of(LOWER_HALF), then));
+        long freed = settled(then -> orders.cleanup(List.of(LOWER_HALF), () -> false, then));
 
         assertThat(freed).isPositive();
         assertThat(all(orders))
                 .hasSizeBetween(100, 200)
                 .allMatch(partition -> LOWER_HALF.contains(partition.key().token()));
-        assertThat(settled(then -> orders.cleanup(List.of(LOWER_HALF), then))).isZero();
+        assertThat(settled(then -> orders.cleanup(List.of(LOWER_HALF), () -> false, then)))
+                .isZero();
     }
 
     @Test
@@ -61,7 +62,7 @@ class TableLifeTest extends TableWorld {
         });
 
         var freed = new AtomicLong();
-        orders.cleanup(List.of(LOWER_HALF), new Io.Outcome<Long>() {
+        orders.cleanup(List.of(LOWER_HALF), () -> false, new Io.Outcome<Long>() {
             @Override
             public void succeeded(Long bytes) {
                 freed.set(bytes);

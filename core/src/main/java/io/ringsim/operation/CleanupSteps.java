@@ -1,0 +1,100 @@
+package io.ringsim.operation;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.operation.Operation.Cancel;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.Operation.Completed;
+import io.ringsim.operation.Operation.Kept;
+import io.ringsim.operation.Operation.RingChanged;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.spi.Housekeeping;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The steps of a {@link Cleanup}. It deletes by the node's view of the ring, so it takes more care than Cassandra's that this view
+ * is right and stays so. A node that has restarted knows the members of before, and one that seems down may have left since. So if
+ * a member is down, the cleanup first waits one ring delay for news, and is refused if no peer is up by then. It stops when the
+ * node's ranges change.
+ */
+final class CleanupSteps {
+    private final OperationContext operation;
+    private final Steps steps;
+    private final Cleanup request;
+
+    private CleanupSteps(OperationContext operation, Steps steps, Cleanup request) {
+        this.operation = operation;
+        this.steps = steps;
+        this.request = request;
+    }
+
+    static Behavior<Command> create(OperationContext operation, Cleanup request, RingKnowledge now) {
+        return Steps.begin(operation, steps -> new CleanupSteps(operation, steps, request).begin(now));
+    }
+
+    private Behavior<Command> begin(RingKnowledge now) {
+        var down = now.view().ring().nodes().stream()
+                .filter(now.alive(operation.node()).negate())
+                .toList();
+        if (down.isEmpty() || whyUnsafe(now).isPresent()) {
+            return clean(now);
+        }
+        var delay = operation.settings().ringDelay();
+        steps.say("Sleeping for " + delay.toMillis() + " ms to hear whether " + down + " have left the ring");
+        return steps.sleep(delay, now, this::cleanUnlessAlone);
+    }
+
+    private Behavior<Command> cleanUnlessAlone(RingKnowledge now) {
+        return now.up().isEmpty() && now.view().ring().nodes().size() > 1
+                ? steps.refused(
+                        "No peer of " + operation.node() + " is up, so its ranges are not certain. Start one first.")
+                : clean(now);
+    }
+
+    private Behavior<Command> clean(RingKnowledge now) {
+        var refusal = whyUnsafe(now);
+        if (refusal.isPresent()) {
+            return steps.refused(refusal.get());
+        }
+        var owned = owned(now);
+        return Behaviors.setup(context -> {
+            var replyTo = context.messageAdapter(Housekeeping.Kept.class, Kept::new);
+            operation.store().tell(new Housekeeping.Cleanup(owned, replyTo));
+            return cleaning(owned);
+        });
+    }
+
+    /** Waiting for the store. Next: completed, or failed. */
+    private Behavior<Command> cleaning(List<KeyspaceRanges> owned) {
+        return Behaviors.receive(Command.class)
+                .onMessage(
+                        Kept.class,
+                        kept -> kept.outcome() instanceof Housekeeping.Done done
+                                ? steps.completed(new Completed(List.of()), "cleanup freed " + done.bytes() + " bytes")
+                                : steps.failed(((Housekeeping.Failed) kept.outcome()).reason()))
+                .onMessage(
+                        RingChanged.class,
+                        change -> whyUnsafe(change.now()).isPresent()
+                                || !owned(change.now()).containsAll(owned),
+                        change -> stop("The ranges of " + operation.node() + " change. Run cleanup again afterwards."))
+                .onMessage(Cancel.class, cancel -> stop(cancel.reason()))
+                .onAnyMessage(meanwhile -> Behaviors.same())
+                .build();
+    }
+
+    private Behavior<Command> stop(String reason) {
+        operation.store().tell(Housekeeping.StopCleanup.INSTANCE);
+        return steps.failed(reason);
+    }
+
+    private Optional<String> whyUnsafe(RingKnowledge now) {
+        var plan = request.movement(now.view(), now.keyspaces(), steps.sources(false, now.alive(operation.node())));
+        return plan instanceof Refusal refusal ? Optional.of(refusal.reason()) : Optional.empty();
+    }
+
+    private List<KeyspaceRanges> owned(RingKnowledge now) {
+        return KeyspaceRanges.owned(now.keyspaces(), now.view().ring(), operation.node());
+    }
+}
