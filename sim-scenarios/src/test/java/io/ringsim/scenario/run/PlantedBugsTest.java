@@ -36,7 +36,7 @@ class PlantedBugsTest {
      * Seeds that found a bug before this one are tried first: they often find the next one too. In few runs a node crashes that
      * has just joined, as with the first of them.
      */
-    private static final NavigableSet<Long> FINDERS = new TreeSet<>(List.of(24L));
+    private static final NavigableSet<Long> FINDERS = new TreeSet<>(List.of(10L));
 
     @ParameterizedTest
     @EnumSource
