@@ -70,6 +70,7 @@ public final class TestRing implements BeforeAllCallback, AfterEachCallback, Aft
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
+        var warmUp = WarmUp.begin();
         var started = EmbeddedRing.ofNodes(nodes, 0, Optional.empty(), users);
         started.intercept(requests);
         ring = started;
@@ -80,6 +81,7 @@ public final class TestRing implements BeforeAllCallback, AfterEachCallback, Aft
         if (!schema.isEmpty()) {
             CqlScript.of(read(schema)).all().forEach(statement -> started.execute(statement, KEYSPACE));
         }
+        warmUp.join();
     }
 
     private static String read(String resource) throws IOException {

@@ -8,6 +8,8 @@ import com.datastax.oss.driver.api.core.config.TypedDriverOption;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
+import com.datastax.oss.driver.api.core.type.DataTypes;
+import com.datastax.oss.driver.api.core.type.codec.registry.CodecRegistry;
 import io.ringsim.cql.door.Passwords;
 import io.ringsim.runtime.RealWorld;
 import java.net.InetSocketAddress;
@@ -22,6 +24,13 @@ final class TestSessions {
 
     private TestSessions() {}
 
+    /** Loads the driver's options and codecs. It opens nothing. */
+    static void load() {
+        OptionsMap.driverDefaults();
+        CodecRegistry.DEFAULT.codecFor(DataTypes.TEXT);
+        CqlSession.builder();
+    }
+
     static CqlSession open(List<InetSocketAddress> contactPoints, String keyspace, Passwords users) {
         // Not from application.conf: its contact points would be added to these, and may be those of a real cluster.
         var options = OptionsMap.driverDefaults();
@@ -30,7 +39,10 @@ final class TestSessions {
         options.put(TypedDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true);
         options.put(TypedDriverOption.NETTY_IO_SIZE, 1);
         options.put(TypedDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0);
-        options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0);
+        // not 0: the driver's close then races with the end of its own thread, and prints a stack trace when it loses
+        options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_UNIT, "MILLISECONDS");
+        options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 50);
+        options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_TIMEOUT, 15_000);
         options.put(TypedDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION);
         options.put(TypedDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1));
         options.put(TypedDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(10));

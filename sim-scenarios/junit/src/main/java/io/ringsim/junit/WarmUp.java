@@ -1,0 +1,54 @@
+package io.ringsim.junit;
+
+import io.ringsim.cql.syntax.CqlText;
+import io.ringsim.cql.system.NodeFacts;
+import io.ringsim.cql.system.SystemTables;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.storage.NodeRecordFile;
+import io.ringsim.storage.disk.MemoryDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads the parser, the codec of the schema and the driver's types on threads of their own, while Akka starts on the caller's.
+ * The first ring of a JVM spends most of its start on loading classes, and would load these one after the other.
+ */
+@RealWorld("it uses the cores that the start of Akka leaves idle")
+final class WarmUp {
+    private static final String DRIVER = "/com/datastax/oss/driver/api/core/config/OptionsMap.class";
+
+    private WarmUp() {}
+
+    /**
+     * Begins it. Wait for its end before the application runs: two threads that initialize the driver's classes in different
+     * orders can block each other.
+     */
+    static CompletableFuture<Void> begin() {
+        LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
+        var ring = aside(WarmUp::loadRing);
+        boolean hasDriver = WarmUp.class.getResource(DRIVER) != null;
+        return hasDriver ? CompletableFuture.allOf(ring, aside(TestSessions::load)) : ring;
+    }
+
+    private static CompletableFuture<Void> aside(Runnable loading) {
+        return CompletableFuture.runAsync(loading, task -> new Thread(task, "ringsim-warm-up").start());
+    }
+
+    private static void loadRing() {
+        var file = new NodeRecordFile(new MemoryDisk(), Partitioner.MURMUR3);
+        try {
+            file.write(NodeRecord.NEW);
+            file.read();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        CqlText.read("CREATE KEYSPACE test WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
+        new SystemTables(new NodeFacts("", node -> Optional.empty())).table("system", "local");
+        CqlText.read("SELECT * FROM system.local WHERE key = 'local'");
+    }
+}
