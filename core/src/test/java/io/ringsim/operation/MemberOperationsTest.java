@@ -8,6 +8,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +63,49 @@ class MemberOperationsTest {
             assertThat(ring.operate("n4", new Cleanup(new NodeId("n4"))))
                     .containsExactly(new Operation.Refused(
                             "Node is involved in cluster membership changes. Not safe to run cleanup."));
+        }
+    }
+
+    @Test
+    void cleanupWaitsARingDelayForNewsOfAMemberThatIsDown() {
+        try (var ring = ring()) {
+            ring.crash("n3");
+            var outcomes = ring.operate("n2", new Cleanup(new NodeId("n2")));
+            ring.runFor(RING_DELAY.minusSeconds(1));
+            assertThat(ring.disk("n2").cleanups()).isEmpty();
+            ring.runFor(Duration.ofSeconds(2));
+
+            assertThat(outcomes).singleElement().isInstanceOf(Operation.Completed.class);
+        }
+    }
+
+    @Test
+    void cleanupIsRefusedWhenNoPeerIsUp() {
+        try (var ring = ring()) {
+            List.of("n1", "n3", "n4").forEach(ring::crash);
+            var outcomes = ring.operate("n2", new Cleanup(new NodeId("n2")));
+            ring.runFor(RING_DELAY.plusSeconds(1));
+
+            assertThat(outcomes)
+                    .containsExactly(new Operation.Refused(
+                            "No peer of n2 is up, so its ranges are not certain. Start one first."));
+            assertThat(ring.disk("n2").cleanups()).isEmpty();
+        }
+    }
+
+    @Test
+    void cleanupStopsWhenItsNodeIsToGetRanges() {
+        try (var ring = ring()) {
+            ring.disk("n4").cleanForever();
+            var outcomes = ring.operate("n4", new Cleanup(new NodeId("n4")));
+            assertThat(outcomes).isEmpty();
+            ring.decommission("n3", false);
+
+            assertThat(outcomes)
+                    .singleElement()
+                    .extracting(Operation.Outcome::reason)
+                    .isEqualTo("The ranges of n4 change. Run cleanup again afterwards.");
+            assertThat(ring.disk("n4").cleanups()).endsWith("stopped");
         }
     }
 

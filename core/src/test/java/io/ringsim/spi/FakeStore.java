@@ -39,6 +39,7 @@ public final class FakeStore {
         private NodeRecord record = NodeRecord.NEW;
         private final List<String> cleanups = new ArrayList<>();
         private boolean broken;
+        private boolean cleansForever;
 
         public Disk(TableMetadata... tables) {
             for (var table : tables) {
@@ -77,9 +78,14 @@ public final class FakeStore {
                     .array();
         }
 
-        /** What each cleanup was told to keep. */
+        /** What each cleanup was told to keep, and "stopped" for one that was told to stop. */
         public List<String> cleanups() {
             return cleanups;
+        }
+
+        /** Has no cleanup end by itself. */
+        public void cleanForever() {
+            cleansForever = true;
         }
 
         /** Has every write and read refused. */
@@ -182,7 +188,13 @@ public final class FakeStore {
                 })
                 .onMessage(Housekeeping.Cleanup.class, cleanup -> {
                     cleanup.owned().forEach(kept -> disk.cleanups.add(kept.keyspace() + " " + kept.ranges()));
-                    cleanup.replyTo().tell(new Housekeeping.Done(0));
+                    if (!disk.cleansForever) {
+                        cleanup.replyTo().tell(new Housekeeping.Done(0));
+                    }
+                    return Behaviors.same();
+                })
+                .onMessage(Housekeeping.StopCleanup.class, stop -> {
+                    disk.cleanups.add("stopped");
                     return Behaviors.same();
                 })
                 .onMessage(Housekeeping.Validate.class, validate -> {
