@@ -1,16 +1,14 @@
 package io.ringsim.junit;
 
 import io.ringsim.cql.syntax.CqlText;
-import io.ringsim.cql.system.NodeFacts;
 import io.ringsim.cql.system.SystemTables;
-import io.ringsim.spi.NodeRecord;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.MemoryDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +46,7 @@ final class WarmUp {
             throw new UncheckedIOException(failed);
         }
         CqlText.read("CREATE KEYSPACE test WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
-        new SystemTables(new NodeFacts("", node -> Optional.empty())).table("system", "local");
+        SystemTables.stored();
         CqlText.read("SELECT * FROM system.local WHERE key = 'local'");
     }
 }

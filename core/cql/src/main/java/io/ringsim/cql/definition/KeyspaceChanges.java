@@ -84,7 +84,9 @@ final class KeyspaceChanges {
         if (definition.replication().size() == 1) {
             throw CqlError.config("Configuration for at least one datacenter must be present");
         }
-        return SchemaChange.of(schema.with(definition), "UPDATED", TARGET, name, "");
+        return definition.equals(before.get())
+                ? SchemaChange.NOTHING
+                : SchemaChange.of(schema.with(definition), "UPDATED", TARGET, name, "");
     }
 
     static SchemaChange drop(Schema schema, Statement.DropKeyspace drop) {

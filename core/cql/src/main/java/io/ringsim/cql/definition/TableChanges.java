@@ -130,7 +130,9 @@ final class TableChanges {
         var changed = define(id, columns, table.indexes(), properties);
         var kept = new TableDefinition(
                 table.id(), changed.metadata(), changed.columns(), changed.indexes(), changed.properties());
-        return SchemaChange.of(schema.with(kept), "UPDATED", TARGET, id.keyspace(), id.table());
+        return kept.equals(table)
+                ? SchemaChange.NOTHING
+                : SchemaChange.of(schema.with(kept), "UPDATED", TARGET, id.keyspace(), id.table());
     }
 
     /** The properties with what is kept of the columns that are no longer there. */

@@ -64,6 +64,9 @@ final class Connection {
     private final Logins logins;
     private volatile State state = State.NEW;
 
+    /** The version of the client's STARTUP. */
+    private int spoken;
+
     Connection(RequestExecutor requests, Tracer tracer, EventFeed events, Framing framing, Logins logins) {
         this.requests = requests;
         this.tracer = tracer;
@@ -119,6 +122,7 @@ final class Connection {
         CompletionStage<Answer> answer;
         try {
             var frame = framing.decode(bytes);
+            checkIsAsBefore(version);
             if (frame.message instanceof Startup startup && refusal(startup).isEmpty()) {
                 return done(start(startup, version, stream));
             }
@@ -127,6 +131,13 @@ final class Connection {
             answer = done(failed(refused));
         }
         return answer.exceptionally(Connection::failed).thenApply(said -> framing.encode(version, stream, said));
+    }
+
+    private void checkIsAsBefore(int version) {
+        if (state != State.NEW && version != spoken) {
+            throw CqlError.protocol("Invalid message version. Got " + version + "/v" + version
+                    + " but previous messages on this connection had version " + spoken + "/v" + spoken);
+        }
     }
 
     private static <T> CompletionStage<T> done(T value) {
@@ -209,8 +220,6 @@ final class Connection {
         var compression = compression(startup);
         if (state != State.NEW) {
             return Optional.of("Unexpected message STARTUP, the connection is already initialized");
-        } else if (!startup.options.containsKey(Startup.CQL_VERSION_KEY)) {
-            return Optional.of("Missing value CQL_VERSION in STARTUP message");
         }
         return compression
                 .filter(name -> !name.equals(Lz4Blocks.NAME))
@@ -225,6 +234,7 @@ final class Connection {
     }
 
     private ByteString start(Startup startup, int version, int stream) {
+        spoken = version;
         state = logins.areWanted() ? State.UNKNOWN : State.READY;
         var answer = Answer.of(logins.areWanted() ? new Authenticate(AUTHENTICATOR) : new Ready());
         return framing.start(version, stream, answer, compression(startup));

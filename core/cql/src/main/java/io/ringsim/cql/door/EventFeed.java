@@ -2,13 +2,17 @@ package io.ringsim.cql.door;
 
 import akka.stream.BoundedSourceQueue;
 import akka.util.ByteString;
+import com.datastax.oss.protocol.internal.ProtocolConstants.EventType;
 import com.datastax.oss.protocol.internal.response.Event;
 import io.ringsim.cql.answer.Answer;
+import io.ringsim.cql.answer.CqlError;
 import java.util.List;
 
 /** The events that one client wants to hear. Who does not read them loses them. */
 final class EventFeed {
     private static final int STREAM = -1;
+    private static final List<String> KINDS =
+            List.of(EventType.TOPOLOGY_CHANGE, EventType.STATUS_CHANGE, EventType.SCHEMA_CHANGE);
 
     private final BoundedSourceQueue<ByteString> out;
     private final Framing framing;
@@ -21,6 +25,11 @@ final class EventFeed {
     }
 
     void register(List<String> wanted, int protocolVersion) {
+        for (var kind : wanted) {
+            if (!KINDS.contains(kind)) {
+                throw CqlError.protocol("Invalid value '" + kind + "' for Type");
+            }
+        }
         version = protocolVersion;
         kinds = List.copyOf(wanted);
     }

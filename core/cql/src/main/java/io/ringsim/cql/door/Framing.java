@@ -101,7 +101,8 @@ final class Framing {
     }
 
     private static Frame frame(int version, int stream, Answer answer) {
-        return frame(version, stream, answer.trace(), answer.message(), version < 4 ? List.of() : answer.warnings());
+        var message = OlderTypes.in(version, answer.message());
+        return frame(version, stream, answer.trace(), message, version < 4 ? List.of() : answer.warnings());
     }
 
     @SuppressWarnings("NullAway") // the native protocol's null is no tracing

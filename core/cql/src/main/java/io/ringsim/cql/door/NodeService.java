@@ -56,6 +56,11 @@ public final class NodeService {
         return statements.prepare(text, inUse);
     }
 
+    /** Whether a statement about rows means the same in whatever keyspace a client uses. */
+    boolean namesItsKeyspaces(String text) {
+        return statements.namesItsKeyspaces(text);
+    }
+
     /** Goes from step to step until there is an answer. */
     public CompletionStage<Answer> run(StatementStep step) {
         return step instanceof StatementStep.Ask<?> ask

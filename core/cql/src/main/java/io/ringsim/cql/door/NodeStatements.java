@@ -82,6 +82,20 @@ public final class NodeStatements {
                 .orElseGet(() -> new SchemaChanges(statement, inUse, this::schema, this::ringShape));
     }
 
+    boolean namesItsKeyspaces(String text) {
+        var statement = read(text);
+        if (statement instanceof Statement.Select select) {
+            return select.table().keyspace().isPresent();
+        } else if (statement instanceof Statement.Write write) {
+            return write.table().keyspace().isPresent();
+        } else if (statement instanceof Statement.Batch batch) {
+            return batch.writes().stream()
+                    .allMatch(write -> write.table().keyspace().isPresent());
+        }
+        return statement instanceof Statement.Truncate truncate
+                && truncate.table().keyspace().isPresent();
+    }
+
     private Statement read(String text) {
         var before = texts.get(text);
         if (before != null) {

@@ -27,7 +27,6 @@ import io.ringsim.cql.syntax.Statement.BatchKind;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.term.Variables;
 import io.ringsim.data.Bytes;
-import io.ringsim.data.TableId;
 import io.ringsim.schema.Schema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +44,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes the requests of one client, in the keyspace that it uses. */
 final class RequestExecutor {
-    private static final TableId NONE = new TableId("none", "none");
 
     private final NodeService node;
     private final PreparedCache cache;
@@ -168,7 +166,7 @@ final class RequestExecutor {
         var text = prepare.cqlQuery;
         var keyspace = Optional.ofNullable((@Nullable String) prepare.keyspace).or(() -> inUse);
         return prepared(text, keyspace).thenApply(statement -> {
-            var id = md5(keyspace.orElse("") + text);
+            var id = md5(node.namesItsKeyspaces(text) ? text : keyspace.orElse("") + text);
             var entry = entry(text, keyspace, statement, node.state().schema());
             cache.put(id, entry);
             return Answer.of(new com.datastax.oss.protocol.internal.response.result.Prepared(
@@ -206,10 +204,10 @@ final class RequestExecutor {
 
     @SuppressWarnings("NullAway") // the native protocol's null is no paging state
     private static RowsMetadata variables(Prepared statement) {
-        var table = statement.tableId().orElse(NONE);
-        var columns = statement.variables().stream()
-                .map(variable -> new ResultColumn(table, variable.name(), variable.type()))
-                .toList();
+        var columns = new ArrayList<ResultColumn>();
+        for (var variable : statement.variables()) {
+            columns.add(new ResultColumn(statement.tableOf(columns.size()), variable.name(), variable.type()));
+        }
         return new RowsMetadata(
                 ResultColumn.specs(columns),
                 null,
@@ -219,7 +217,9 @@ final class RequestExecutor {
 
     @SuppressWarnings("NullAway") // the native protocol's null is no paging state
     private static RowsMetadata columns(Prepared statement) {
-        return new RowsMetadata(ResultColumn.specs(statement.columns()), null, null, null);
+        return statement.columns().isEmpty()
+                ? new RowsMetadata(0, null, null, null)
+                : new RowsMetadata(ResultColumn.specs(statement.columns()), null, null, null);
     }
 
     CompletionStage<Answer> execute(Execute execute, Optional<RequestTrace> trace) {

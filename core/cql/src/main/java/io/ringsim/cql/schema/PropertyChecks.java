@@ -158,7 +158,12 @@ final class PropertyChecks {
 
     private static void compression(SortedMap<String, String> compression) {
         var name = compression.get("class");
-        if (compression.isEmpty() || compression.getOrDefault("enabled", "true").equals("false")) {
+        if (compression.isEmpty()) {
+            return;
+        } else if (compression.getOrDefault("enabled", "true").equals("false")) {
+            if (compression.size() > 1) {
+                throw config("If the 'enabled' option is set to false no other options must be specified");
+            }
             return;
         } else if (name == null) {
             throw config("Missing sub-option 'class' for the 'compression' option.");

@@ -20,7 +20,7 @@ public final class TableColumns {
     private TableColumns() {}
 
     public static List<Column> of(Statement.CreateTable create, Types types) {
-        var table = create.name().name();
+        var table = create.name();
         var given = new TreeMap<String, CqlType>();
         var statics = new ArrayList<String>();
         for (var column : create.columns()) {

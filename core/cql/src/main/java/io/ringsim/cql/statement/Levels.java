@@ -38,11 +38,18 @@ public final class Levels {
     private Levels() {}
 
     static boolean isSerial(int code) {
-        return NAMES.get(code).endsWith("SERIAL");
+        return name(code).endsWith("SERIAL");
     }
 
     public static ConsistencyLevel of(int code) {
-        return ConsistencyLevel.valueOf(NAMES.get(code));
+        return ConsistencyLevel.valueOf(name(code));
+    }
+
+    private static String name(int code) {
+        if (code < 0 || code >= NAMES.size()) {
+            throw CqlError.protocol("Unknown code " + code + " for a consistency level");
+        }
+        return NAMES.get(code);
     }
 
     public static int codeOf(ConsistencyLevel level) {

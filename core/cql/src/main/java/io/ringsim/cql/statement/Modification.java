@@ -189,16 +189,23 @@ record Modification(
     private void checkIndexed(Draft draft) {
         for (var index : table.indexes()) {
             for (var cell : draft.cells()) {
-                if (cell.value().size() > KeyTokens.LENGTH_MAX
+                int size = indexedSize(index, cell);
+                if (size > KeyTokens.LENGTH_MAX
                         && !index.isAttached()
-                        && index.target() != IndexedColumn.Target.KEYS
                         && cell.column().toUtf8().equals(index.column())) {
                     throw CqlError.invalid("Cannot index value of size "
-                            + cell.value().size() + " for index " + index.name() + " on " + table + "(" + index.column()
+                            + size + " for index " + index.name() + " on " + table + "(" + index.column()
                             + ") (maximum allowed size=" + KeyTokens.LENGTH_MAX + ")");
                 }
             }
         }
+    }
+
+    /** The elements of a set are the paths of its cells, as the keys of a map are. */
+    private static int indexedSize(IndexedColumn index, Cell cell) {
+        boolean isOfPath = !cell.path().isEmpty()
+                && (index.target() == IndexedColumn.Target.KEYS || cell.value().isEmpty());
+        return isOfPath ? cell.path().get(0).size() : cell.value().size();
     }
 
     private Partition delete(Key key, Scope scope, Deletion deletion) {

@@ -17,9 +17,14 @@ public interface Prepared {
         return List.of();
     }
 
-    /** The table it is about; of it the variables are columns. */
+    /** The table it is about. */
     default Optional<TableId> tableId() {
         return Optional.empty();
+    }
+
+    /** The table of which the variable of that number is a column; the first is 0. */
+    default TableId tableOf(int variable) {
+        return tableId().orElseThrow();
     }
 
     /** For each part of the partition key the variable that gives it; empty if not all are variables. */

@@ -10,12 +10,17 @@ import io.ringsim.data.TableId;
 import java.util.List;
 import java.util.Optional;
 
-/** Several writes that are done together. */
+/**
+ * Several writes that are done together.
+ *
+ * @param tables the table of each variable
+ */
 record PreparedBatch(
         BatchKind kind,
         List<Modification> modifications,
         Optional<Expression> timestamp,
         List<Variable> variables,
+        List<TableId> tables,
         List<Integer> partitionKey)
         implements Prepared {
     PreparedBatch {
@@ -46,8 +51,8 @@ record PreparedBatch(
     }
 
     @Override
-    public Optional<TableId> tableId() {
-        return modifications.stream().map(each -> each.table().id()).findFirst();
+    public TableId tableOf(int variable) {
+        return tables.get(variable);
     }
 
     @Override

@@ -110,20 +110,17 @@ final class SelectPlace implements Terms.Place {
                 && field.of() instanceof Term.ColumnOf whole
                 && table.column(whole.name()).type() instanceof UserType user
                 && user.indexOf(field.name()) >= 0) {
-            return writtenField(function, table.column(whole.name()), user.indexOf(field.name()));
+            return writtenField(function, timed(function, whole), user.indexOf(field.name()));
         }
         if (argument instanceof Term.Element element && element.of() instanceof Term.ColumnOf whole) {
-            return writtenElement(function, table.column(whole.name()), element);
+            return writtenElement(function, timed(function, whole), element);
         }
         if (!(argument instanceof Term.ColumnOf of)) {
             terms().infer(argument); // says what is wrong with the part itself
 
             throw CqlError.unsupported(call.toString());
         }
-        var column = table.column(of.name());
-        check(
-                !column.isPrimaryKey(),
-                "Cannot use selection function " + function + " on PRIMARY KEY part " + column.name());
+        var column = timed(function, of);
         var type = function.equals("ttl") ? SimpleType.INT : SimpleType.BIGINT;
         if (column.type().isMultiCell() && !function.equals("maxwritetime")) {
             return Expression.of(new ListType(type, false), scope -> {
@@ -141,6 +138,15 @@ final class SelectPlace implements Terms.Place {
                         .reduce((one, other) -> one.timestamp() > other.timestamp() ? one : other)
                         .map(each -> time(function, each))
                         .orElse(Value.NULL));
+    }
+
+    /** A column that has times of its own. */
+    private Column timed(String function, Term.ColumnOf named) {
+        var column = table.column(named.name());
+        check(
+                !column.isPrimaryKey(),
+                "Cannot use selection function " + function + " on PRIMARY KEY part " + column.name());
+        return column;
     }
 
     /** A frozen value was written as a whole, and so were its fields. */

@@ -56,7 +56,8 @@ final class SelectRun {
                         + " remove the ORDER BY or the IN and sort client side, or disable paging for this query");
         this.groups = new Groups(plan.selection().with(plan.sorting()), plan.groupBy());
         this.perPartition = plan.isOfPartitions() ? 1 : limit(plan.perPartitionLimit());
-        var last = request.pagingState().map(PagingState::of);
+        var last =
+                request.pagingState().map(given -> PagingState.of(plan.table().id(), given));
         this.remaining =
                 plan.sorting().isEmpty() ? last.map(PagingState::remaining).orElse(limit) : Integer.MAX_VALUE;
         this.place = last.map(state -> new Place(state.key(), state.clustering()));
@@ -279,7 +280,8 @@ final class SelectRun {
 
     private StatementStep done(boolean hasMore) {
         var next = hasMore && remaining > 0 && isFull()
-                ? place.map(last -> new PagingState(last.key(), last.clustering(), remaining, inPartition).toBuffer())
+                ? place.map(last -> new PagingState(last.key(), last.clustering(), remaining, inPartition)
+                        .toBuffer(plan.table().id()))
                 : Optional.<ByteBuffer>empty();
         var rows = groups.rows(scope);
         return new StatementStep.Done(

@@ -13,13 +13,19 @@ import io.ringsim.cql.term.Receiver;
 import io.ringsim.cql.term.Terms;
 import io.ringsim.cql.term.Variables;
 import io.ringsim.cql.type.SimpleType;
+import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Prepares statements about rows. */
 public final class StatementPlanner {
+    /** What Cassandra tells as the table of a batch's own timestamp. */
+    private static final TableId OF_BATCH = new TableId("[batch]", "[batch]");
+
     private final Catalog catalog;
     private final Optional<String> inUse;
 
@@ -80,6 +86,11 @@ public final class StatementPlanner {
     private PreparedBatch batch(Statement.Batch batch) {
         check(batch.using().ttl().isEmpty(), "Global TTL on the BATCH statement is not supported.");
         var variables = new Variables();
+        var timestamp = batch.using()
+                .timestamp()
+                .map(term -> new Terms(catalog.types("system"), variables, new NoPlace())
+                        .of(term, new Receiver("[timestamp]", SimpleType.BIGINT)));
+        var tables = new ArrayList<>(Collections.nCopies(variables.all().size(), OF_BATCH));
         var modifications = new ArrayList<Modification>();
         List<Integer> partitionKey = List.of();
         for (var write : batch.writes()) {
@@ -87,13 +98,18 @@ public final class StatementPlanner {
             var planner =
                     new ModificationPlanner(table, catalog.types(table.id().keyspace()), variables);
             modifications.add(planner.plan(write));
+            tables.addAll(Collections.nCopies(variables.all().size() - tables.size(), table.id()));
             partitionKey = planner.partitionKey(write, variables);
         }
-        var timestamp = batch.using().timestamp().map(term -> {
-            var place = new NoPlace();
-            return new Terms(catalog.types("system"), variables, place)
-                    .of(term, new Receiver("[timestamp]", SimpleType.BIGINT));
-        });
-        return new PreparedBatch(batch.kind(), modifications, timestamp, variables.all(), partitionKey);
+        var named = Stream.concat(
+                tables.stream(), modifications.stream().map(each -> each.table().id()));
+        boolean isOfOneTable = named.distinct().count() == 1;
+        return new PreparedBatch(
+                batch.kind(),
+                modifications,
+                timestamp,
+                variables.all(),
+                tables,
+                isOfOneTable ? partitionKey : List.of());
     }
 }

@@ -220,11 +220,8 @@ final class Where {
     /** Refuses values that no column can be compared with, also when no row is read. */
     void checkValues(Scope request) {
         checks.forEach(check -> check.accept(request));
-        for (var restriction : byColumn.values()) {
-            if (!restriction.column().isPrimaryKey()) {
-                restriction.checkValues(request);
-            }
-        }
+        byColumn.values().forEach(restriction -> restriction.checkValues(request));
+        tuples.forEach(restriction -> restriction.checkValues(request));
     }
 
     private void compares(Relation.ComparesToken relation) {

@@ -188,7 +188,8 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
         var receiver = receiver(column, relation.part(), subject);
         if (relation.values().marker().isPresent()) {
             Term marker = relation.values().marker().get();
-            var list = terms.of(marker, new Receiver("in(" + column.name() + ")", new ListType(subject.type(), false)))
+            var list = terms.of(
+                            marker, new Receiver("in(" + receiver.name() + ")", new ListType(subject.type(), false)))
                     .refusingUnset("Invalid 'unset' value in condition")
                     .refusingNull("Invalid null list in IN condition");
             return scope -> Elements.ofCollection(list.compute(scope).bytes(), 1).stream()

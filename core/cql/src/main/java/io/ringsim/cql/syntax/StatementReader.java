@@ -25,6 +25,9 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitSelect(CqlParser.SelectContext select) {
+        if (select.ordering().stream().anyMatch(ordering -> ordering.ANN() != null)) {
+            return new Statement.Unsupported("ORDER BY ... ANN OF", "");
+        }
         return new Statement.Select(
                 NameReader.of(select.table),
                 select.JSON() != null,
@@ -44,9 +47,6 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
     }
 
     private static Statement.Ordering ordering(CqlParser.OrderingContext ordering) {
-        if (ordering.ANN() != null) {
-            throw new SyntaxError("ORDER BY ... ANN OF is not supported");
-        }
         return new Statement.Ordering(NameReader.of(ordering.name()), ordering.DESC() != null);
     }
 

@@ -1,6 +1,7 @@
 package io.ringsim.cql.system;
 
 import io.ringsim.cql.definition.SystemNames;
+import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.type.CqlType;
@@ -50,13 +51,27 @@ final class MadeTable {
                 } else if (column.kind() == Kind.CLUSTERING) {
                     clustering.add(bytes);
                 } else {
-                    cells.add(Cell.live(column.id(), 0, bytes));
+                    cells.addAll(cells(column, bytes));
                 }
             }
         }
         var name = clustering.isEmpty() ? Bytes.EMPTY : CompositeType.of(clustering);
         rows.computeIfAbsent(key.size() == 1 ? key.get(0) : CompositeType.of(key), any -> new ArrayList<>())
                 .add(Row.gather(name, Liveness.of(0), Deletion.LIVE, cells));
+    }
+
+    /** A set or a map that is not frozen has a cell for each entry. No made row has such a list. */
+    private static List<Cell> cells(Column column, Bytes value) {
+        if (!column.type().isMultiCell()) {
+            return List.of(Cell.live(column.id(), 0, value));
+        }
+        int perEntry = column.type() instanceof MapType ? 2 : 1;
+        var parts = Elements.ofCollection(value, perEntry);
+        var cells = new ArrayList<Cell>();
+        for (int i = 0; i < parts.size(); i += perEntry) {
+            cells.add(Cell.element(column.id(), parts.get(i), 0, 0, 0, perEntry == 2 ? parts.get(i + 1) : Bytes.EMPTY));
+        }
+        return cells;
     }
 
     private static Bytes of(CqlType type, Object value) {

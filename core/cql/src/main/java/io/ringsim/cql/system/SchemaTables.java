@@ -2,16 +2,19 @@ package io.ringsim.cql.system;
 
 import io.ringsim.cql.definition.SchemaCatalog;
 import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.schema.TableProperties;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.TableId;
 import io.ringsim.schema.TableDefinition;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** Fills the tables of {@code system_schema}. */
 final class SchemaTables {
@@ -30,6 +33,19 @@ final class SchemaTables {
 
     SchemaTables(SchemaCatalog catalog) {
         this.catalog = catalog;
+    }
+
+    /** Adds the system's own tables. Drivers know no others than those listed, and cqlsh selects from no others. */
+    static void fill(String table, List<Table> own, MadeTable rows) {
+        for (var each : own) {
+            var id = each.id();
+            if (table.equals("tables")) {
+                var cassandras = UUID.nameUUIDFromBytes((id.keyspace() + id.table()).getBytes(StandardCharsets.UTF_8));
+                rows.add(table(id, cassandras, TableProperties.defaults()));
+            } else if (table.equals("columns")) {
+                each.columns().forEach(column -> rows.add(column(id, column)));
+            }
+        }
     }
 
     void fill(String table, MadeTable rows) {
@@ -97,7 +113,7 @@ final class SchemaTables {
     private void fill(String table, TableDefinition definition, MadeTable rows) {
         var id = definition.metadata().id();
         switch (table) {
-            case "tables" -> rows.add(table(definition));
+            case "tables" -> rows.add(table(id, definition.id(), definition.properties()));
             case "columns" ->
                 catalog.table(id.keyspace(), id.table())
                         .orElseThrow()
@@ -147,9 +163,8 @@ final class SchemaTables {
         return row;
     }
 
-    private static Map<String, Object> table(TableDefinition definition) {
-        var row = row(definition.metadata().id());
-        var properties = definition.properties();
+    private static Map<String, Object> table(TableId table, UUID id, SortedMap<String, String> properties) {
+        var row = row(table);
         properties.forEach((name, value) -> {
             if (!name.contains("/")) {
                 row.put(name, value);
@@ -158,7 +173,7 @@ final class SchemaTables {
         for (var map : List.of("caching", "compaction", "compression", "extensions")) {
             row.put(map, TableProperties.map(properties, map));
         }
-        row.put("id", properties.getOrDefault("id", definition.id().toString()));
+        row.put("id", properties.getOrDefault("id", id.toString()));
         row.put("flags", List.of("compound"));
         row.put("dclocal_read_repair_chance", "0.0");
         row.put("read_repair_chance", "0.0");

@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class SystemTables {
     private static final String CREATE = "CREATE TABLE ";
 
-    /** What defines each of them. It is read when somebody asks for the table: most are never asked for. */
+    /** What defines each of them. It is read when somebody first asks for the table. */
     private static final SortedMap<TableId, String> TEXTS = texts();
 
     private static final ConcurrentSkipListMap<TableId, Table> TABLES = new ConcurrentSkipListMap<>();
@@ -76,7 +76,19 @@ public final class SystemTables {
 
     public Optional<Table> table(String keyspace, String name) {
         var id = new TableId(keyspace, name);
-        return Optional.ofNullable(TEXTS.get(id)).map(text -> TABLES.computeIfAbsent(id, any -> read(id, text)));
+        return Optional.ofNullable(TEXTS.get(id)).map(text -> known(id, text));
+    }
+
+    /** The tables that are not virtual in Cassandra. */
+    public static List<Table> stored() {
+        return TEXTS.entrySet().stream()
+                .filter(text -> !SystemNames.isVirtual(text.getKey().keyspace()))
+                .map(text -> known(text.getKey(), text.getValue()))
+                .toList();
+    }
+
+    private static Table known(TableId id, String text) {
+        return TABLES.computeIfAbsent(id, any -> read(id, text));
     }
 
     /** Who has the tokens from each of these on, as the first of their replicas. */
@@ -122,7 +134,10 @@ public final class SystemTables {
                     new RingTables(facts, node, schema.schema()).fill(table.id().table(), made);
                 }
             }
-            case "system_schema" -> new SchemaTables(schema).fill(table.id().table(), made);
+            case "system_schema" -> {
+                SchemaTables.fill(table.id().table(), stored(), made);
+                new SchemaTables(schema).fill(table.id().table(), made);
+            }
             case "system_traces" ->
                 new TraceTables(facts, traces).fill(table.id().table(), made);
             case "system_virtual_schema" -> {

@@ -139,9 +139,10 @@ final class Functions {
         if (special.isPresent()) {
             return special.get();
         }
+        var name = call.keyspace().map(given -> given + ".").orElse("") + call.function();
         check(
                 GenericFunctions.has(call),
-                "Unknown function '" + call.keyspace().map(given -> given + ".").orElse("") + call.function() + "'");
+                "Unknown function " + (terms.isSelection() ? "'" + name + "'" : name + " called"));
         check(
                 !(call.arguments().get(0) instanceof Term.Marker),
                 "Cannot infer type of argument ? in call to function system." + call.function()

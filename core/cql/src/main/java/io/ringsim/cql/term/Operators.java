@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 
 /** The signs of arithmetic as functions: one for each pair of types that a sign is defined for. [cql3/functions/OperationFcts] */
@@ -67,6 +68,8 @@ final class Operators {
         var duration = DurationValue.of(by);
         if (type == SimpleType.DATE && duration.nanos() != 0) {
             throw new ArithmeticException("The duration must have a day precision. Was: " + duration);
+        } else if (duration.nanos() % TimeUnit.MILLISECONDS.toNanos(1) != 0) {
+            throw new ArithmeticException("The duration must have a millisecond precision. Was: " + duration);
         }
         return Numbers.plus(
                 type,

@@ -138,7 +138,15 @@ public record DurationValue(int months, int days, long nanos) {
 
     public static DurationValue of(Bytes value) {
         var buffer = ByteBuffer.wrap(value.toArray());
-        return new DurationValue((int) read(buffer), (int) read(buffer), read(buffer));
+        return new DurationValue(readInt(buffer, "months"), readInt(buffer, "days"), read(buffer));
+    }
+
+    private static int readInt(ByteBuffer buffer, String unit) {
+        long value = read(buffer);
+        if (value != (int) value) {
+            throw new IllegalArgumentException("The duration " + unit + " must be a 32 bits integer but was: " + value);
+        }
+        return (int) value;
     }
 
     private static void write(ByteBuffer buffer, long signed) {

@@ -24,15 +24,15 @@ public final class Elements {
      * @throws IllegalArgumentException when the bytes are no collection
      */
     public static List<Bytes> ofCollection(Bytes value, int perEntry) {
-        return ofCollection(value, perEntry, "collection");
+        return value.isEmpty() ? new ArrayList<>() : ofCollection(value, perEntry, "collection");
     }
 
-    /** The same for bytes of a client, with the kind of collection that errors name. */
+    /** The same for bytes of a client, which may not be none, with the kind of collection that errors name. */
     static List<Bytes> ofCollection(Bytes value, int perEntry, String kind) {
         var buffer = ByteBuffer.wrap(value.toArray());
         var elements = new ArrayList<Bytes>();
         try {
-            long count = value.isEmpty() ? 0 : (long) buffer.getInt() * perEntry;
+            long count = (long) buffer.getInt() * perEntry;
             if (count < 0) {
                 throw new IllegalArgumentException("The data cannot be deserialized as a " + kind);
             } else if (count * Integer.BYTES > buffer.remaining()) {

@@ -55,7 +55,11 @@ public final class FrameClient implements AutoCloseable {
     }
 
     void send(Message request) throws IOException {
-        send(CODEC.encode(Frame.forRequest(VERSION, 1, false, Collections.emptyMap(), request))
+        send(VERSION, request);
+    }
+
+    void send(int version, Message request) throws IOException {
+        send(CODEC.encode(Frame.forRequest(version, 1, false, Collections.emptyMap(), request))
                 .array());
     }
 
