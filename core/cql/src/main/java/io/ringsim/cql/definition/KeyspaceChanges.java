@@ -55,11 +55,16 @@ final class KeyspaceChanges {
                 throw CqlError.syntax("Unknown property '" + property + "'");
             }
         }
+        for (var property : properties.maps().keySet()) {
+            if (!property.equals("replication")) {
+                throw CqlError.syntax("Unknown property '" + property + "'");
+            }
+        }
         var given = properties.maps().get("replication");
         check(given != null || !replication.isEmpty(), "Missing mandatory option 'replication'");
         var map = given == null && !replication.isEmpty()
                 ? replication
-                : ReplicationReader.of(name, given == null ? new TreeMap<>() : given, ring.datacenters());
+                : ReplicationReader.of(name, given == null ? new TreeMap<>() : given, replication, ring.datacenters());
         var durable = properties.texts().get("durable_writes");
         return new KeyspaceDefinition(
                 new Keyspace(name, ReplicationReader.strategy(map)),

@@ -16,8 +16,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The tables and types of one state of the schema. What was looked up once is kept, for the texts of types are read for it. */
 public final class SchemaCatalog {
-    /** Where a table's properties keep the columns that were dropped. */
-    public static final String DROPPED = "dropped/";
 
     private final Schema schema;
     private final Partitioner partitioner;
@@ -74,15 +72,15 @@ public final class SchemaCatalog {
                         IndexedColumn.Target.of(index.options().getOrDefault("target", "")),
                         index.kind().equals("CUSTOM")))
                 .toList();
-        boolean hasDroppedColumns =
-                definition.properties().keySet().stream().anyMatch(name -> name.startsWith(DROPPED));
+        boolean hasDroppedColumns = !DroppedColumn.of(definition.properties()).isEmpty();
         return new Table(definition.metadata(), columnsOf(schema, definition), indexes, partitioner, hasDroppedColumns);
     }
 
-    /** When a column of that name was dropped: the first word of what is kept of it. */
+    /** When a column of that name was last dropped. */
     private static long droppedAt(TableDefinition table, String column) {
-        var dropped = table.properties().get(DROPPED + column);
-        return dropped == null ? Long.MIN_VALUE : Long.parseLong(dropped.substring(0, dropped.indexOf(' ')));
+        return DroppedColumn.named(column, table.properties())
+                .map(DroppedColumn::micros)
+                .orElse(Long.MIN_VALUE);
     }
 
     static List<Column> columnsOf(Schema schema, TableDefinition table) {

@@ -140,8 +140,12 @@ final class TableChanges {
         var properties = new TreeMap<>(table.properties());
         for (var column : table.columns()) {
             if (find(left, column.name()).isEmpty()) {
-                properties.put(
-                        SchemaCatalog.DROPPED + column.name(), micros + " " + column.kind() + " " + column.type());
+                new DroppedColumn(
+                                column.name(),
+                                micros,
+                                Column.Kind.valueOf(column.kind().name()),
+                                column.type())
+                        .putInto(properties);
             }
         }
         return properties;
@@ -184,19 +188,19 @@ final class TableChanges {
 
     /** A column that was dropped may come back only with its type, for its old values may still lie about. */
     private static void checkDropped(TableDefinition table, Column column) {
-        var dropped = table.properties().get(SchemaCatalog.DROPPED + column.name());
-        if (dropped != null) {
-            var before = dropped.split(" ", 3);
+        var dropped = DroppedColumn.named(column.name(), table.properties());
+        if (dropped.isPresent()) {
+            var before = dropped.get();
             check(
                     column.type() != SimpleType.COUNTER,
                     "Cannot re-add previously dropped counter column " + column.name());
             var refusal = "Cannot re-add previously dropped column '" + column.name() + "' of ";
             check(
-                    before[2].equals(column.type().toString()),
-                    refusal + "type " + column.type() + ", incompatible with previous type " + before[2]);
+                    before.type().equals(column.type().toString()),
+                    refusal + "type " + column.type() + ", incompatible with previous type " + before.type());
             check(
-                    before[1].equals(column.kind().name()),
-                    refusal + "kind " + column.kind() + ", incompatible with previous kind " + before[1]);
+                    before.kind() == column.kind(),
+                    refusal + "kind " + column.kind() + ", incompatible with previous kind " + before.kind());
         }
     }
 

@@ -66,8 +66,8 @@ public final class NodeStatements {
         var statement = read(text);
         var now = known;
         if (statement instanceof Statement.Describe describe) {
-            return request -> new StatementStep.Done(new Describing(known.schema(), inUse)
-                    .answer(describe, clusterName, systemTables.owners(known.state())));
+            return request -> new StatementStep.Done(new Describing(describe, known.schema(), inUse)
+                    .answer(clusterName, systemTables.owners(known.state())));
         }
         return new StatementPlanner(new Tables(now, List.of()), inUse)
                 .plan(statement)

@@ -17,10 +17,15 @@ public final class ReplicationReader {
     /**
      * The map as the schema keeps it: with the full name of the class, and a factor for each datacenter.
      *
+     * @param before the keyspace's map until now; empty for a new one. A {@code replication_factor} is only for the datacenters
+     *     that have no factor in it.
      * @param datacenters those that there are
      */
     public static SortedMap<String, String> of(
-            String keyspace, SortedMap<String, String> given, List<String> datacenters) {
+            String keyspace,
+            SortedMap<String, String> given,
+            SortedMap<String, String> before,
+            List<String> datacenters) {
         var map = new TreeMap<>(given);
         var name = map.remove("class");
         if (name == null) {
@@ -36,7 +41,8 @@ public final class ReplicationReader {
             case "NetworkTopologyStrategy" -> {
                 map.remove("replication_factor");
                 if (factor != null) {
-                    datacenters.forEach(datacenter -> map.putIfAbsent(datacenter, factor));
+                    datacenters.forEach(
+                            datacenter -> map.putIfAbsent(datacenter, before.getOrDefault(datacenter, factor)));
                 }
                 checkOptions(map, datacenters, "NetworkTopologyStrategy for keyspace " + keyspace);
             }

@@ -200,20 +200,22 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
     @Override
     public Statement visitDescribe(CqlParser.DescribeContext describe) {
         var what = describe.described();
+        boolean internals = describe.INTERNALS() != null;
         if (what instanceof CqlParser.DescribesOneContext one) {
             var kind = one.tableWord() != null ? "table" : NameReader.lower(one.getChild(0));
-            return new Statement.Describe(kind, Optional.of(NameReader.of(one.qualifiedName())), false);
+            return new Statement.Describe(kind, Optional.of(NameReader.of(one.qualifiedName())), false, internals);
         } else if (what instanceof CqlParser.DescribesAnyContext any) {
-            return new Statement.Describe("any", Optional.of(NameReader.of(any.qualifiedName())), false);
+            return new Statement.Describe("any", Optional.of(NameReader.of(any.qualifiedName())), false, internals);
         } else if (what instanceof CqlParser.DescribesKeyspaceContext keyspace) {
             return new Statement.Describe(
                     "keyspace",
                     Optional.ofNullable((CqlParser.@Nullable NameContext) keyspace.name())
                             .map(name -> new QualifiedName(Optional.empty(), NameReader.of(name))),
-                    keyspace.ONLY() != null);
+                    keyspace.ONLY() != null,
+                    internals);
         }
         return new Statement.Describe(
-                NameReader.lower(what.getChild(what.getChildCount() - 1)), Optional.empty(), false);
+                NameReader.lower(what.getChild(what.getChildCount() - 1)), Optional.empty(), false, internals);
     }
 
     @Override

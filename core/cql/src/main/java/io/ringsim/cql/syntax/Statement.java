@@ -185,8 +185,10 @@ public sealed interface Statement {
      * @param what one of {@code cluster, schema, keyspaces, keyspace, tables, types, functions, aggregates, table, index,
      *     type, function, aggregate, any}
      * @param isOnly whether a keyspace is described without what is in it
+     * @param withInternals whether tables are described with their ids and dropped columns
      */
-    record Describe(String what, Optional<QualifiedName> name, boolean isOnly) implements Statement {}
+    record Describe(String what, Optional<QualifiedName> name, boolean isOnly, boolean withInternals)
+            implements Statement {}
 
     record DropView(QualifiedName name, boolean ifExists) implements Statement {}
 

@@ -1,5 +1,6 @@
 package io.ringsim.cql.system;
 
+import io.ringsim.cql.definition.DroppedColumn;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.Table;
@@ -74,18 +75,51 @@ final class CreateStatements {
     }
 
     static String of(Table table, SortedMap<String, String> properties) {
+        return of(table, properties, List.of(), "");
+    }
+
+    /** The statements that make the table with its id, and drop the columns that it has dropped. */
+    static String withInternals(Table table, TableDefinition definition) {
+        var properties = definition.properties();
+        var dropped = DroppedColumn.of(properties);
+        var id = properties.getOrDefault("id", definition.id().toString());
+        var text = new StringBuilder(of(table, properties, dropped, "ID = " + id + "\n    AND "));
+        for (var column : dropped) {
+            var alter = "\nALTER TABLE " + table;
+            text.append(alter + " DROP " + CqlName.quoted(column.name()) + " USING TIMESTAMP " + column.micros() + ";");
+            table.find(column.name())
+                    .ifPresent(again -> text.append(alter + " ADD "
+                            + declared(again.name(), again.type().toString(), again.kind()) + ";"));
+        }
+        return text.toString();
+    }
+
+    private static String declared(String name, String type, Kind kind) {
+        return CqlName.quoted(name) + " " + type + (kind == Kind.STATIC ? " static" : "");
+    }
+
+    /**
+     * The CREATE TABLE statement.
+     *
+     * @param gone columns that were dropped; they come last, also if they were added again
+     * @param first what comes before its other properties
+     */
+    private static String of(
+            Table table, SortedMap<String, String> properties, List<DroppedColumn> gone, String first) {
         boolean isSimple = table.clustering().isEmpty() && table.partitionKey().size() == 1;
         var lines = new StringBuilder("CREATE TABLE " + table + " (\n");
         var columns = table.columns().stream()
+                .filter(column ->
+                        gone.stream().noneMatch(dropped -> dropped.name().equals(column.name())))
                 .sorted(Comparator.comparing(
                         column -> column.isPrimaryKey() ? 0 : rank(column))) // those of one cell come first
                 .toList();
         for (var column : columns) {
-            lines.append("    ").append(column).append(' ').append(column.type());
-            lines.append(column.kind() == Kind.STATIC ? " static" : "");
+            lines.append("    ").append(declared(column.name(), column.type().toString(), column.kind()));
             lines.append(isSimple && column.kind() == Kind.PARTITION_KEY ? " PRIMARY KEY" : "")
                     .append(",\n");
         }
+        gone.forEach(column -> lines.append("    " + declared(column.name(), column.type(), column.kind()) + ",\n"));
         lines.setLength(lines.length() - 2);
         if (!isSimple) {
             var partition = Table.names(table.partitionKey(), Column::toString);
@@ -95,7 +129,7 @@ final class CreateStatements {
                     .append(clustering.isEmpty() ? "" : ", " + clustering)
                     .append(")");
         }
-        lines.append("\n) WITH ");
+        lines.append("\n) WITH ").append(first);
         if (!table.clustering().isEmpty()) {
             lines.append("CLUSTERING ORDER BY (")
                     .append(Table.names(

@@ -4,6 +4,7 @@ import io.ringsim.cql.answer.Answer;
 import io.ringsim.cql.answer.CqlError;
 import io.ringsim.cql.definition.SchemaCatalog;
 import io.ringsim.cql.definition.SystemNames;
+import io.ringsim.cql.schema.TableProperties;
 import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.RowsAnswer;
 import io.ringsim.cql.syntax.Statement;
@@ -27,11 +28,13 @@ import java.util.TreeSet;
 public final class Describing {
     private static final TableId TABLE = new TableId("system", "describe");
 
+    private final Statement.Describe describe;
     private final SchemaCatalog catalog;
     private final Optional<String> inUse;
     private final List<List<Value>> rows = new ArrayList<>();
 
-    public Describing(SchemaCatalog catalog, Optional<String> inUse) {
+    public Describing(Statement.Describe describe, SchemaCatalog catalog, Optional<String> inUse) {
+        this.describe = describe;
         this.catalog = catalog;
         this.inUse = inUse;
     }
@@ -41,7 +44,7 @@ public final class Describing {
      *
      * @param owners who has the tokens from each of these on
      */
-    public Answer answer(Statement.Describe describe, String clusterName, SortedMap<String, String> owners) {
+    public Answer answer(String clusterName, SortedMap<String, String> owners) {
         if (describe.what().equals("cluster")) {
             return cluster(clusterName, owners);
         }
@@ -49,7 +52,7 @@ public final class Describing {
         if (isList) {
             list(describe.what());
         } else {
-            describe(describe);
+            describe();
         }
         var columns = new ArrayList<ResultColumn>();
         for (var name :
@@ -90,17 +93,19 @@ public final class Describing {
     }
 
     private void list(String what) {
-        var keyspaces = new TreeSet<String>();
+        var keyspaces = new TreeSet<>(SystemNames.ALL);
         catalog.schema()
                 .keyspaces()
                 .forEach(each -> keyspaces.add(each.keyspace().name()));
         if (what.equals("keyspaces")) {
-            keyspaces.addAll(SystemNames.ALL);
+
             keyspaces.forEach(name -> add(name, "keyspace", name, ""));
             return;
         }
-        for (var keyspace : keyspaces) {
+        for (var keyspace : inUse.map(List::of).orElseGet(() -> List.copyOf(keyspaces))) {
             if (what.equals("tables")) {
+                SystemTables.of(keyspace)
+                        .forEach(table -> add(keyspace, "table", table.id().table(), ""));
                 tables(keyspace)
                         .forEach(table ->
                                 add(keyspace, "table", table.metadata().id().table(), ""));
@@ -114,7 +119,7 @@ public final class Describing {
         return catalog.definitions(keyspace);
     }
 
-    private void describe(Statement.Describe describe) {
+    private void describe() {
         if (describe.what().equals("schema")) {
             catalog.schema()
                     .keyspaces()
@@ -136,6 +141,10 @@ public final class Describing {
                 .orElseThrow(() -> CqlError.invalid("No keyspace specified and no current keyspace"));
         boolean isAny = describe.what().equals("any");
         if (isAny || describe.what().equals("table")) {
+            SystemTables.of(keyspace).stream()
+                    .filter(table -> table.id().table().equals(name.name()))
+                    .forEach(table -> add(
+                            keyspace, "table", name.name(), CreateStatements.of(table, TableProperties.defaults())));
             tables(keyspace).stream()
                     .filter(table -> table.metadata().id().table().equals(name.name()))
                     .forEach(this::table);
@@ -187,11 +196,14 @@ public final class Describing {
 
     private void table(TableDefinition table) {
         var id = table.metadata().id();
+        var known = catalog.table(id.keyspace(), id.table()).orElseThrow();
         add(
                 id.keyspace(),
                 "table",
                 id.table(),
-                CreateStatements.of(catalog.table(id.keyspace(), id.table()).orElseThrow(), table.properties()));
+                describe.withInternals()
+                        ? CreateStatements.withInternals(known, table)
+                        : CreateStatements.of(known, table.properties()));
         indexes(table, "");
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.cql.system;
 
+import io.ringsim.cql.definition.DroppedColumn;
 import io.ringsim.cql.definition.SchemaCatalog;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Table;
@@ -120,13 +121,12 @@ final class SchemaTables {
                         .columns()
                         .forEach(column -> rows.add(column(id, column)));
             case "dropped_columns" ->
-                TableProperties.map(definition.properties(), "dropped").forEach((name, kept) -> {
-                    var parts = kept.split(" ", 3);
+                DroppedColumn.of(definition.properties()).forEach(column -> {
                     var row = row(id);
-                    row.put("column_name", name);
-                    row.put("dropped_time", Long.parseLong(parts[0]) / 1_000);
-                    row.put("kind", parts[1].toLowerCase(Locale.ROOT));
-                    row.put("type", parts[2]);
+                    row.put("column_name", column.name());
+                    row.put("dropped_time", column.micros() / 1_000);
+                    row.put("kind", column.kind().name().toLowerCase(Locale.ROOT));
+                    row.put("type", column.type());
                     rows.add(row);
                 });
             case "indexes" -> {

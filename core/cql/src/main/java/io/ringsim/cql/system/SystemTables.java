@@ -81,8 +81,16 @@ public final class SystemTables {
 
     /** The tables that are not virtual in Cassandra. */
     public static List<Table> stored() {
+        return SystemNames.ALL.stream()
+                .filter(keyspace -> !SystemNames.isVirtual(keyspace))
+                .flatMap(keyspace -> of(keyspace).stream())
+                .toList();
+    }
+
+    /** The tables of a keyspace, by name; none unless it is one of the system's. */
+    static List<Table> of(String keyspace) {
         return TEXTS.entrySet().stream()
-                .filter(text -> !SystemNames.isVirtual(text.getKey().keyspace()))
+                .filter(text -> text.getKey().keyspace().equals(keyspace))
                 .map(text -> known(text.getKey(), text.getValue()))
                 .toList();
     }
