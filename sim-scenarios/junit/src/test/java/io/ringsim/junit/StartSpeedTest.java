@@ -2,12 +2,20 @@ package io.ringsim.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Tcp;
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.cql.door.Passwords;
+import io.ringsim.embedded.EmbeddedRing;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +28,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Prints how soon a ring of three answers in a new JVM with default options, and how much memory that JVM has taken.
+ * Prints how soon a ring of three answers in a new JVM, and how much memory that JVM has taken.
  * {@code -Dringsim.starts=5} says how many JVMs to try.
  */
 @EnabledOnOs(OS.LINUX)
@@ -31,19 +41,13 @@ class StartSpeedTest {
     /** What only the other tests of this module need. */
     private static final Pattern OF_OTHER_TESTS = Pattern.compile("spring|logback|persistence|alpakka|sharding");
 
-    @Test
-    void aRingAnswersInANewJvm() throws IOException, InterruptedException {
+    /** The first changes no default, the second is what the README advises, and the third is Gradle's default for tests. */
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xshare:auto", "-XX:TieredStopAtLevel=1", "-Xmx512m"})
+    void aRingAnswersInANewJvm(String option) throws IOException, InterruptedException {
         for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
-            printFigures(start(Start.class, String.valueOf(System.currentTimeMillis())));
-        }
-    }
-
-    /** By default a JVM sizes its heap by the machine, whatever it needs. Gradle gives tests this limit. */
-    @Test
-    void aRingAnswersInAHeapOf512Megabytes() throws IOException, InterruptedException {
-        for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
-            System.out.print("with -Xmx512m: ");
-            printFigures(start(Start.class, String.valueOf(System.currentTimeMillis()), "-Xmx512m"));
+            System.out.print(option + ": ");
+            printFigures(start(Start.class, String.valueOf(System.currentTimeMillis()), option));
         }
     }
 
@@ -59,6 +63,21 @@ class StartSpeedTest {
                 ring.getOutputStream().close();
             }
             printFigures(ring);
+        }
+    }
+
+    /** The reference: the libraries of a ring and of its driver, started one after the other, without a node in that JVM. */
+    @Test
+    void akkaAndADriverStartWithoutARing() throws IOException, InterruptedException {
+        var ring = start(Serve.class, "");
+        try {
+            var port = ring.inputReader(StandardCharsets.UTF_8).readLine();
+            printFigures(start(Ask.class, port)); // has the ring load its classes
+            for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
+                printFigures(start(Libraries.class, port + " " + System.currentTimeMillis()));
+            }
+        } finally {
+            ring.getOutputStream().close();
         }
     }
 
@@ -116,6 +135,36 @@ class StartSpeedTest {
                 session.execute("SELECT key FROM system.local");
                 System.out.printf("a driver alone in %d MB%n", residentMegabytes());
             }
+        }
+    }
+
+    /** A JVM in which Akka echoes a byte over TCP, and a driver asks a node elsewhere. Its argument is that port and the moment. */
+    static final class Libraries {
+        private Libraries() {}
+
+        public static void main(String[] arguments) throws IOException {
+            var given = arguments[0].split(" ", 2);
+            var settings = ConfigFactory.parseResources(EmbeddedRing.class, "embedded.conf");
+            var system = ActorSystem.create(Behaviors.empty(), "libraries", settings);
+            var echo = Tcp.get(system)
+                    .bind("127.0.0.1", 0)
+                    .to(Sink.foreach(client -> client.handleWith(Flow.create(), system)))
+                    .run(system)
+                    .toCompletableFuture()
+                    .join();
+            try (var socket = new Socket(
+                    InetAddress.getLoopbackAddress(), echo.localAddress().getPort())) {
+                socket.getOutputStream().write(1);
+                socket.getInputStream().read();
+            }
+            var node = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(given[0]));
+            try (var session = TestSessions.open(List.of(node), "test", Passwords.NONE)) {
+                session.execute("SELECT key FROM system.local");
+                System.out.printf(
+                        "Akka and a driver without a ring after %d ms in %d MB%n",
+                        System.currentTimeMillis() - Long.parseLong(given[1]), residentMegabytes());
+            }
+            system.terminate();
         }
     }
 
