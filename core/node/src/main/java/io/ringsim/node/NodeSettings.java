@@ -2,6 +2,7 @@ package io.ringsim.node;
 
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.metadata.Founding;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -10,6 +11,7 @@ import io.ringsim.ring.RingView;
 import io.ringsim.schema.Schema;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -21,6 +23,7 @@ import org.apiguardian.api.API;
  * @param requests the coordinator's settings, including request timeouts
  * @param loadBroadcastDelay the delay before the first load broadcast (Cassandra: 2 s)
  * @param loadBroadcastPeriod the interval between later broadcasts (Cassandra: 60 s)
+ * @param founding present if the node is one of those that found the ring; used only at the node's first start
  */
 @API(status = API.Status.INTERNAL)
 public record NodeSettings(
@@ -32,7 +35,8 @@ public record NodeSettings(
         OperationSettings operations,
         CoordinatorSettings requests,
         Duration loadBroadcastDelay,
-        Duration loadBroadcastPeriod) {
+        Duration loadBroadcastPeriod,
+        Optional<Founding> founding) {
     public NodeSettings {
         keyspaces = List.copyOf(keyspaces);
         tables = List.copyOf(tables);
@@ -48,7 +52,8 @@ public record NodeSettings(
                 OperationSettings.defaults(),
                 CoordinatorSettings.defaults(),
                 Duration.ofSeconds(2),
-                Duration.ofSeconds(60));
+                Duration.ofSeconds(60),
+                Optional.empty());
     }
 
     public NodeSettings withOperations(OperationSettings settings) {
@@ -61,7 +66,8 @@ public record NodeSettings(
                 settings,
                 requests,
                 loadBroadcastDelay,
-                loadBroadcastPeriod);
+                loadBroadcastPeriod,
+                founding);
     }
 
     public NodeSettings withTables(List<TableMetadata> all) {
@@ -74,7 +80,8 @@ public record NodeSettings(
                 operations,
                 requests,
                 loadBroadcastDelay,
-                loadBroadcastPeriod);
+                loadBroadcastPeriod,
+                founding);
     }
 
     public NodeSettings withRequests(CoordinatorSettings other) {
@@ -87,7 +94,22 @@ public record NodeSettings(
                 operations,
                 other,
                 loadBroadcastDelay,
-                loadBroadcastPeriod);
+                loadBroadcastPeriod,
+                founding);
+    }
+
+    public NodeSettings withFounding(Founding founders) {
+        return new NodeSettings(
+                node,
+                location,
+                emptyView,
+                keyspaces,
+                tables,
+                operations,
+                requests,
+                loadBroadcastDelay,
+                loadBroadcastPeriod,
+                Optional.of(founders));
     }
 
     /** Returns the configured schema with the given changes applied. */
