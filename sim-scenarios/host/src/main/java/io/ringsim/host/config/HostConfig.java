@@ -44,7 +44,9 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
                     HostConfig.class.getClassLoader(), "reference.conf")
             .getConfig(ROOT);
 
-    private static final Config RECOMMENDED = HostNetwork.recommended().withFallback(ClusterLayer.recommended());
+    private static final Config RECOMMENDED = ConfigFactory.parseResources(HostConfig.class, "standalone.conf")
+            .withFallback(HostNetwork.recommended())
+            .withFallback(ClusterLayer.recommended());
 
     /**
      * The address of the admin HTTP server, and the file with the token for operations. Without a token, operations are
