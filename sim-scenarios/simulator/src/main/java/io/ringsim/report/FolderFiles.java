@@ -53,6 +53,7 @@ public final class FolderFiles {
             }
             Files.deleteIfExists(folder.resolve(RunFolder.HISTORY));
             Files.deleteIfExists(folder.resolve(RunFolder.EXPLANATION));
+            Files.deleteIfExists(folder.resolve(RunFolder.HOSTS_LOG));
         } catch (IOException cause) {
             throw failure(folder, cause);
         }

@@ -1,5 +1,7 @@
 package io.ringsim.report;
 
+import io.ringsim.data.Amounts;
+import io.ringsim.runtime.Clock;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
@@ -11,7 +13,11 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The output folder of one run, {@code BASE/NAME/SEED/}. The events and the log are written during the run, and all
@@ -36,6 +42,9 @@ public final class RunFolder implements RunListener, AutoCloseable {
     /** The history of the offending key, written only if a data check has failed. */
     static final String EXPLANATION = "explain.json";
 
+    /** The lines of {@link #LOG} merged with the logs of the hosts, written only if the run has hosts. */
+    static final String HOSTS_LOG = "hosts.log";
+
     /** The files that the folder of every finished run contains. */
     static final List<String> FILES = List.of(REPORT, VERDICT, LOG, STREAMS, NODES, JUNIT, EVENTS, LOCK);
 
@@ -52,6 +61,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
     private final BufferedWriter events;
     private final BufferedWriter log;
     private final RunRecord record = new RunRecord();
+    private final SortedMap<Duration, List<String>> hostsLog = new TreeMap<>();
+    private boolean hasHosts;
     private Duration now = Duration.ZERO;
     private int reports;
     private boolean finished;
@@ -93,6 +104,22 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     @Override
+    public void onHosts(Clock clock) {
+        hasHosts = true;
+    }
+
+    /** Adds a message that a host logged at the given virtual time to {@code hosts.log}. */
+    public void hostLogged(Duration at, String message) {
+        addToHostsLog(at, Amounts.timestamp(at) + " " + message);
+    }
+
+    private void addToHostsLog(Duration at, String line) {
+        if (hasHosts) {
+            hostsLog.computeIfAbsent(at, any -> new ArrayList<>()).add(line);
+        }
+    }
+
+    @Override
     public void onStart(List<NodeRun> nodes) {
         record.onStart(nodes);
         nodes.forEach(node -> event(EventJson.line(Duration.ZERO, EventJson.AT_START, node)));
@@ -104,7 +131,9 @@ public final class RunFolder implements RunListener, AutoCloseable {
         record.onEvent(event);
         event(EventJson.line(event));
         if (LogLine.isLogged(event)) {
-            log(LogLine.of(event));
+            var line = LogLine.of(event);
+            log(line);
+            addToHostsLog(now, line);
         }
     }
 
@@ -142,6 +171,11 @@ public final class RunFolder implements RunListener, AutoCloseable {
         result.nodes().forEach(node -> event(EventJson.line(result.virtualTime(), EventJson.AT_END, node)));
         log(LogLine.verdict(result));
         closeStreams();
+        if (hasHosts) {
+            addToHostsLog(result.virtualTime(), LogLine.verdict(result));
+            var lines = hostsLog.values().stream().flatMap(List::stream);
+            FolderFiles.write(folder.resolve(HOSTS_LOG), lines.collect(Collectors.joining("\n", "", "\n")));
+        }
         var run = record.with(result, folder);
         FolderFiles.write(folder.resolve(STREAMS), StreamsCsv.of(result));
         FolderFiles.write(folder.resolve(NODES), NodesCsv.of(run));

@@ -1,5 +1,6 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.runtime.Clock;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -16,6 +17,11 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     @Override
     public void onRing(SimulatedRing ring) {
         all.forEach(listener -> listener.onRing(ring));
+    }
+
+    @Override
+    public void onHosts(Clock clock) {
+        all.forEach(listener -> listener.onHosts(clock));
     }
 
     @Override

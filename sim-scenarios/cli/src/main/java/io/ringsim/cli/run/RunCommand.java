@@ -242,9 +242,10 @@ public final class RunCommand implements Callable<Integer> {
         shell.printErr(scenario.name() + ": seed " + chosen + ", profile " + scenario.profile() + ", membership "
                 + scenario.membership());
         try (var folder = RunFolder.open(Path.of(out), scenario.name(), chosen, ScenarioLock.text(scenario, chosen));
+                var logs = new HostLogCollector(folder);
                 var line = new ProgressLine(shell, style, scenario, interrupt)) {
             RunResult result =
-                    shell.runner().get().run(scenario, chosen, new CompositeRunListener(List.of(folder, line)));
+                    shell.runner().get().run(scenario, chosen, new CompositeRunListener(List.of(folder, logs, line)));
             line.clear();
             KeyExplanations.save(shell, scenario, result, folder, interrupt::isRequested);
             folder.finish(result);

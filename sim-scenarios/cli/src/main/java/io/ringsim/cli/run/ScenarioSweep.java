@@ -109,9 +109,10 @@ final class ScenarioSweep {
      */
     private void saveRun(RunResult result) {
         long seed = result.seed();
-        try (var folder = RunFolder.open(out, scenario.name(), seed, ScenarioLock.text(scenario, seed))) {
+        try (var folder = RunFolder.open(out, scenario.name(), seed, ScenarioLock.text(scenario, seed));
+                var logs = new HostLogCollector(folder)) {
             boolean skipsRerun = worlds.isInterrupted();
-            var listener = new CompositeRunListener(List.of(folder, RunListener.until(worlds::isInterrupted)));
+            var listener = new CompositeRunListener(List.of(folder, logs, RunListener.until(worlds::isInterrupted)));
             var recorded = skipsRerun ? result : shell.runner().get().run(scenario, seed, listener);
             KeyExplanations.save(shell, scenario, recorded, folder, worlds::isInterrupted);
             folder.finish(recorded);

@@ -30,6 +30,8 @@ final class Fleet {
     private final List<Host> hosts;
     private final List<List<Host>> partitions = new ArrayList<>();
     private final List<Healthy> periods = new ArrayList<>();
+    private final List<Healthy> recoveries = new ArrayList<>();
+    private Optional<Healthy> recovering = Optional.empty();
     private Optional<Healthy> healthy = Optional.empty();
     private Duration lastTrouble = Duration.ZERO;
     private int pauses;
@@ -105,6 +107,12 @@ final class Fleet {
         lastTrouble = agenda.now();
         healthy.map(this::untilNow).ifPresent(periods::add);
         healthy = Optional.empty();
+        endRecovery();
+    }
+
+    private void endRecovery() {
+        recovering.map(this::untilNow).ifPresent(recoveries::add);
+        recovering = Optional.empty();
     }
 
     void tick() {
@@ -113,11 +121,16 @@ final class Fleet {
             return;
         }
         var serving = members().stream().filter(Host::isServing).toList();
+        var numbers = serving.stream().map(Host::number).toList();
+        var fromNow = Optional.of(new Healthy(agenda.now(), agenda.now(), numbers, serving.equals(members())));
         if (!looksHealthy(serving)) {
             lastTrouble = agenda.now();
+            endRecovery();
         } else if (agenda.now().minus(lastTrouble).compareTo(RECOVERY) >= 0) {
-            var numbers = serving.stream().map(Host::number).toList();
-            healthy = Optional.of(new Healthy(agenda.now(), agenda.now(), numbers, serving.equals(members())));
+            healthy = fromNow;
+            endRecovery();
+        } else if (recovering.isEmpty()) {
+            recovering = fromNow;
         }
     }
 
@@ -150,6 +163,11 @@ final class Fleet {
         var all = new ArrayList<>(periods);
         healthy.map(this::untilNow).ifPresent(all::add);
         return all;
+    }
+
+    /** Returns the past periods in which the ring looked healthy, but not yet for {@link #RECOVERY}. */
+    List<Healthy> recoveryPeriods() {
+        return List.copyOf(recoveries);
     }
 
     private Healthy untilNow(Healthy open) {

@@ -124,6 +124,7 @@ final class Host {
                 "replace { " + replace + " }",
                 "}",
                 "akka.loglevel = OFF", // Akka logs by sending messages, so the log level would change the run
+                "akka.stream.materializer.io.tcp.coalesce-writes = 0", // waits for more bytes, but in zero virtual time
                 "akka.cluster.split-brain-resolver.stable-after = 7s");
         return HostConfig.of(Path.of(HostsSpec.name(number) + ".conf"), ConfigFactory.parseString(text));
     }

@@ -14,6 +14,7 @@ import io.ringsim.scenario.hosts.Response.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,6 +50,10 @@ final class HostClients {
     private final ActorSystem<Void> system;
     private final Randomness random;
     private final SortedMap<NodeId, SimulatedCqlClient> connections = new TreeMap<>();
+
+    /** The incarnation of the host to which each connection was opened. */
+    private final SortedMap<NodeId, Integer> incarnations = new TreeMap<>();
+
     private final List<Call> calls = new ArrayList<>();
     private final List<Mutation> mutations = new ArrayList<>();
     private int sent;
@@ -61,7 +66,8 @@ final class HostClients {
         this.log = log;
         this.random = simulation.randomness().fork("clients");
         var config = ConfigFactory.parseString(
-                "akka.actor.provider = local, akka.loglevel = OFF, akka.remote.artery.canonical.hostname = \"10.0.1.1\"");
+                "akka.actor.provider = local, akka.loglevel = OFF, akka.remote.artery.canonical.hostname = \"10.0.1.1\","
+                        + " akka.stream.materializer.io.tcp.coalesce-writes = 0");
         this.system = simulation.start("clients", Behaviors.empty(), config.withFallback(ConfigFactory.load()));
     }
 
@@ -153,6 +159,11 @@ final class HostClients {
 
     private SimulatedCqlClient connection(NodeId node) {
         var host = fleet.hostOf(node);
+        var previous = connections.get(node);
+        if (previous != null && !Objects.equals(incarnations.get(node), host.starts())) {
+            previous.close("the host has restarted"); // after a power loss, only a driver's heartbeat would notice
+        }
+        incarnations.put(node, host.starts());
         return connections.compute(
                 node,
                 (any, open) -> open == null || open.isClosed()

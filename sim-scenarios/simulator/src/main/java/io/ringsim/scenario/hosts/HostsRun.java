@@ -131,6 +131,7 @@ public final class HostsRun {
             settle();
             awaitHints();
             readEverything();
+            checkStillAgrees();
         } catch (EarlyEnd end) {
             earlyEnd = Optional.of(end.reason);
         } catch (ActorFailed failure) {
@@ -143,6 +144,7 @@ public final class HostsRun {
     }
 
     private void runTimeline() {
+        listener.onHosts(simulation.clock());
         listener.onStart(List.of());
         log.add(new RunEvent.ScenarioStarted(
                 Duration.ZERO,
@@ -288,6 +290,13 @@ public final class HostsRun {
         awaitResponses();
     }
 
+    /** The last schema change may have completed an earlier one of unknown outcome, so the hosts must agree again. */
+    private void checkStillAgrees() {
+        if (!await(this::agrees, agenda.now().plus(Fleet.RECOVERY))) {
+            agreement.check().forEach(this::report);
+        }
+    }
+
     private void awaitResponses() {
         while (!clients.isIdle()) {
             tick();
@@ -320,12 +329,22 @@ public final class HostsRun {
         if (isComplete) {
             histories.forEach(table -> report(Check.SCHEMA_CHANGES_SURVIVE, table.checkSchema()));
         }
+        var recovery = Amounts.duration(Fleet.RECOVERY);
+        report(
+                Check.HEALTHY_RING_IS_AVAILABLE,
+                CheckResult.skipped("requests during a fault, or before the ring has been healthy for " + recovery));
         var periods = fleet.healthyPeriods();
         var calls = clients.calls();
         for (var table : histories) {
             var availability = table.checkAvailability(periods, calls);
             required.addAll(availability.required());
             report(Check.HEALTHY_RING_IS_AVAILABLE, availability.result());
+            var early = new CheckTally();
+            table.checkAvailability(fleet.recoveryPeriods(), calls)
+                    .result()
+                    .violations()
+                    .forEach(failure -> early.tolerate(failure, "the ring had been healthy for less than " + recovery));
+            report(Check.HEALTHY_RING_IS_AVAILABLE, early.result());
         }
         log.skipped().forEach(step -> report(Check.OPERATIONS_COMPLETE, CheckResult.skipped(step)));
     }

@@ -101,7 +101,8 @@ final class SimulatedCqlClient {
         }
     }
 
-    private void close(String reason) {
+    /** Closes the connection. Pending requests fail with the given reason. */
+    void close(String reason) {
         if (!isClosed) {
             isClosed = true;
             socket.second().abort(new IOException(reason));

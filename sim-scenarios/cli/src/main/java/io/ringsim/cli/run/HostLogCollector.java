@@ -1,0 +1,69 @@
+package io.ringsim.cli.run;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
+import io.ringsim.report.RunFolder;
+import io.ringsim.runtime.Clock;
+import io.ringsim.scenario.log.RunListener;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies what the hosts of a run log, at INFO and above, to the run's folder. Logging does not affect a run. Only one
+ * run may be in progress while a collector is open.
+ */
+final class HostLogCollector implements RunListener, AutoCloseable {
+    private final RunFolder folder;
+    private Runnable detach = () -> {};
+
+    HostLogCollector(RunFolder folder) {
+        this.folder = folder;
+    }
+
+    @Override
+    public void onHosts(Clock clock) {
+        if (!(LoggerFactory.getLogger("io.ringsim") instanceof Logger logger)) {
+            return;
+        }
+        var appender = new AppenderBase<ILoggingEvent>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                folder.hostLogged(clock.now(), text(event));
+            }
+        };
+        appender.setContext(logger.getLoggerContext());
+        appender.start();
+        logger.addAppender(appender);
+        @Nullable Level level = logger.getLevel();
+        if (!logger.isInfoEnabled()) {
+            logger.setLevel(Level.INFO);
+            logger.setAdditive(false); // the console has not asked for these lines
+        }
+        detach = () -> {
+            logger.detachAppender(appender);
+            logger.setLevel(level);
+            logger.setAdditive(true);
+        };
+    }
+
+    /** Formats an event. Akka puts the address and the path of the logging actor into the MDC. */
+    private static String text(ILoggingEvent event) {
+        var context = event.getMDCPropertyMap();
+        var host = context.getOrDefault("akkaAddress", "").replaceFirst(".*@[\\d.]*\\.(\\d+):\\d+", "host$1");
+        var actor = context.getOrDefault("akkaSource", "").replaceFirst("akka://[^/]*", "");
+        var source = actor.isEmpty() ? event.getLoggerName().replaceFirst(".*\\.", "") : host + actor;
+        var thrown = event.getThrowableProxy();
+        return event.getLevel() + " " + source + ": " + event.getFormattedMessage()
+                + (thrown == null
+                        ? ""
+                        : "\n" + ThrowableProxyUtil.asString(thrown).stripTrailing());
+    }
+
+    @Override
+    public void close() {
+        detach.run();
+    }
+}
