@@ -15,6 +15,8 @@ import io.ringsim.data.TableId;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
+import io.ringsim.paxos.Ballot;
+import io.ringsim.paxos.Proposal;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import java.util.HashMap;
@@ -313,8 +315,8 @@ public final class KeyRequests {
         return query.table().equals(table) && query.key().equals(key);
     }
 
-    private Optional<Partition> update(Proposal proposal) {
-        return proposal.write().flatMap(this::update);
+    private Optional<Partition> update(Proposal<Mutation> proposal) {
+        return proposal.value().flatMap(this::update);
     }
 
     private Optional<Partition> update(List<Mutation> batch) {

@@ -22,8 +22,12 @@ import io.ringsim.coordinator.StorageMessage.Prepare;
 import io.ringsim.coordinator.StorageMessage.Promised;
 import io.ringsim.coordinator.StorageMessage.Propose;
 import io.ringsim.coordinator.StorageMessage.Refused;
+import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.paxos.Ballot;
+import io.ringsim.paxos.PaxosState;
+import io.ringsim.paxos.Proposal;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
@@ -142,7 +146,7 @@ final class PaxosCoordinator {
         setup.plan()
                 .alive()
                 .forEach(replica -> sendRequest(replica, new Prepare(setup.id(), query.table(), query.key(), round)));
-        var promised = new TreeMap<NodeId, PaxosState>();
+        var promised = new TreeMap<NodeId, PaxosState<Mutation>>();
         var refused = new TreeSet<NodeId>();
         return waiting(() -> promised.size(), answered -> {
             if (answered.answer() instanceof Promised answer && answer.ballot().equals(round)) {
@@ -157,17 +161,17 @@ final class PaxosCoordinator {
         });
     }
 
-    private Behavior<Replicas.Event> onPromised(SortedMap<NodeId, PaxosState> promised) {
-        var last = latest(promised.values().stream()
+    private Behavior<Replicas.Event> onPromised(SortedMap<NodeId, PaxosState<Mutation>> promised) {
+        var last = Proposal.latest(promised.values().stream()
                 .flatMap(state -> state.committed().stream())
                 .toList());
-        var unfinished = latest(promised.values().stream()
+        var unfinished = Proposal.latest(promised.values().stream()
                         .flatMap(state -> state.unfinished().stream())
                         .toList())
                 .filter(proposal -> proposal.isLaterThan(last))
-                .filter(proposal -> proposal.write().isPresent());
+                .filter(proposal -> proposal.value().isPresent());
         if (unfinished.isPresent()) {
-            var again = new Proposal(ballot, unfinished.get().write());
+            var again = new Proposal<>(ballot, unfinished.get().value());
             return propose(
                     again,
                     () -> commit(again, setup.plan().alive(), setup.plan().required(), this::prepare));
@@ -179,10 +183,6 @@ final class PaxosCoordinator {
                 .map(each -> each.getKey())
                 .toList();
         return behind.isEmpty() ? read() : commit(last.orElseThrow(), behind, behind.size(), this::read);
-    }
-
-    private static Optional<Proposal> latest(List<Proposal> proposals) {
-        return proposals.stream().reduce((a, b) -> b.isLaterThan(Optional.of(a)) ? b : a);
     }
 
     /** Reads the rows that the conditions refer to, then makes the proposal. */
@@ -206,8 +206,8 @@ final class PaxosCoordinator {
     }
 
     private Behavior<Replicas.Event> decide(Partition current) {
-        var proposal = new Proposal(ballot, setup.casRequest().evaluate(current, ballot.micros()));
-        if (proposal.write().isEmpty()) {
+        var proposal = new Proposal<>(ballot, setup.casRequest().evaluate(current, ballot.micros()));
+        if (proposal.value().isEmpty()) {
             return propose(proposal, () -> end(new Decided(false, current)));
         }
         return propose(proposal, () -> committing(proposal, current));
@@ -217,7 +217,7 @@ final class PaxosCoordinator {
      * Sends the proposal and continues with {@code agreed} once a quorum accepts it. Without a quorum, backs off if no
      * replica accepted or the proposal is empty, and otherwise reports a timeout because the outcome is unknown.
      */
-    private Behavior<Replicas.Event> propose(Proposal proposal, Next agreed) {
+    private Behavior<Replicas.Event> propose(Proposal<Mutation> proposal, Next agreed) {
         var query = setup.query();
         setup.plan()
                 .alive()
@@ -238,12 +238,12 @@ final class PaxosCoordinator {
             if (accepted.size() + declined.size() < setup.plan().alive().size()) {
                 return Behaviors.same();
             }
-            return accepted.isEmpty() || proposal.write().isEmpty() ? backOff() : end(timedOut(accepted.size()));
+            return accepted.isEmpty() || proposal.value().isEmpty() ? backOff() : end(timedOut(accepted.size()));
         });
     }
 
     /** Sends Commit to the replicas and continues with {@code next} after {@code required} acknowledgements. */
-    private Behavior<Replicas.Event> commit(Proposal agreed, List<NodeId> replicas, int required, Next next) {
+    private Behavior<Replicas.Event> commit(Proposal<Mutation> agreed, List<NodeId> replicas, int required, Next next) {
         send(agreed, replicas);
         var written = new TreeSet<NodeId>();
         return waiting(() -> written.size(), answered -> {
@@ -257,13 +257,13 @@ final class PaxosCoordinator {
         });
     }
 
-    private void send(Proposal agreed, List<NodeId> replicas) {
+    private void send(Proposal<Mutation> agreed, List<NodeId> replicas) {
         var query = setup.query();
         replicas.forEach(replica -> sendRequest(replica, new Commit(setup.id(), query.table(), query.key(), agreed)));
     }
 
     /** Commits the client's update and replies as soon as the commit consistency level is met. */
-    private Behavior<Replicas.Event> committing(Proposal agreed, Partition before) {
+    private Behavior<Replicas.Event> committing(Proposal<Mutation> agreed, Partition before) {
         var plan = setup.committing();
         send(agreed, plan.alive());
         var written = new TreeSet<NodeId>();

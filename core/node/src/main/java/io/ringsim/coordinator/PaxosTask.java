@@ -20,6 +20,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
+import io.ringsim.paxos.PaxosState;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import java.time.Duration;
@@ -44,6 +45,9 @@ final class PaxosTask {
             return new PartitionId(request.table(), request.key());
         }
     }
+
+    /** Gives the codec the type of the proposed values. */
+    private record Stored(PaxosState<Mutation> state) {}
 
     private sealed interface Event {}
 
@@ -111,25 +115,25 @@ final class PaxosTask {
                 .build();
     }
 
-    private PaxosState state(Partition partition) {
+    private PaxosState<Mutation> state(Partition partition) {
         Optional<Cell> cell = partition.rows().stream()
                 .flatMap(row -> row.cell(COLUMN).stream())
                 .findFirst();
         stateTimestamp = cell.map(Cell::timestamp).orElse(0L);
         return cell.filter(stored -> !stored.isTombstone())
                 .map(stored -> read(stored.value()))
-                .orElse(PaxosState.NEW);
+                .orElse(PaxosState.initial());
     }
 
-    private static PaxosState read(Bytes value) {
+    private static PaxosState<Mutation> read(Bytes value) {
         try {
-            return CODEC.read(PaxosState.class, value.toArray());
+            return CODEC.read(Stored.class, value.toArray()).state();
         } catch (UnreadableException e) {
             throw new IllegalStateException("cannot deserialize the stored Paxos state: " + e.getMessage(), e);
         }
     }
 
-    private Behavior<Event> decide(PaxosState state) {
+    private Behavior<Event> decide(PaxosState<Mutation> state) {
         var request = invocation.request();
         if (request instanceof Prepare prepare) {
             boolean granted = state.allows(prepare.ballot());
@@ -146,14 +150,14 @@ final class PaxosTask {
         var response = new Committed(commit.id(), commit.proposal().ballot());
         var next = state.commit(commit.proposal());
         return commit.proposal()
-                .write()
+                .value()
                 .map(write -> apply(write, () -> persist(next, response)))
                 .orElseGet(() -> persist(next, response));
     }
 
-    private Behavior<Event> persist(PaxosState state, StorageMessage.Response response) {
+    private Behavior<Event> persist(PaxosState<Mutation> state, StorageMessage.Response response) {
         long now = Clock.of(context.getSystem()).instant().getEpochSecond();
-        var value = Bytes.wrap(CODEC.write(state));
+        var value = Bytes.wrap(CODEC.write(new Stored(state)));
         var cell = Cell.expiring(COLUMN, stateTimestamp + 1, STATE_TTL_SECONDS, now, value);
         var write = Mutation.of(LocalStore.PAXOS.id(), Partition.of(partitionId.key(), Row.of(row(), cell)));
         return apply(write, () -> end(response));

@@ -14,6 +14,9 @@ import io.ringsim.data.TableId;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.wire.WireName;
+import io.ringsim.paxos.Ballot;
+import io.ringsim.paxos.PaxosState;
+import io.ringsim.paxos.Proposal;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.Schema;
 import java.util.List;
@@ -187,7 +190,7 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** Asks a replica to accept a Paxos proposal. */
-    record Propose(long id, TableId table, Key key, Proposal proposal) implements PaxosRequest {
+    record Propose(long id, TableId table, Key key, Proposal<Mutation> proposal) implements PaxosRequest {
         @Override
         public long wireBytes() {
             return HEADER_BYTES + WireSizes.of(key(), proposal);
@@ -200,7 +203,7 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** Asks a replica to apply a proposal that a quorum has accepted. */
-    record Commit(long id, TableId table, Key key, Proposal proposal) implements PaxosRequest {
+    record Commit(long id, TableId table, Key key, Proposal<Mutation> proposal) implements PaxosRequest {
         @Override
         public long wireBytes() {
             return HEADER_BYTES + WireSizes.of(key(), proposal);
@@ -213,7 +216,7 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** The response to Prepare: whether the promise was granted, and the replica's Paxos state before the request. */
-    record Promised(long id, Ballot ballot, boolean granted, PaxosState state) implements Response {
+    record Promised(long id, Ballot ballot, boolean granted, PaxosState<Mutation> state) implements Response {
         @Override
         public long wireBytes() {
             return HEADER_BYTES + WireSizes.of(state);

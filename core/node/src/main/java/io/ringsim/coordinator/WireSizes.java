@@ -11,6 +11,8 @@ import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
+import io.ringsim.paxos.PaxosState;
+import io.ringsim.paxos.Proposal;
 import java.util.List;
 
 /** Estimates serialized sizes in bytes, approximating the format of Cassandra 2.1. */
@@ -55,14 +57,14 @@ final class WireSizes {
         return 2 * TABLE_ID + of(key.bytes());
     }
 
-    static long of(Key key, Proposal proposal) {
-        return ofPaxos(key) + proposal.write().map(WireSizes::of).orElse(0L);
+    static long of(Key key, Proposal<Mutation> proposal) {
+        return ofPaxos(key) + proposal.value().map(WireSizes::of).orElse(0L);
     }
 
-    static long of(PaxosState state) {
+    static long of(PaxosState<Mutation> state) {
         long bytes = 1;
         for (var proposal : List.of(state.accepted(), state.committed())) {
-            bytes += proposal.flatMap(Proposal::write).map(WireSizes::of).orElse(0L);
+            bytes += proposal.flatMap(Proposal::value).map(WireSizes::of).orElse(0L);
         }
         return bytes;
     }

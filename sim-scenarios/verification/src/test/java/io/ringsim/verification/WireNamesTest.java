@@ -26,7 +26,7 @@ class WireNamesTest {
     private static final List<String> OTHER_ROOTS = List.of(
             "io.ringsim.schema.Schema",
             "io.ringsim.data.Mutation",
-            "io.ringsim.coordinator.PaxosState",
+            "io.ringsim.coordinator.PaxosTask$Stored",
             "io.ringsim.coordinator.BatchlogEntry$Batch",
             "io.ringsim.gossip.cluster.EndpointStatesSerializer$Form",
             "io.ringsim.host.cluster.HostGreeting",

@@ -1,9 +1,6 @@
 package io.ringsim.scenario.trace;
 
 import io.ringsim.client.WriteOutcome;
-import io.ringsim.coordinator.Ballot;
-import io.ringsim.coordinator.PaxosState;
-import io.ringsim.coordinator.Proposal;
 import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
@@ -16,6 +13,9 @@ import io.ringsim.data.TableId;
 import io.ringsim.gossip.AnnouncedState;
 import io.ringsim.gossip.MembershipDigest;
 import io.ringsim.network.WireMessage;
+import io.ringsim.paxos.Ballot;
+import io.ringsim.paxos.PaxosState;
+import io.ringsim.paxos.Proposal;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
@@ -152,14 +152,17 @@ final class WireMessageText {
         add(StorageMessage.Committed.class, committed -> "committed ballot " + value(committed.ballot()));
     }
 
-    private String proposal(Proposal proposal) {
-        var updates = proposal.write().stream().flatMap(write -> write.updates().stream());
-        String content = updates.map(update -> value(update.partition())).collect(Collectors.joining(" | "));
+    private String proposal(Proposal<?> proposal) {
+        String content = proposal.value().orElse(null) instanceof Mutation write
+                ? write.updates().stream()
+                        .map(update -> value(update.partition()))
+                        .collect(Collectors.joining(" | "))
+                : value(proposal.value());
         return "ballot " + value(proposal.ballot()) + " with " + (content.isEmpty() ? "no update" : content);
     }
 
     private String promise(StorageMessage.Promised promise) {
-        PaxosState state = promise.state();
+        PaxosState<Mutation> state = promise.state();
         return join(
                 " | ",
                 promise.granted()

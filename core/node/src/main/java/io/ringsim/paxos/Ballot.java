@@ -1,4 +1,4 @@
-package io.ringsim.coordinator;
+package io.ringsim.paxos;
 
 import io.ringsim.ring.NodeId;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ public record Ballot(long micros, NodeId coordinator, long request) implements C
     }
 
     /** Returns a copy of this ballot with the given timestamp. */
-    Ballot withMicros(long newMicros) {
+    public Ballot withMicros(long newMicros) {
         return new Ballot(newMicros, coordinator, request);
     }
 }

@@ -1,0 +1,47 @@
+package io.ringsim.paxos;
+
+import java.util.Optional;
+
+/**
+ * A replica's Paxos state for one partition, or for one entry of the metadata log. [service/paxos/PaxosState]
+ *
+ * @param promised the highest promised ballot; lower ballots are rejected
+ * @param accepted the most recently accepted proposal
+ * @param committed the most recent proposal that was committed on this replica
+ */
+public record PaxosState<V>(
+        Optional<Ballot> promised, Optional<Proposal<V>> accepted, Optional<Proposal<V>> committed) {
+    /** Returns the state before the first promise. */
+    public static <V> PaxosState<V> initial() {
+        return new PaxosState<>(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Returns true if the replica may promise the ballot or accept its proposal. Among ballots with the same timestamp
+     * only the first is promised, because a later round's write must have a higher timestamp than the data that it
+     * replaces.
+     */
+    public boolean allows(Ballot ballot) {
+        return promised.filter(other -> !other.equals(ballot) && other.micros() >= ballot.micros())
+                .isEmpty();
+    }
+
+    public PaxosState<V> promise(Ballot ballot) {
+        return new PaxosState<>(Optional.of(ballot), accepted, committed);
+    }
+
+    public PaxosState<V> accept(Proposal<V> proposal) {
+        return new PaxosState<>(Optional.of(proposal.ballot()), Optional.of(proposal), committed);
+    }
+
+    public PaxosState<V> commit(Proposal<V> agreed) {
+        return agreed.isLaterThan(committed) ? new PaxosState<>(promised, accepted, Optional.of(agreed)) : this;
+    }
+
+    /**
+     * Returns the accepted proposal if it is newer than the last commit. Such a proposal may already have been chosen.
+     */
+    public Optional<Proposal<V>> unfinished() {
+        return accepted.filter(proposal -> proposal.isLaterThan(committed));
+    }
+}
