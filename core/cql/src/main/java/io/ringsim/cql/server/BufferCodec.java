@@ -86,6 +86,7 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
 
     @Override
     public @Nullable ByteBuffer readBytes(WireBuffer source) {
+        source.countValue();
         int length = readInt(source);
         return length == UNSET
                 ? com.datastax.oss.protocol.internal.ProtocolConstants.UNSET_VALUE

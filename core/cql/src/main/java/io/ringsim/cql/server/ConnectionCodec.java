@@ -25,7 +25,7 @@ final class ConnectionCodec {
     private static final int COMPRESSED = 1;
 
     private final int maxFrameSize;
-    private final FrameSplitter splitter;
+    private final FrameSplitter splitter = new FrameSplitter();
     private volatile FrameCodec<WireBuffer> codec = PLAIN;
     private volatile Optional<SegmentFraming> segments = Optional.empty();
 
@@ -36,16 +36,36 @@ final class ConnectionCodec {
      */
     ConnectionCodec(int maxFrameSize) {
         this.maxFrameSize = maxFrameSize;
-        this.splitter = new FrameSplitter(maxFrameSize);
+    }
+
+    /** Buffers received bytes. */
+    void add(ByteString received) {
+        segments.ifPresentOrElse(each -> each.add(received), () -> splitter.add(received));
     }
 
     /**
-     * Buffers the received bytes and returns all frames that are now complete.
+     * Removes and returns the next frame, or returns empty if it is incomplete. Segments are decompressed only as far
+     * as this frame needs, because they can expand by a factor of 255.
      *
-     * @throws CqlError if a segment checksum does not match; the rest of the stream is then unusable
+     * @param limit the maximum body length in bytes; of a longer frame, only the header is returned
+     * @throws CqlError if a segment is corrupt; the rest of the stream is then unusable
      */
-    List<ByteString> split(ByteString received) {
-        return splitter.split(segments.map(each -> each.unwrap(received)).orElse(received));
+    Optional<ByteString> next(int limit) {
+        var frame = splitter.next(limit);
+        while (frame.isEmpty() && !isOutOfSync()) {
+            var payload = segments.flatMap(SegmentFraming::next);
+            if (payload.isEmpty()) {
+                break;
+            }
+            splitter.add(payload.get());
+            frame = splitter.next(limit);
+        }
+        return frame;
+    }
+
+    /** Discards the incomplete frame and returns its header, or returns empty if the header is incomplete too. */
+    Optional<ByteString> discardFrame() {
+        return splitter.discardFrame();
     }
 
     /** Returns true if an invalid header was received, so that the start of the next frame cannot be determined. */
@@ -121,6 +141,7 @@ final class ConnectionCodec {
         if (version >= SEGMENTED) {
             var first = plain(version, stream, response);
             segments = Optional.of(new SegmentFraming(compressor));
+            add(splitter.takeAll()); // what the client sent after STARTUP is already segmented
             return first;
         }
         codec = FrameCodec.defaultServer(new BufferCodec(), compressor);

@@ -109,6 +109,17 @@ final class CqlConnection {
         return framing.encode(MAX_VERSION, 0, CqlResponse.of(error.response()));
     }
 
+    /** Returns the error frame for a request that is rejected without being decoded. */
+    ByteString reject(ByteString header, int code, String message) {
+        int version = Math.max(MIN_VERSION, Math.min(header.apply(0) & 0x7F, MAX_VERSION));
+        return framing.encode(version, streamOf(header), error(code, message));
+    }
+
+    /** Returns true once the client has completed STARTUP and, if the server requires it, the login. */
+    boolean isReady() {
+        return state == State.READY;
+    }
+
     private static int streamOf(ByteString frame) {
         return (short) ((frame.apply(2) & 0xFF) << 8 | (frame.apply(3) & 0xFF));
     }

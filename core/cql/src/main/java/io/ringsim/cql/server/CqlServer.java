@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.stream.KillSwitches;
 import akka.stream.Materializer;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Keep;
@@ -17,11 +18,13 @@ import akka.stream.javadsl.Source;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.network.guard.ConnectionSlots;
 import io.ringsim.node.Node;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +67,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final PreparedCache cache = new PreparedCache();
     private final CopyOnWriteArrayList<EventSubscription> feeds = new CopyOnWriteArrayList<>();
     private final InFlightBytes inFlightBytes;
+    private final ConnectionSlots beforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS);
     private final RejectionLog rejectionLog = new RejectionLog();
     private @Nullable QueryProcessor service;
     private Optional<CompletionStage<Tcp.ServerBinding>> binding = Optional.empty();
@@ -152,7 +156,10 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         var bound = connections()
                 .toMat(
                         Sink.foreach(client -> client.handleWith(
-                                connectionFlow(client, first, timestamps, authenticator), materializer)),
+                                evictable(
+                                        client,
+                                        onReady -> connectionFlow(client, first, timestamps, authenticator, onReady)),
+                                materializer)),
                         Keep.both())
                 // Run on the system materializer so that the stream outlives this actor and can unbind cleanly. An
                 // aborted listener keeps its port until there is activity on another socket.
@@ -189,6 +196,25 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     }
 
     /**
+     * Makes a connection evictable by newer connections until its client has logged in.
+     *
+     * @param flow creates the connection's flow from the callback that reports the login
+     */
+    private Flow<ByteString, ByteString, ?> evictable(
+            Tcp.IncomingConnection client, Function<Runnable, Flow<ByteString, ByteString, ?>> flow) {
+        var from = client.remoteAddress().getAddress().getHostAddress();
+        var eviction = KillSwitches.shared("eviction");
+        var slot = beforeLogin.add(from, () -> {
+            var reason = "too many connections are waiting to log in";
+            rejectionLog.logDisconnect(from, reason);
+            eviction.abort(new CqlConnectionStage.ConnectionAborted(reason));
+        });
+        return flow.apply(slot::release)
+                .via(eviction.<ByteString>flow())
+                .watchTermination((nothing, ended) -> ended.whenComplete((done, failure) -> slot.release()));
+    }
+
+    /**
      * Creates the flow for one client connection, which emits the responses merged with the events that the client
      * registered for.
      */
@@ -196,7 +222,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
             Tcp.IncomingConnection client,
             QueryProcessor service,
             TimestampGenerator timestamps,
-            CqlAuthenticator authenticator) {
+            CqlAuthenticator authenticator,
+            Runnable onReady) {
         var from = client.remoteAddress().getAddress();
         var limits = access.limits();
         if (feeds.size() >= limits.connections()) {
@@ -220,6 +247,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                         framing,
                         limits,
                         inFlightBytes,
+                        onReady,
                         why -> rejectionLog.logDisconnect(from.getHostAddress(), why)))
                 .merge(events.second(), true)
                 .watchTermination((nothing, ended) -> ended.whenComplete((done, failure) -> feeds.remove(feed)));

@@ -12,11 +12,23 @@ import java.time.Duration;
  * @param frame the maximum size of a request frame, in bytes; a larger request is discarded and rejected with an error
  * @param bytes the maximum total size of in-flight requests and unread responses over all connections; above it,
  *     requests are rejected with OVERLOADED. The server stops reading from a connection that holds a quarter of this
- *     amount.
+ *     amount. Incomplete frames count too, and may use half of it.
  * @param stallTimeout how long a client may stall in the middle of a frame, or leave responses unread, before it is
  *     disconnected
  */
 public record CqlServerLimits(int connections, int requests, int frame, long bytes, Duration stallTimeout) {
+    /** The maximum body length of a frame before the client has completed STARTUP and the login, in bytes. */
+    static final int LOGIN_FRAME_BYTES = 16 << 10;
+
+    /** The maximum number of requests of a connection before its login. A driver sends three. */
+    static final int LOGIN_REQUESTS = 64;
+
+    /** The maximum number of connections that have not logged in. A further connection evicts one of them. */
+    static final int LOGIN_CONNECTIONS = 512;
+
+    /** The time from connecting to the login. It exceeds the longest wait for a password check. */
+    static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(30);
+
     private static final int MAX_FRAME_SIZE = 16 << 20;
 
     /** Returns the default limits. As in Cassandra, requests in flight may use a tenth of the JVM's maximum heap. */

@@ -1,9 +1,9 @@
 package io.ringsim.cql.server;
 
 import akka.util.ByteString;
+import io.ringsim.network.guard.ByteQueue;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 
 /**
  * Splits a client's byte stream into native protocol frames, each including its header. For an oversized frame, only
@@ -16,58 +16,62 @@ final class FrameSplitter {
     private static final int MIN_VERSION = 3;
     private static final int MAX_VERSION = 5;
 
-    private final int maxFrameSize;
-    private ByteString buffered = ByteString.emptyByteString();
-    private int bytesToSkip;
+    private final ByteQueue buffered = new ByteQueue();
+    private long bytesToSkip;
     private boolean isOutOfSync;
-
-    FrameSplitter(int maxFrameSize) {
-        this.maxFrameSize = maxFrameSize;
-    }
 
     /** Returns the body length that the frame's header declares, in bytes. */
     static int lengthOf(ByteString frame) {
         return frame.slice(LENGTH_OFFSET, HEADER).iterator().getInt(ByteOrder.BIG_ENDIAN);
     }
 
-    /** Buffers the received bytes and returns all frames that are now complete. */
-    List<ByteString> split(ByteString received) {
-        buffered = buffered.isEmpty() ? received : buffered.concat(received);
-        skip(0);
-        var frames = new ArrayList<ByteString>();
-        while (buffered.size() >= HEADER && !isOutOfSync) {
-            int length = lengthOf(buffered);
-            if (isInvalidHeader(length)) {
-                frames.add(buffered.take(HEADER));
-                buffered = ByteString.emptyByteString();
-                isOutOfSync = true;
-            } else if (length > maxFrameSize) {
-                frames.add(buffered.take(HEADER));
-                buffered = buffered.drop(HEADER);
-                skip(length);
-            } else if (buffered.size() < HEADER + length) {
-                break;
-            } else {
-                frames.add(buffered.take(HEADER + length));
-                buffered = buffered.drop(HEADER + length);
-            }
-        }
-        return frames;
+    void add(ByteString received) {
+        int skipped = (int) Math.min(bytesToSkip, received.size());
+        bytesToSkip -= skipped;
+        buffered.add(received.drop(skipped));
     }
 
-    private void skip(int more) {
-        bytesToSkip += more;
-        int dropped = Math.min(bytesToSkip, buffered.size());
-        buffered = buffered.drop(dropped);
-        bytesToSkip -= dropped;
+    /** Removes and returns the next frame, or returns empty if it is incomplete. */
+    Optional<ByteString> next(int maxFrameSize) {
+        if (isOutOfSync || buffered.size() < HEADER) {
+            return Optional.empty();
+        }
+        var header = buffered.peek(HEADER);
+        int length = lengthOf(header);
+        if (isInvalid(header, length, maxFrameSize)) {
+            isOutOfSync = true;
+            return Optional.of(takeAll().take(HEADER));
+        } else if (length > maxFrameSize) {
+            return discardFrame();
+        }
+        return buffered.size() < HEADER + length ? Optional.empty() : Optional.of(buffered.take(HEADER + length));
     }
 
     /**
-     * Returns true if the buffered bytes do not start with a usable frame header. Protocol versions before 3 have a
-     * different header layout, and the client may not be using the native protocol at all.
+     * Discards the next frame, including the part that has yet to arrive, and returns its header. Returns empty if the
+     * header is incomplete.
      */
-    private boolean isInvalidHeader(int length) {
-        int version = buffered.apply(0) & 0x7F;
+    Optional<ByteString> discardFrame() {
+        if (buffered.size() < HEADER) {
+            return Optional.empty();
+        }
+        var header = ByteString.fromArrayUnsafe(buffered.peek(HEADER).toArray());
+        long size = (long) HEADER + lengthOf(header);
+        bytesToSkip =
+                size - buffered.take((int) Math.min(size, buffered.size())).size();
+        return Optional.of(header);
+    }
+
+    ByteString takeAll() {
+        return buffered.take(buffered.size());
+    }
+
+    /**
+     * Returns true if the frame header is unusable. Protocol versions before 3 have a different header layout, and the
+     * client may not be using the native protocol at all.
+     */
+    private static boolean isInvalid(ByteString header, int length, int maxFrameSize) {
+        int version = header.apply(0) & 0x7F;
         return version < MIN_VERSION || length < 0 || (version > MAX_VERSION && length > maxFrameSize);
     }
 
@@ -76,7 +80,6 @@ final class FrameSplitter {
         return isOutOfSync;
     }
 
-    /** Returns the number of buffered bytes that belong to an incomplete frame. */
     int bufferedBytes() {
         return buffered.size();
     }

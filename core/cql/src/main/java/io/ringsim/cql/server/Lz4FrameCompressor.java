@@ -14,6 +14,9 @@ final class Lz4FrameCompressor implements Compressor<WireBuffer> {
 
     private static final int MAX_UNCOMPRESSED_SIZE = 16 << 20;
 
+    /** The highest compression ratio of LZ4. */
+    private static final long MAX_RATIO = 255;
+
     private final LZ4Factory lz4 = LZ4Factory.fastestInstance();
     private final BufferCodec codec = new BufferCodec();
 
@@ -41,7 +44,7 @@ final class Lz4FrameCompressor implements Compressor<WireBuffer> {
 
     @Override
     public WireBuffer decompressWithoutLength(WireBuffer compressed, int length) {
-        if (length < 0 || length > MAX_UNCOMPRESSED_SIZE) {
+        if (length < 0 || length > MAX_UNCOMPRESSED_SIZE || length > MAX_RATIO * compressed.readable()) {
             throw CqlError.protocol("A compressed frame of " + length + " bytes is too large");
         }
         try {

@@ -6,7 +6,9 @@ import com.datastax.oss.protocol.internal.CrcMismatchException;
 import com.datastax.oss.protocol.internal.Segment;
 import com.datastax.oss.protocol.internal.SegmentCodec;
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.network.guard.ByteQueue;
 import java.util.ArrayList;
+import java.util.Optional;
 
 /**
  * The segment framing of native protocol v5, which wraps frames in checksummed segments. A large frame spans several
@@ -17,36 +19,37 @@ final class SegmentFraming {
 
     private final SegmentCodec<WireBuffer> codec;
     private final int header;
-    private ByteString buffered = ByteString.emptyByteString();
+    private final ByteQueue buffered = new ByteQueue();
 
     SegmentFraming(Compressor<WireBuffer> compressor) {
         this.codec = new SegmentCodec<>(new BufferCodec(), compressor);
         this.header = codec.headerLength() + SegmentCodec.CRC24_LENGTH;
     }
 
+    void add(ByteString received) {
+        buffered.add(received);
+    }
+
     /**
-     * Buffers the received bytes and returns the payload of all segments that are now complete.
+     * Removes the next segment and returns its payload, or returns empty if the segment is incomplete.
      *
      * @throws CqlError if a checksum does not match; the rest of the stream is then unusable
      */
-    ByteString unwrap(ByteString received) {
-        buffered = buffered.concat(received);
-        var inner = ByteString.emptyByteString();
+    Optional<ByteString> next() {
+        if (buffered.size() < header) {
+            return Optional.empty();
+        }
         try {
-            while (buffered.size() >= header) {
-                var segmentHeader = codec.decodeHeader(buffer(buffered.take(header)));
-                int end = header + segmentHeader.payloadLength + SegmentCodec.CRC32_LENGTH;
-                if (buffered.size() < end) {
-                    break;
-                }
-                var segment = codec.decode(segmentHeader, buffer(buffered.slice(header, end)));
-                inner = inner.concat(ByteString.fromArrayUnsafe(segment.payload.read(segment.payload.readable())));
-                buffered = buffered.drop(end);
+            var segmentHeader = codec.decodeHeader(buffer(buffered.peek(header)));
+            int end = header + segmentHeader.payloadLength + SegmentCodec.CRC32_LENGTH;
+            if (buffered.size() < end) {
+                return Optional.empty();
             }
+            var payload = codec.decode(segmentHeader, buffer(buffered.take(end).drop(header))).payload;
+            return Optional.of(ByteString.fromArrayUnsafe(payload.read(payload.readable())));
         } catch (CrcMismatchException e) {
             throw CqlError.protocol(String.valueOf(e.getMessage()));
         }
-        return inner;
     }
 
     /** Returns the number of buffered bytes that belong to an incomplete segment. */

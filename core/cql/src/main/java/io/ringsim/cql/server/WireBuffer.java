@@ -1,10 +1,15 @@
 package io.ringsim.cql.server;
 
+import io.ringsim.cql.response.CqlError;
 import java.nio.BufferUnderflowException;
 
 /** A fixed-size byte buffer with separate reader and writer indexes. */
 final class WireBuffer {
+    /** The maximum number of values in a request. A decoded value uses 20 times more heap than its smallest encoding. */
+    private static final int MAX_VALUES = 250_000;
+
     private final byte[] bytes;
+    private int values;
     private int readerIndex;
     private int markedIndex;
     private int writerIndex;
@@ -59,6 +64,11 @@ final class WireBuffer {
         check(size);
         readerIndex += size;
         return new WireBuffer(bytes, readerIndex - size, readerIndex);
+    }
+
+    /** Counts a value that is about to be read, and throws {@link CqlError} if there are too many. */
+    void countValue() {
+        CqlError.check(++values <= MAX_VALUES, "The request has more than " + MAX_VALUES + " values; split the batch");
     }
 
     private void check(int size) {

@@ -18,6 +18,9 @@ public final class CqlStatementParser {
      */
     private static final int MAX_DEPTH = 200;
 
+    /** The maximum number of tokens in a statement. A token and its part of the parse tree use about 300 bytes of heap. */
+    private static final int MAX_TOKENS = 200_000;
+
     private CqlStatementParser() {}
 
     /**
@@ -28,7 +31,16 @@ public final class CqlStatementParser {
     public static Statement parse(String text) {
         var lexer = new CqlLexer(CharStreams.fromString(text));
         lexer.removeErrorListeners();
-        var tokens = new CommonTokenStream(lexer);
+        var tokens = new CommonTokenStream(lexer) {
+            @Override
+            protected int fetch(int count) {
+                if (size() > MAX_TOKENS) {
+                    throw new SyntaxError("The statement has more than " + MAX_TOKENS
+                            + " tokens; use bind markers, or split the statement");
+                }
+                return super.fetch(count);
+            }
+        };
         var parser = new CqlParser(tokens);
         parser.removeErrorListeners();
         CqlParser.RootContext root;

@@ -9,6 +9,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import com.datastax.oss.protocol.internal.Message;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import com.datastax.oss.protocol.internal.ProtocolConstants.Opcode;
 import com.datastax.oss.protocol.internal.request.Options;
 import com.datastax.oss.protocol.internal.request.Query;
 import com.datastax.oss.protocol.internal.response.Error;
@@ -30,10 +31,13 @@ import io.ringsim.spi.NodeRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -83,13 +87,18 @@ class CqlServerLimitsTest {
     }
 
     private static InetSocketAddress open(String name, CqlServerLimits limits, Interceptor interceptor) {
+        return open(name, limits, interceptor, Passwords.NONE);
+    }
+
+    private static InetSocketAddress open(
+            String name, CqlServerLimits limits, Interceptor interceptor, Passwords passwords) {
         var opened = new CompletableFuture<CqlServer.BindStatus>();
         var server = CqlServer.create(
                 spawn(name + "-node", CqlServerLimitsTest::stubNode),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 new CqlClusterInfo("shop", any -> Optional.empty()),
                 interceptor,
-                new CqlAccessSettings(Passwords.NONE, Optional.empty(), Optional.empty(), limits),
+                new CqlAccessSettings(passwords, Optional.empty(), Optional.empty(), limits),
                 CqlServerLimitsTest.<CqlServer.BindStatus>spawn(name + "-owner", opened::complete));
         SYSTEM.systemActorOf(server, name, Props.empty());
         return ((CqlServer.Listening) opened.join()).address();
@@ -175,6 +184,59 @@ class CqlServerLimitsTest {
             client.send(new byte[] {4, 0, 0, 1});
 
             assertThat(client.isClosed()).isTrue();
+        }
+    }
+
+    private static byte[] header(int opcode, int length) {
+        return ByteBuffer.allocate(FrameSplitter.HEADER)
+                .put(new byte[] {4, 0, 0, 1, (byte) opcode})
+                .putInt(length)
+                .array();
+    }
+
+    @Test
+    void aLargeFrameBeforeTheLoginEndsTheConnection() throws IOException {
+        var passwords = new Passwords(new TreeMap<>(Map.of("ann", "secret")), Passwords.Form.PLAIN);
+        var address = open("login", CqlServerLimits.defaults(), Interceptor.NONE, passwords);
+
+        try (var client = new FrameClient(address)) {
+            client.send(header(Opcode.AUTH_RESPONSE, (16 << 20) - 1));
+
+            assertRefused(client.read().message, ErrorCode.PROTOCOL_ERROR, "at most 16384 bytes");
+            assertThat(client.isClosed()).isTrue();
+        }
+    }
+
+    @Test
+    void aStalledFrameIsDiscardedWhenAnotherClientNeedsItsMemory() throws IOException {
+        var address = open(
+                "stalled",
+                new CqlServerLimits(9, 9, 1 << 20, 400_000, LONG),
+                (request, node) -> CompletableFuture.completedFuture(CqlResponse.VOID));
+
+        try (var stalled = new FrameClient(address);
+                var other = new FrameClient(address)) {
+            stalled.send(header(Opcode.QUERY, 150_001));
+            stalled.send(new byte[150_000]);
+            while (!stalled.hasResponse()) {
+                assertThat(other.ask(query(300_000)).message).isInstanceOfAny(Void.class, Error.class);
+            }
+
+            assertRefused(stalled.read().message, ErrorCode.OVERLOADED, "incomplete requests");
+            stalled.send(new byte[1]);
+            assertThat(stalled.ask(query(1)).message).isInstanceOf(Void.class);
+            assertThat(other.ask(query(300_000)).message).isInstanceOf(Void.class);
+        }
+    }
+
+    @Test
+    void aStatementWithTooManyTokensIsRejected() throws IOException {
+        var address = open("long", CqlServerLimits.defaults(), Interceptor.NONE);
+
+        try (var client = new FrameClient(address)) {
+            var answer = client.ask(new Query("SELECT * FROM t WHERE a IN (" + "1,".repeat(5_000_000) + "1)"));
+
+            assertRefused(answer.message, ErrorCode.SYNTAX_ERROR, "more than 200000 tokens");
         }
     }
 

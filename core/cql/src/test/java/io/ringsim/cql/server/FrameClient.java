@@ -67,6 +67,10 @@ public final class FrameClient implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
+    boolean hasResponse() throws IOException {
+        return in.available() > 0;
+    }
+
     /** Blocks until the next frame arrives. */
     public Frame read() throws IOException {
         var header = in.readNBytes(FrameSplitter.HEADER);
