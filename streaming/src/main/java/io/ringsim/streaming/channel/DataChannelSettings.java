@@ -17,7 +17,8 @@ import org.apiguardian.api.API;
  * @param tls the context for mutual TLS; if empty (the default), connections are unencrypted and authenticated only by
  *     the one-time key sent over the messaging network
  * @param handshakeTimeout the timeout for connecting and for the handshake; at least 1 ms (default 10 s)
- * @param maxHandshakes the maximum number of concurrent inbound handshakes; further connections are closed (default 64)
+ * @param maxHandshakes the maximum number of concurrent inbound handshakes; a further connection evicts the
+ *     oldest handshake of the address that has the most (default 256)
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record DataChannelSettings(
@@ -29,7 +30,7 @@ public record DataChannelSettings(
         Duration handshakeTimeout,
         int maxHandshakes) {
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
-    private static final int DEFAULT_MAX_HANDSHAKES = 64;
+    private static final int DEFAULT_MAX_HANDSHAKES = 256;
 
     /**
      * Validates the settings.

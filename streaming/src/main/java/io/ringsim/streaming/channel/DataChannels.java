@@ -1,6 +1,8 @@
 package io.ringsim.streaming.channel;
 
 import io.ringsim.data.Bytes;
+import io.ringsim.network.guard.ConnectionSlots;
+import io.ringsim.network.guard.ThrottledLog;
 import io.ringsim.runtime.BlockingCode;
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,13 +11,14 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +39,11 @@ public final class DataChannels implements Closeable {
 
     private static final int BUFFERS = 64;
 
+    private static final int BACKLOG = 1024;
+
+    /** The pause after a failed accept, which fails again at once while the process has no free file descriptor. */
+    private static final Duration ACCEPT_PAUSE = Duration.ofMillis(100);
+
     private final DataChannelSettings settings;
     private final ServerSocketChannel server;
     private final int port;
@@ -44,7 +52,9 @@ public final class DataChannels implements Closeable {
     private final PageBuffers buffers = new PageBuffers(BUFFER, BUFFERS);
     private final SecureRandom random = new SecureRandom();
     private final Map<Bytes, Consumer<InboundChannel>> expected = new ConcurrentHashMap<>();
-    private final ExecutorService handshakeExecutor;
+    private final ThreadPoolExecutor handshakeExecutor;
+    private final ConnectionSlots handshakes;
+    private final ThrottledLog rejections = new ThrottledLog(LOG::warn);
 
     /** The address at which a host accepts data channels. */
     public record Address(String host, int port) {
@@ -62,12 +72,14 @@ public final class DataChannels implements Closeable {
                 new Address(settings.advertised(), settings.advertisedPort() == 0 ? port : settings.advertisedPort());
         this.handshake = new ChannelHandshake(settings);
         this.handshakeExecutor = new ThreadPoolExecutor(
-                0,
+                settings.maxHandshakes(),
                 settings.maxHandshakes(),
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
+                new LinkedBlockingQueue<>(BACKLOG),
                 task -> daemon(task, "ringsim-data-greeting"));
+        handshakeExecutor.allowCoreThreadTimeOut(true);
+        this.handshakes = new ConnectionSlots(settings.maxHandshakes());
     }
 
     private static Thread daemon(Runnable task, String name) {
@@ -85,7 +97,7 @@ public final class DataChannels implements Closeable {
         var server = ServerSocketChannel.open();
         try {
             server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            server.bind(new InetSocketAddress(settings.bind(), settings.port()));
+            server.bind(new InetSocketAddress(settings.bind(), settings.port()), BACKLOG);
             int port = ((InetSocketAddress) server.getLocalAddress()).getPort();
             var channels = new DataChannels(settings, server, port);
             daemon(channels::accept, "ringsim-data-accept").start();
@@ -210,38 +222,49 @@ public final class DataChannels implements Closeable {
         while (server.isOpen()) {
             try {
                 var socket = server.accept();
+                var from = socket.socket().getInetAddress().getHostAddress();
+                var slot = handshakes.add(from, () -> reject(socket, from, "too many concurrent handshakes"));
                 try {
-                    handshakeExecutor.execute(() -> handleConnection(socket));
+                    handshakeExecutor.execute(() -> handleConnection(socket, from, slot));
                 } catch (RejectedExecutionException busy) {
-                    LOG.warn("too many concurrent data channel handshakes at {}: closed a connection", address);
-                    socket.close();
+                    slot.release();
+                    reject(socket, from, "too many concurrent handshakes");
                 }
             } catch (IOException failed) {
                 if (server.isOpen()) {
-                    LOG.warn("cannot accept a data channel connection at {}: {}", address, failed.getMessage());
+                    rejections.warn(
+                            "cannot accept a data channel connection at " + address + ": " + failed.getMessage());
+                    LockSupport.parkNanos(ACCEPT_PAUSE.toNanos());
                 }
             }
         }
     }
 
-    private void handleConnection(SocketChannel socket) {
+    private void handleConnection(SocketChannel socket, String from, ConnectionSlots.Slot slot) {
         try {
-            var from = String.valueOf(socket.getRemoteAddress());
-            try {
-                socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-                var inbound = handshake.receive(socket, buffers);
-                var onConnected = expected.remove(inbound.key());
-                inbound.reply(onConnected != null);
-                if (onConnected == null) {
-                    throw new IOException("unknown key");
-                }
-                onConnected.accept(inbound.channel());
-            } catch (IOException refused) {
-                LOG.warn("rejected a data channel connection from {} at {}: {}", from, address, refused.getMessage());
-                socket.close();
+            socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            var inbound = handshake.receive(socket, buffers);
+            if (!slot.release()) {
+                return; // evicted, which has closed the socket
             }
+            var onConnected = expected.remove(inbound.key());
+            inbound.reply(onConnected != null);
+            if (onConnected == null) {
+                throw new IOException("unknown key");
+            }
+            onConnected.accept(inbound.channel());
+        } catch (IOException refused) {
+            slot.release();
+            reject(socket, from, String.valueOf(refused.getMessage()));
+        }
+    }
+
+    private void reject(SocketChannel socket, String from, String reason) {
+        rejections.warn("rejected a data channel connection from " + from + " at " + address + ": " + reason);
+        try {
+            socket.close();
         } catch (IOException gone) {
-            LOG.debug("a data channel connection failed before its remote address was known", gone);
+            LOG.debug("a rejected data channel connection could not be closed", gone);
         }
     }
 
