@@ -65,6 +65,8 @@
     <junit.version>5.14.4</junit.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.14.1</lz4.version>
+    <!-- The version that the Java driver uses. -->
+    <netty.version>4.1.130.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <nativeprotocol.version>1.5.3</nativeprotocol.version>
     <palantir.version>2.103.0</palantir.version>

@@ -1,9 +1,9 @@
 package io.ringsim.live;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.server.HttpListener;
+import io.ringsim.server.HttpPage;
 import io.ringsim.server.HttpResponder;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,8 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,20 +32,10 @@ public final class LiveServer implements Closeable {
     /** The server-sent events field that sets the browser's reconnection delay, in milliseconds. */
     private static final String RETRY_FIELD = "retry: 1000\n";
 
-    private final HttpServer server;
-    private final ExecutorService threads;
-    private final Supplier<String> page;
-    private final Optional<LiveRun> run;
+    private final HttpListener server;
 
-    private LiveServer(HttpServer server, Supplier<String> page, Optional<LiveRun> run) {
+    private LiveServer(HttpListener server) {
         this.server = server;
-        this.page = page;
-        this.run = run;
-        this.threads = Executors.newCachedThreadPool(task -> {
-            var thread = new Thread(task, "ringsim-serve");
-            thread.setDaemon(true);
-            return thread;
-        });
     }
 
     /**
@@ -57,35 +45,26 @@ public final class LiveServer implements Closeable {
      * @param run the live run, or empty if the page shows a stored run
      */
     public static LiveServer start(int port, Supplier<String> page, Optional<LiveRun> run) throws IOException {
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        var live = new LiveServer(server, page, run);
-        server.setExecutor(live.threads);
-        server.createContext("/", live::handle);
-        server.start();
-        return live;
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        return new LiveServer(HttpListener.start(address, Optional.empty(), response -> handle(response, page, run)));
     }
 
     public URI address() {
-        return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+        return URI.create("http://127.0.0.1:" + server.address().getPort() + "/");
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            var response = new HttpResponder(exchange);
-            String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
-            String path = exchange.getRequestURI().getPath();
-            if (!host.matches(
-                    "(127\\.0\\.0\\.1|localhost):" + server.getAddress().getPort())) {
-                response.send(403, "text/plain", "invalid Host header; use " + address() + "\n");
-            } else if (path.equals("/") && exchange.getRequestMethod().equals("GET")) {
-                response.send(200, "text/html; charset=utf-8", page.get());
-            } else if (path.equals("/play") && run.isPresent()) {
-                events(response, run.get());
-            } else if (path.equals("/do") && run.isPresent()) {
-                command(response, run.get());
-            } else {
-                response.send(404, "text/plain", "not found; the paths are / and, during a live run, /play and /do\n");
-            }
+    private static void handle(HttpResponder response, Supplier<String> page, Optional<LiveRun> run) {
+        String path = response.path();
+        if (!String.valueOf(response.header("Host")).matches("(127\\.0\\.0\\.1|localhost):" + response.port())) {
+            response.send(403, "text/plain", "invalid Host header; use http://127.0.0.1:" + response.port() + "/\n");
+        } else if (path.equals("/") && response.method().equals("GET")) {
+            response.sendPage(path, () -> HttpPage.html(page.get()));
+        } else if (path.equals("/play") && run.isPresent()) {
+            response.stream(stream -> events(stream, run.get()));
+        } else if (path.equals("/do") && run.isPresent()) {
+            command(response, run.get());
+        } else {
+            response.send(404, "text/plain", "not found; the paths are / and, during a live run, /play and /do\n");
         }
     }
 
@@ -106,14 +85,12 @@ public final class LiveServer implements Closeable {
         }
     }
 
-    private static void command(HttpResponder response, LiveRun run) throws IOException {
-        var exchange = response.exchange();
-        if (!exchange.getRequestMethod().equals("POST")
-                || !exchange.getRequestHeaders().containsKey("X-Ringsim")) {
+    private static void command(HttpResponder response, LiveRun run) {
+        if (!response.method().equals("POST") || response.header("X-Ringsim") == null) {
             response.send(403, "text/plain", "use POST with the header X-Ringsim\n");
             return;
         }
-        var error = execute(run, parameters(exchange.getRequestURI().getRawQuery()));
+        var error = execute(run, parameters(response.query()));
         response.send(error.isEmpty() ? 200 : 400, "text/plain; charset=utf-8", error.isEmpty() ? "done\n" : error);
     }
 
@@ -171,7 +148,6 @@ public final class LiveServer implements Closeable {
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

@@ -1,25 +1,22 @@
 package io.ringsim.server;
 
-import io.ringsim.runtime.RealWorld;
-import java.net.InetAddress;
-import java.net.URI;
+import io.ringsim.network.guard.ThrottledLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Protects the admin HTTP server against cross-site requests, DNS rebinding and brute-force guessing of the token. */
-@RealWorld("delays failed authentication in wall-clock time")
+/** Protects the admin HTTP server against cross-site requests and DNS rebinding, and logs invalid tokens. */
 final class AdminGuard {
     private static final Logger LOG = LoggerFactory.getLogger(AdminGuard.class);
     private static final Pattern IP = Pattern.compile("[0-9.]+|\\[[0-9a-fA-F:.]+]");
 
     private final Set<String> names = new TreeSet<>();
+    private final ThrottledLog invalidTokens = new ThrottledLog(LOG::warn);
 
     /** Creates a guard that accepts the given host names, in addition to {@code localhost} and IP addresses. */
     AdminGuard(String... names) {
@@ -35,7 +32,7 @@ final class AdminGuard {
         if (host != null && !isAllowed(host)) {
             return Optional.of("invalid Host header " + host + "; use the host's IP address or one of " + names);
         }
-        if (origin != null && !isAllowed(String.valueOf(URI.create(origin).getAuthority()))) {
+        if (origin != null && !isAllowed(origin.replaceFirst("^https?://", ""))) {
             return Optional.of("cross-origin requests from " + origin + " are not allowed");
         }
         return Optional.empty();
@@ -46,16 +43,7 @@ final class AdminGuard {
         return IP.matcher(name).matches() || names.contains(name);
     }
 
-    /**
-     * Logs a failed authentication and blocks for one second. The lock limits all clients together to one failed
-     * attempt per second.
-     */
-    synchronized void onInvalidToken(InetAddress client) {
-        LOG.warn("Rejected an admin request from {}: invalid token", client.getHostAddress());
-        try {
-            TimeUnit.SECONDS.sleep(1);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+    void onInvalidToken(String client) {
+        invalidTokens.warn("Rejected an admin request from " + client + ": invalid token");
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.server;
 
-import com.sun.net.httpserver.HttpExchange;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.RingHost;
 import io.ringsim.input.FormValues;
@@ -44,17 +43,17 @@ final class AdminOperations {
         this.guard = guard;
     }
 
-    void handle(HttpExchange exchange, String operationName) throws IOException {
-        var response = new HttpResponder(exchange);
-        if (!exchange.getRequestMethod().equals("POST")) {
+    /** Checks the token, and starts the operation on another thread. Does not block. */
+    void handle(HttpResponder response, String operationName) {
+        if (!response.method().equals("POST")) {
             response.sendText(405, "operations require POST");
         } else if (token.isEmpty()) {
             response.sendText(403, "admin operations are disabled; set ringsim.host.admin.token-file to enable them");
-        } else if (!token.get().matches(exchange.getRequestHeaders().getFirst("Authorization"))) {
-            guard.onInvalidToken(exchange.getRemoteAddress().getAddress());
+        } else if (!token.get().matches(response.header("Authorization"))) {
+            guard.onInvalidToken(response.client());
             response.sendText(401, "invalid admin token");
         } else {
-            operate(response, operationName, arguments(exchange.getRequestURI().getRawQuery()));
+            response.runAuthorized(authorized -> operate(authorized, operationName, arguments(response.query())));
         }
     }
 

@@ -1,0 +1,401 @@
+package io.ringsim.server;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.ringsim.network.guard.ConnectionSlots;
+import io.ringsim.network.guard.ThrottledLog;
+import io.ringsim.runtime.RealWorld;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An HTTP server that keeps responding while clients are idle, slow or too many. It serves one request per connection,
+ * and ignores request bodies.
+ *
+ * <p>One thread parses all requests and calls the handler. A connection uses no thread of its own, and newer connections
+ * evict it when there are too many. The JDK's server cannot do that: at its connection limit it rejects the new client.
+ */
+@RealWorld("serves HTTP")
+public final class HttpListener implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
+    private static final int BACKLOG = 1024;
+
+    /** The maximum number of connections that are sending a request or waiting for a page. */
+    private static final int MAX_WAITING = 512;
+
+    /** The maximum number of pages that are held in memory for clients that read slowly. */
+    private static final int MAX_UNREAD = 64;
+
+    /** The maximum number of event streams. Each uses a thread. */
+    private static final int MAX_STREAMS = 32;
+
+    private static final int MAX_LINE_BYTES = 8 << 10;
+    private static final int MAX_HEADER_BYTES = 16 << 10;
+    private static final int MAX_REQUEST_BYTES = 64 << 10;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration IDLE_THREAD_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Code that responds to a request. */
+    public interface Handler {
+        /** Sends the response, or passes the request on to another thread. */
+        void handle(HttpResponder response) throws IOException;
+    }
+
+    private final EventLoopGroup loop = new NioEventLoopGroup(1, new DefaultThreadFactory("ringsim-http", true));
+    private final ThreadFactory threads = new DefaultThreadFactory("ringsim-http-worker", true);
+    private final ExecutorService workers = Executors.newCachedThreadPool(threads);
+    private final ThreadPoolExecutor streamers = new ThreadPoolExecutor(
+            MAX_STREAMS,
+            MAX_STREAMS,
+            IDLE_THREAD_TIMEOUT.toSeconds(),
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            threads);
+    private final ConnectionSlots waiting = new ConnectionSlots(MAX_WAITING);
+    private final ConnectionSlots unread = new ConnectionSlots(MAX_UNREAD);
+    private final ConnectionSlots streams = new ConnectionSlots(MAX_STREAMS);
+    private final ThrottledLog rejections = new ThrottledLog(LOG::warn);
+    private final ThrottledLog bugs = new ThrottledLog(LOG::error);
+    private final AtomicBoolean hasLoggedBug = new AtomicBoolean();
+
+    /** The requests that wait for the next rendering of a page. A key is present while a thread renders its page. */
+    private final Map<String, Set<HttpResponder>> waitingForPage = new LinkedHashMap<>();
+
+    private final InetSocketAddress address;
+
+    private HttpListener(InetSocketAddress requested, Optional<Supplier<SSLEngine>> tls, Handler handler)
+            throws IOException {
+        streamers.allowCoreThreadTimeOut(true);
+        var bound = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)
+                .childOption(ChannelOption.ALLOCATOR, new UnpooledByteBufAllocator(false))
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        tls.ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
+                        var limits = new HttpDecoderConfig()
+                                .setMaxInitialLineLength(MAX_LINE_BYTES)
+                                .setMaxHeaderSize(MAX_HEADER_BYTES);
+                        channel.pipeline()
+                                .addLast(
+                                        new SizeLimit(),
+                                        new HttpRequestDecoder(limits),
+                                        new HttpResponseEncoder(),
+                                        new Connection(channel, handler));
+                    }
+                })
+                .bind(requested)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            close();
+            throw new IOException(
+                    Objects.requireNonNullElse(bound.cause().getMessage(), "unresolved address"), bound.cause());
+        }
+        this.address = (InetSocketAddress) bound.channel().localAddress();
+    }
+
+    /**
+     * Binds the address and starts serving.
+     *
+     * @param tls creates the server's TLS engine for each connection; empty for plain HTTP
+     * @param handler runs on the thread that serves all connections, and must not block; see {@link HttpResponder}
+     * @throws IOException if the address cannot be bound
+     */
+    public static HttpListener start(InetSocketAddress address, Optional<Supplier<SSLEngine>> tls, Handler handler)
+            throws IOException {
+        return new HttpListener(address, tls, handler);
+    }
+
+    /** Returns the bound address. */
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    /** Closes a connection that sends more than a request needs. */
+    private static final class SizeLimit extends ChannelInboundHandlerAdapter {
+        private long received;
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            var bytes = (ByteBuf) message;
+            received += bytes.readableBytes();
+            if (received > MAX_REQUEST_BYTES) {
+                bytes.release();
+                var unused = context.close();
+            } else {
+                context.fireChannelRead(bytes);
+            }
+        }
+    }
+
+    /** One client connection. Its state is confined to the event loop. */
+    final class Connection extends SimpleChannelInboundHandler<HttpObject> {
+        private final SocketChannel channel;
+        private final Handler handler;
+        private final String client;
+        private final ConnectionSlots.Slot slot;
+        private final Future<?> deadline;
+        private @Nullable HttpRequest request;
+        private boolean isComplete;
+
+        private Connection(SocketChannel channel, Handler handler) {
+            this.channel = channel;
+            this.handler = handler;
+            this.client = channel.remoteAddress().getAddress().getHostAddress();
+            this.slot = occupy(waiting);
+            this.deadline = closeAfter(REQUEST_TIMEOUT);
+        }
+
+        SocketChannel channel() {
+            return channel;
+        }
+
+        String client() {
+            return client;
+        }
+
+        private ConnectionSlots.Slot occupy(ConnectionSlots slots) {
+            var occupied = slots.add(client, () -> {
+                rejections.warn("Closed an HTTP connection from " + client + ": too many connections");
+                close();
+            });
+            onClose(occupied::release);
+            return occupied;
+        }
+
+        private Future<?> closeAfter(Duration timeout) {
+            var timer = channel.eventLoop().schedule(this::close, timeout.toMillis(), TimeUnit.MILLISECONDS);
+            onClose(() -> timer.cancel(false));
+            return timer;
+        }
+
+        private void onClose(Runnable action) {
+            channel.closeFuture().addListener(closed -> action.run());
+        }
+
+        void close() {
+            var unused = channel.close();
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+            if (isComplete) {
+                return;
+            }
+            if (part instanceof HttpRequest head) {
+                request = head;
+            }
+            var head = Objects.requireNonNull(request);
+            isComplete = part instanceof LastHttpContent || part.decoderResult().isFailure();
+            if (isComplete) {
+                deadline.cancel(false);
+                var uri = part.decoderResult().isSuccess() ? parse(head.uri()) : Optional.<URI>empty();
+                run(
+                        new HttpResponder(this, head, uri.orElse(URI.create("/"))),
+                        uri.isPresent()
+                                ? handler
+                                : response -> response.sendText(400, "the request is malformed or too large"));
+            }
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof ChannelInputShutdownEvent && !isComplete) {
+                close();
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+            var cause =
+                    failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
+            if (cause instanceof Error) { // Netty would only log it
+                onFatalError(cause);
+            } else if (cause instanceof SSLException) {
+                rejections.warn("Closed an HTTPS connection from " + client + ": " + cause.getMessage());
+            }
+            close();
+        }
+
+        /** Writes a whole response and closes the connection. May be called on any thread. */
+        void finish(HttpObject response) {
+            try {
+                channel.eventLoop().execute(() -> {
+                    var written = channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+                    if (!written.isDone()) {
+                        slot.release();
+                        occupy(unread);
+                        var unused = closeAfter(HttpResponder.WRITE_TIMEOUT);
+                    }
+                });
+            } catch (RejectedExecutionException stopped) {
+                LOG.debug("The HTTP server stopped before a response was sent", stopped);
+            }
+        }
+
+        void sendPage(HttpResponder response, String key, Supplier<HttpPage> page) {
+            synchronized (waitingForPage) {
+                if (!waitingForPage.containsKey(key)) {
+                    workers.execute(() -> render(key, page));
+                }
+                var requests = waitingForPage.computeIfAbsent(key, any -> new LinkedHashSet<>());
+                requests.add(response);
+                onClose(() -> {
+                    synchronized (waitingForPage) {
+                        requests.remove(response);
+                    }
+                });
+            }
+        }
+
+        void stream(HttpResponder response, Handler body) {
+            slot.release();
+            occupy(streams);
+            var task = new FutureTask<>(() -> {
+                try {
+                    runToEnd(response, body);
+                } catch (Error fatal) { // the future would swallow it
+                    onFatalError(fatal);
+                }
+                return true;
+            });
+            streamers.execute(task);
+            onClose(() -> {
+                streamers.remove(task);
+                task.cancel(true);
+            });
+        }
+
+        void runAuthorized(HttpResponder response, Handler body) {
+            slot.release();
+            workers.execute(() -> runToEnd(response, body));
+        }
+    }
+
+    private static void onFatalError(Throwable error) {
+        var thread = Thread.currentThread();
+        thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
+    }
+
+    private static Optional<URI> parse(String target) {
+        try {
+            return Optional.of(new URI(target)).filter(uri -> uri.getPath() != null);
+        } catch (URISyntaxException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    /** Renders a page until no request waits for it. A request gets a rendering that began after its arrival. */
+    private void render(String key, Supplier<HttpPage> page) {
+        for (var requests = takeWaiting(key); !requests.isEmpty(); requests = takeWaiting(key)) {
+            HttpPage rendered;
+            try {
+                rendered = page.get();
+            } catch (RuntimeException failure) {
+                rendered = errorPage(key, failure);
+            }
+            for (var response : requests) {
+                response.send(rendered);
+            }
+        }
+    }
+
+    private List<HttpResponder> takeWaiting(String key) {
+        synchronized (waitingForPage) {
+            var requests = List.copyOf(Objects.requireNonNull(waitingForPage.remove(key)));
+            if (!requests.isEmpty()) {
+                waitingForPage.put(key, new LinkedHashSet<>());
+            }
+            return requests;
+        }
+    }
+
+    private void runToEnd(HttpResponder response, Handler body) {
+        run(response, body);
+        response.endStream();
+    }
+
+    private void run(HttpResponder response, Handler handler) {
+        try {
+            handler.handle(response);
+        } catch (IOException disconnected) {
+            response.abort();
+        } catch (RuntimeException failure) {
+            response.send(errorPage(response.path(), failure));
+        }
+    }
+
+    private HttpPage errorPage(String path, RuntimeException failure) {
+        if (failure instanceof CompletionException) {
+            return HttpPage.text(503, "the host did not respond: " + failure.getMessage());
+        }
+        if (hasLoggedBug.compareAndSet(false, true)) {
+            LOG.error("The request for {} failed with an internal error", path, failure);
+        } else {
+            bugs.warn("The request for " + path + " failed with an internal error: " + failure);
+        }
+        return HttpPage.text(500, "internal error; see the host's log");
+    }
+
+    /** Closes the port and all connections, and interrupts the handlers. Blocks until the port is free. */
+    @Override
+    public void close() {
+        loop.shutdownGracefully(0, REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .awaitUninterruptibly();
+        workers.shutdownNow();
+        streamers.shutdownNow();
+    }
+}
