@@ -99,9 +99,15 @@ final class IncomingFiles implements Closeable {
         return file;
     }
 
+    /**
+     * Returns the store that receives a table's files. After a truncation, this is the store of the later incarnation,
+     * so that the session can finish. Such files never become live.
+     */
     private TableStore table(ReceiveId id) throws IOException {
         return engine.tables()
-                .find(id.table())
+                .latest(id.table())
+                .filter(store -> store.table().id().isSameTable(id.table())
+                        && store.table().id().compareTo(id.table()) >= 0)
                 .orElseThrow(() -> new IOException("table " + id.table()
                         + " does not exist on this node, but exists on " + id.peer() + "; wait for schema agreement"));
     }
@@ -167,6 +173,10 @@ final class IncomingFiles implements Closeable {
             checkReceiving(id);
             received = List.copyOf(sealed.getOrDefault(id, List.of()));
             sealed.remove(id);
+        }
+        if (!table.table().id().equals(id.table())) {
+            received.forEach(IncomingFiles::discard);
+            return 0;
         }
         table.ingest(received);
         table.observer().received(id.plan(), id.peer());

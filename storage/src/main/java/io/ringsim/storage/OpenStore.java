@@ -17,6 +17,7 @@ import io.ringsim.storage.table.Io;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message handlers of an open {@link Storage} for reads, writes, schema changes and the node record.
@@ -47,6 +48,9 @@ final class OpenStore {
     private NodeRecord record;
     private boolean retryScheduled;
 
+    /** The record whose write failed. Only tasks of the flush queue use this field. */
+    private volatile @Nullable NodeRecord unsaved;
+
     OpenStore(
             ActorContext<LocalStore.Command> context,
             StorageEngine engine,
@@ -69,7 +73,6 @@ final class OpenStore {
                 .onMessage(LocalStore.Read.class, this::onRead)
                 .onMessage(LocalStore.ReadRange.class, this::onReadRange)
                 .onMessage(LocalStore.DefineTables.class, this::onDefine)
-                .onMessage(LocalStore.Truncate.class, this::onTruncate)
                 .onMessage(LocalStore.GetLoad.class, this::onGetLoad)
                 .onMessage(LocalStore.LoadRecord.class, this::onRecall)
                 .onMessage(LocalStore.SaveRecord.class, this::onRemember)
@@ -124,17 +127,24 @@ final class OpenStore {
     }
 
     private Behavior<LocalStore.Command> onDefine(LocalStore.DefineTables define) {
-        engine.tables().define(define.dropped(), define.tables(), applied(define.replyTo()));
+        engine.tables().define(this::requireSavedRecord, define.dropped(), define.tables(), applied(define.replyTo()));
         return Behaviors.same();
     }
 
-    private Behavior<LocalStore.Command> onTruncate(LocalStore.Truncate truncate) {
-        engine.tables()
-                .find(truncate.table())
-                .ifPresentOrElse(
-                        table -> table.truncate(applied(truncate.replyTo())),
-                        () -> truncate.replyTo().tell(new LocalStore.Refused("unknown table " + truncate.table())));
-        return Behaviors.same();
+    /**
+     * Retries a failed write of the record. Tables must not change before the schema is durable: a restart would then
+     * skip the commit log entries of the new tables.
+     */
+    private boolean requireSavedRecord() throws IOException {
+        var pending = unsaved;
+        return pending == null || save(pending);
+    }
+
+    private boolean save(NodeRecord next) throws IOException {
+        unsaved = next;
+        records.write(next);
+        unsaved = null;
+        return true;
     }
 
     private static Io.Outcome<Long> applied(ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
@@ -167,13 +177,7 @@ final class OpenStore {
 
     private void write(NodeRecord next, Io.Outcome<Boolean> outcome) {
         record = next;
-        io.run(
-                Io.TaskQueue.FLUSH,
-                () -> {
-                    records.write(next);
-                    return true;
-                },
-                outcome);
+        io.run(Io.TaskQueue.FLUSH, () -> save(next), outcome);
     }
 
     private Behavior<LocalStore.Command> onRecordWriteFailed(RecordWriteFailed failed) {

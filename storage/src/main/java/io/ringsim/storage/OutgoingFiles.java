@@ -41,7 +41,7 @@ final class OutgoingFiles {
         }
     }
 
-    /** A content source that fails once its table is dropped or quarantined. */
+    /** A content source that fails once its table is dropped or quarantined. It survives a truncation. */
     private record GuardedSource(TableStore table, ContentSource content) implements ContentSource {
         @Override
         public long length() {
@@ -50,7 +50,9 @@ final class OutgoingFiles {
 
         @Override
         public void transfer(long offset, long count, ContentSink to) throws IOException {
-            table.availability().check();
+            if (!table.availability().isTruncated()) {
+                table.availability().check();
+            }
             table.availability().guarded(() -> {
                 content.transfer(offset, count, to);
                 return true;

@@ -17,6 +17,7 @@ import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.StorageEngine;
+import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.storage.engine.Tables;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.Io;
@@ -169,6 +170,9 @@ public final class Storage {
                 tables(record),
                 setup.settings(),
                 setup.writing());
+        if (!record.schema().isEmpty()) {
+            TableDirectories.deleteObsolete(setup.disk(), new Schema("", record.schema())::isObsolete);
+        }
         if (!handoff.offer(engine)) {
             engine.close();
             throw new IOException("the store was stopped while it was opening");

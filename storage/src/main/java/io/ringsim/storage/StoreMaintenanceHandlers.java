@@ -103,14 +103,12 @@ final class StoreMaintenanceHandlers {
 
     private SortedMap<TableId, List<MerkleTree>> hash(KeyspaceRanges requested) throws IOException {
         var trees = new TreeMap<TableId, List<MerkleTree>>();
-        for (var table : engine.tables().all()) {
-            if (table.table().id().keyspace().equals(requested.keyspace())) {
-                var ofTable = new ArrayList<MerkleTree>();
-                for (var range : requested.ranges()) {
-                    ofTable.add(table.merkleTree(range));
-                }
-                trees.put(table.table().id(), ofTable);
+        for (var table : engine.tables().of(requested.keyspace())) {
+            var ofTable = new ArrayList<MerkleTree>();
+            for (var range : requested.ranges()) {
+                ofTable.add(table.merkleTree(range));
             }
+            trees.put(table.table().id(), ofTable);
         }
         return trees;
     }

@@ -6,11 +6,19 @@ import static io.ringsim.storage.StoreWorld.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.RangeQuery;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.schema.Schema;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
@@ -24,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -179,6 +188,55 @@ class StorageTest {
 
         assertThat(world.ask(world.rows(after, PERIODIC), LocalStore.LoadRecord::new))
                 .isEqualTo(record);
+    }
+
+    private static Schema truncatedSchema() {
+        var keyspace = new Keyspace("shop", ReplicationStrategy.of("LocalStrategy", new TreeMap<>()));
+        return Schema.configured("", List.of(keyspace), List.of(TableMetadata.standard(TABLE)))
+                .truncated(TABLE);
+    }
+
+    @Test
+    void aCrashInTheMiddleOfATruncationLeavesNoOldRowsOrFiles() throws IOException {
+        var store = world.rows(disk, BATCH);
+        world.apply(store, 0, ROWS);
+        world.ask(store, Maintenance.Flush::new);
+        world.apply(store, ROWS, 2 * ROWS);
+        var record = NodeRecord.NEW.withSchema(truncatedSchema().changes());
+        world.ask(store, replyTo -> new Maintenance.SaveRecordAndReply(record, replyTo));
+
+        var after = disk.restart();
+        world.stop(store);
+        var again = world.rows(after, BATCH);
+
+        assertThat(world.ask(again, replyTo -> new LocalStore.Apply(write(1), replyTo)))
+                .isEqualTo(new LocalStore.Refused("table shop.orders was dropped or truncated"));
+        assertThat(world.engine().bytes()).isZero();
+        assertThat(after.list("data/shop")).containsExactly("orders@0.1/");
+    }
+
+    @Test
+    void theCommitLogIsReplayedIntoTheIncarnationThatWasWritten() throws IOException {
+        var schema = truncatedSchema();
+        var table = schema.metadata().get(0).id();
+        var store = world.rows(disk, BATCH);
+        world.apply(store, 0, ROWS);
+        store.tell(new LocalStore.SaveRecord(NodeRecord.NEW.withSchema(schema.changes())));
+        world.ask(store, replyTo -> new LocalStore.DefineTables(List.of(TABLE), schema.metadata(), replyTo));
+        var row = write(ROWS).updates().get(0).partition();
+        world.ask(store, replyTo -> new LocalStore.Apply(Mutation.of(table, row), replyTo));
+        assertThat(disk.list("data/shop")).containsExactly("orders@0.1/");
+
+        var after = disk.restart();
+        world.stop(store);
+        var all = RangeQuery.all(table, Partitioner.MURMUR3, 2 * ROWS);
+
+        assertThat(world.ask(world.rows(after, BATCH), replyTo -> new LocalStore.ReadRange(all, replyTo)))
+                .isInstanceOfSatisfying(
+                        LocalStore.Page.class,
+                        page -> assertThat(page.page().partitions())
+                                .extracting(Partition::key)
+                                .containsExactly(row.key()));
     }
 
     @Test

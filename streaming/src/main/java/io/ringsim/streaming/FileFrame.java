@@ -22,7 +22,8 @@ import java.util.zip.CRC32C;
  *
  * <pre>
  * frame    int length of the body, body, int CRC32C of both
- * body     byte 1, text keyspace, text table, varint sequence, varint offset of the content that follows, varint bytes of
+ * body     byte 1, text keyspace, text table, varint created, varint truncations, varint sequence,
+ *          varint offset of the content that follows, varint bytes of
  *          the file, varint stored size in bytes, varint components, text SSTable,
  *          varint ranges, for each: token left, token right
  * token    byte 'L', long; or byte 'I', big-endian integer bytes; or byte 'S', text; or byte 'H', text of
@@ -46,6 +47,8 @@ final class FileFrame {
         body.ensureCapacity(1).put(FILE);
         text(body, file.table().keyspace());
         text(body, file.table().table());
+        number(body, file.table().incarnation().created());
+        number(body, file.table().incarnation().truncations());
         number(body, file.sequence());
         number(body, file.offset());
         number(body, header.bytes());
@@ -143,7 +146,11 @@ final class FileFrame {
         if (kind != FILE) {
             throw new Malformed("unknown file header type " + kind + ", expected " + FILE);
         }
-        var table = new TableId(text(body), text(body));
+        var table = new TableId(
+                text(body),
+                text(body),
+                new TableId.Incarnation(
+                        Varint.getInt(body, Integer.MAX_VALUE), Varint.getInt(body, Integer.MAX_VALUE)));
         int sequence = Varint.getInt(body, Integer.MAX_VALUE);
         long offset = Varint.get(body);
         long bytes = Varint.get(body);

@@ -8,6 +8,7 @@ import static io.ringsim.streaming.StreamRing.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
 import io.ringsim.network.simulated.NetworkSettings;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -232,11 +234,29 @@ class RowStreamingTest {
                                     ? "table shop.items was dropped"
                                     : "table shop.items does not exist on this node");
             ring.assertNothingOpen();
-            assertThat(disks.disk(at).list(Tables.directoryOf(ITEMS))).containsExactly("manifest");
+            assertThat(disks.disk(at).list(Tables.directoryOf(ITEMS))).isSubsetOf("manifest");
             assertThat(disks.leftovers(node(2), ORDERS)).isEmpty();
             if (dropping == 1) {
                 hasNothingOf(node(1), node(2), ITEMS);
             }
+        }
+    }
+
+    @Test
+    void aSessionSurvivesATruncationAndDeliversNoneOfTheOldRows() throws IOException {
+        try (var ring = ring(settings(StreamProtocol.V4_1).withThroughput(50_000, 0))) {
+            var events = ring.stream(node(2), "p", new Transfer("shop", ALL, node(1), node(2)));
+            ring.simulation.runUntil(() -> ring.count(Chunk.class) > 20, AN_HOUR);
+            var truncated = ITEMS.with(new TableId.Incarnation(0, 1));
+
+            ring.define(node(1), ITEMS, List.of(TableMetadata.standard(truncated)));
+            ring.define(node(2), ITEMS, List.of(TableMetadata.standard(truncated)));
+
+            assertThat(ring.runUntilFinished(events, AN_HOUR)).isTrue();
+            assertThat(finished(events).sessions().get(0).failure()).isEmpty();
+            ring.assertNothingOpen();
+            assertThat(disks.disk(node(2)).list(Tables.directoryOf(truncated))).containsExactly("manifest");
+            assertThat(disks.disk(node(2)).list(Tables.directoryOf(ITEMS))).isSubsetOf("manifest");
         }
     }
 

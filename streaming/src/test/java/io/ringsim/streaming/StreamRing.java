@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
 import io.ringsim.network.Channel;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
@@ -272,11 +273,16 @@ final class StreamRing implements AutoCloseable {
 
     /** Drops a table on a running node, as a schema change does; the store's reply is collected. */
     List<LocalStore.ApplyOutcome> drop(NodeId node, TableId table) {
+        return define(node, table, List.of());
+    }
+
+    /** Replaces a table with others on a running node. */
+    List<LocalStore.ApplyOutcome> define(NodeId node, TableId table, List<TableMetadata> created) {
         var replies = new ArrayList<LocalStore.ApplyOutcome>();
         system.tell(context -> process(node)
                 .store()
                 .tell(new LocalStore.DefineTables(
-                        List.of(table), List.of(), context.spawnAnonymous(collector(replies)))));
+                        List.of(table), created, context.spawnAnonymous(collector(replies)))));
         simulation.runUntil(() -> !replies.isEmpty(), Duration.ofMinutes(1));
         return replies;
     }

@@ -46,9 +46,33 @@ public interface RequestListener {
         Result result();
     }
 
+    /** The reason why a hint or a batchlog entry was discarded without being delivered. */
+    enum Discard {
+        /** Its table was dropped or truncated. */
+        OBSOLETE,
+        /** The replica was down for longer than the hint window. */
+        EXPIRED,
+        /** The maximum number of hints was reached. */
+        OVERFLOW,
+        /** The replica has left the ring. */
+        REPLICA_LEFT,
+        /** Every delivery was rejected or timed out. */
+        UNDELIVERABLE,
+        /** It could not be deserialized. */
+        UNREADABLE;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     /** A listener that ignores all requests. */
     RequestListener NONE = (kind, result, nanos) -> {};
 
     /** Called just before the response is sent to the client, with the latency of the request in nanoseconds. */
     void onCompleted(Kind kind, Result result, long nanos);
+
+    /** Called when hints or batchlog entries are discarded without being delivered. */
+    default void onDiscarded(Discard reason, int count) {}
 }

@@ -17,6 +17,8 @@ import io.ringsim.data.Mutation;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -51,6 +53,7 @@ final class BatchCoordinator {
     private final ActorContext<Replicas.Event> context;
     private final Setup setup;
     private final TreeSet<NodeId> replicas = new TreeSet<>();
+    private final SortedMap<NodeId, String> rejections = new TreeMap<>();
     private int written;
 
     private BatchCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
@@ -77,15 +80,25 @@ final class BatchCoordinator {
         }
     }
 
-    /** Waits for one node to acknowledge the batchlog entry, then starts the writes. */
+    /** Waits for one node to acknowledge the batchlog entry, then starts the writes. Fails if all nodes reject it. */
     private Behavior<Replicas.Event> storingBatchlog() {
         sendToBatchlogNodes(new StoreBatch(setup.id(), setup.writes()));
         return Behaviors.receive(Replicas.Event.class)
-                .onMessage(Answered.class, stored -> writing())
+                .onMessage(Answered.class, this::onBatchlogResponse)
                 .onMessageEquals(
                         TimedOut.INSTANCE,
                         () -> end(new WriteTimedOut(ConsistencyLevel.ONE, 0, 1, WriteType.BATCH_LOG)))
                 .build();
+    }
+
+    private Behavior<Replicas.Event> onBatchlogResponse(Answered answered) {
+        if (!(answered.answer() instanceof StorageMessage.Refused refused)) {
+            return writing();
+        }
+        rejections.put(answered.replica(), refused.reason());
+        return rejections.size() < setup.batchlogNodes().size()
+                ? Behaviors.same()
+                : end(new WriteOutcome.WriteFailed(ConsistencyLevel.ONE, 0, 1, WriteType.BATCH_LOG, rejections));
     }
 
     /** Starts all writes of the batch and waits for their outcomes. */
@@ -94,7 +107,8 @@ final class BatchCoordinator {
         setup.writes()
                 .forEach(write -> setup.coordinator()
                         .tell(setup.replicas()
-                                .traced(new Coordinator.Write(write, setup.level(), setup.ring(), outcomes))));
+                                .traced(new Coordinator.Substep(
+                                        new Coordinator.Write(write, setup.level(), setup.ring(), outcomes)))));
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(WriteFinished.class, one -> onOutcome(one.outcome()))
                 .onMessage(Answered.class, stored -> Behaviors.same())

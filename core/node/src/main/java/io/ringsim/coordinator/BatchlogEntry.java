@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.client.RequestListener;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.client.WriteOutcome.Written;
 import io.ringsim.data.Mutation;
@@ -13,6 +14,7 @@ import io.ringsim.spi.LocalStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * One batchlog entry, stored on disk until the coordinating peer reports that the batch is complete. If no such report
@@ -24,6 +26,9 @@ final class BatchlogEntry {
      * because a node that has left the ring never learns that a replica is down.
      */
     private static final int MAX_TIMEOUTS = 20;
+
+    /** The number of replays with a rejected write after which the entry is discarded: about three hours by default. */
+    private static final int MAX_REJECTED_ROUNDS = 2_700;
 
     sealed interface Command {}
 
@@ -62,12 +67,15 @@ final class BatchlogEntry {
             Batch batch,
             PeerTable<Batch> table,
             Duration replayDelay,
-            ActorRef<? super Coordinator.Replay> node) {}
+            ActorRef<? super Coordinator.Replay> node,
+            DiscardLog discards) {}
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final Setup setup;
     private int timeouts;
+    private int rejectedRounds;
+    private boolean isRoundRejected;
 
     private BatchlogEntry(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         this.context = context;
@@ -78,11 +86,11 @@ final class BatchlogEntry {
     /**
      * Creates a new entry and persists it.
      *
-     * @param onStored called once the entry is persisted
+     * @param reply receives the response to the coordinator, once the entry is persisted or rejected
      */
-    static Behavior<Command> create(Setup setup, Runnable onStored) {
+    static Behavior<Command> create(Setup setup, Consumer<StorageMessage.Response> reply) {
         return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new BatchlogEntry(context, timers, setup).storing(true, onStored)));
+                Behaviors.withTimers(timers -> new BatchlogEntry(context, timers, setup).storing(true, reply)));
     }
 
     /** Resumes an entry that was loaded from disk after a restart. */
@@ -92,31 +100,35 @@ final class BatchlogEntry {
     }
 
     /**
-     * Waits for the entry to be persisted. If the store rejects it, the actor stops without acknowledging the
-     * coordinator.
+     * Waits for the entry to be persisted. If the store rejects it, the actor reports the reason and stops.
      *
      * @param createTable whether to create the batchlog table and retry if the store rejects the write
      */
-    private Behavior<Command> storing(boolean createTable, Runnable onStored) {
+    private Behavior<Command> storing(boolean createTable, Consumer<StorageMessage.Response> reply) {
         setup.table().put(setup.id().peer(), setup.id().id(), setup.batch(), done());
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, this::remove)
                 .onMessage(Done.class, done -> {
                     if (done.outcome() instanceof LocalStore.Applied) {
-                        onStored.run();
+                        reply.accept(new StorageMessage.BatchStored(setup.id().id()));
                         return awaitingRemoval(setup.batch().writes());
                     }
-                    return createTable ? creatingTable(onStored) : Behaviors.stopped();
+                    if (createTable) {
+                        return creatingTable(reply);
+                    }
+                    var reason = ((LocalStore.Refused) done.outcome()).reason();
+                    reply.accept(new StorageMessage.Refused(setup.id().id(), reason));
+                    return Behaviors.stopped();
                 })
                 .build();
     }
 
     /** Waits for the batchlog table to be created, then retries the write. */
-    private Behavior<Command> creatingTable(Runnable onStored) {
+    private Behavior<Command> creatingTable(Consumer<StorageMessage.Response> reply) {
         setup.table().create(done());
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, Behaviors::stopped)
-                .onMessage(Done.class, created -> storing(false, onStored))
+                .onMessage(Done.class, created -> storing(false, reply))
                 .build();
     }
 
@@ -136,6 +148,13 @@ final class BatchlogEntry {
     /** Replays the remaining mutations one at a time. Failed mutations are retried after another timeout. */
     private Behavior<Command> replay(List<Mutation> remaining, List<Mutation> failed) {
         if (remaining.isEmpty()) {
+            rejectedRounds += isRoundRejected ? 1 : 0;
+            isRoundRejected = false;
+            if (rejectedRounds == MAX_REJECTED_ROUNDS) {
+                var subject = "a logged batch from " + setup.id().peer();
+                setup.discards().add(RequestListener.Discard.UNDELIVERABLE, 1, subject);
+                return remove();
+            }
             return failed.isEmpty() ? remove() : awaitingRemoval(failed);
         }
         var next = remaining.get(0);
@@ -144,6 +163,7 @@ final class BatchlogEntry {
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, this::remove)
                 .onMessage(Replayed.class, replayed -> {
+                    isRoundRejected |= replayed.outcome() instanceof WriteOutcome.WriteFailed;
                     boolean isLeftToHints =
                             replayed.outcome() instanceof WriteOutcome.WriteTimedOut && ++timeouts > MAX_TIMEOUTS;
                     if (!(replayed.outcome() instanceof Written) && !isLeftToHints) {

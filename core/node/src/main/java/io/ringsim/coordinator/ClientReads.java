@@ -23,8 +23,8 @@ final class ClientReads {
         this.serial = serial;
     }
 
-    void read(Coordinator.Read read) {
-        WaitingClient<ReadOutcome> client = requests.client(RequestListener.Kind.READ, read.replyTo());
+    void read(Coordinator.Read read, WaitingClient.OnObsolete onObsolete) {
+        WaitingClient<ReadOutcome> client = requests.client(RequestListener.Kind.READ, read.replyTo(), onObsolete);
         var table = read.query().table();
         var rejection = requests.plans().readRejection(table, read.level(), read.ring());
         if (rejection.isPresent()) {
@@ -78,8 +78,8 @@ final class ClientReads {
                         new ReadCoordinator.Setup(id, round, plan, replicas, timeout, client, requests.coordinator())));
     }
 
-    void readRange(Coordinator.ReadRange read) {
-        WaitingClient<ReadOutcome> client = requests.client(RequestListener.Kind.RANGE, read.replyTo());
+    void readRange(Coordinator.ReadRange read, WaitingClient.OnObsolete onObsolete) {
+        WaitingClient<ReadOutcome> client = requests.client(RequestListener.Kind.RANGE, read.replyTo(), onObsolete);
         var table = read.query().table();
         var rejection = requests.plans().readRejection(table, read.level(), read.ring());
         if (rejection.isPresent()) {

@@ -22,6 +22,7 @@ final class ClientRequests {
     private final Clock clock;
     private final Map<Long, ActorRef<Replicas.Event>> inFlight = new TreeMap<>();
     private final Randomness random;
+    private final DiscardLog discards;
     private ReplicaPlanner plans;
     private long next;
 
@@ -30,6 +31,7 @@ final class ClientRequests {
         this.setup = setup;
         this.clock = Clock.of(context.getSystem());
         this.random = Randomness.of(context.getSystem(), "read-repair-" + setup.self() + "-" + setup.generation());
+        this.discards = new DiscardLog(setup.self(), setup.requests(), clock);
         this.plans = new ReplicaPlanner(
                 setup.self(), setup.schema(), setup.settings().acknowledgements());
         this.next = (long) setup.generation() << Integer.SIZE;
@@ -42,6 +44,10 @@ final class ClientRequests {
     /** Returns the replica planner for the node's current schema. */
     ReplicaPlanner plans() {
         return plans;
+    }
+
+    DiscardLog discards() {
+        return discards;
     }
 
     void serve(Schema schema) {
@@ -87,8 +93,8 @@ final class ClientRequests {
     }
 
     <O extends RequestListener.Outcome> WaitingClient<O> client(
-            RequestListener.Kind kind, ActorRef<? super O> replyTo) {
-        return new WaitingClient<>(replyTo, setup.requests(), kind, clock, clock.nanos());
+            RequestListener.Kind kind, ActorRef<? super O> replyTo, WaitingClient.OnObsolete onObsolete) {
+        return new WaitingClient<>(replyTo, setup.requests(), kind, clock, clock.nanos(), onObsolete);
     }
 
     /** Returns a client that discards the outcome, for background reads. */
@@ -99,6 +105,7 @@ final class ClientRequests {
     /** Returns a client for an internal request, which is not counted in the client request metrics. */
     <O extends RequestListener.Outcome> WaitingClient<O> internalClient(
             RequestListener.Kind kind, ActorRef<? super O> replyTo) {
-        return new WaitingClient<>(replyTo, RequestListener.NONE, kind, clock, clock.nanos());
+        return new WaitingClient<>(
+                replyTo, RequestListener.NONE, kind, clock, clock.nanos(), WaitingClient.OnObsolete.FAIL);
     }
 }

@@ -40,13 +40,13 @@ final class ClientWrites {
         hints = Optional.of(hintsActor);
     }
 
-    void write(Coordinator.Write write) {
+    void write(Coordinator.Write write, WaitingClient.OnObsolete onObsolete) {
         write(
                 write.mutation(),
                 WriteType.of(write.mutation()),
                 write.level(),
                 write.ring(),
-                requests.client(RequestListener.Kind.WRITE, write.replyTo()));
+                requests.client(RequestListener.Kind.WRITE, write.replyTo(), onObsolete));
     }
 
     private void write(
@@ -93,11 +93,23 @@ final class ClientWrites {
 
     /**
      * Replays a batchlog mutation. All live replicas must acknowledge it, and the others get hints. A mutation older
-     * than the gc grace period of its tables is skipped, because it could resurrect deleted data.
+     * than the gc grace period of its tables is skipped, because it could resurrect deleted data. So are updates to
+     * tables that were dropped or truncated.
      */
     void replayBatchlog(Coordinator.Replay replay, Coordinator.RingSnapshot ring) {
         var client = requests.<WriteOutcome>internalClient(RequestListener.Kind.WRITE, replay.replyTo());
-        var write = replay.write();
+        var schema = requests.plans().schema();
+        if (Incarnations.tablesOf(replay.write()).stream().anyMatch(schema::isBehind)) {
+            client.tell(new NotCoordinated(setup.self() + " cannot replay the batch: its schema is behind"));
+            return;
+        }
+        var live = Incarnations.withoutObsolete(replay.write(), schema);
+        if (live.isEmpty()) {
+            requests.discards().add(RequestListener.Discard.OBSOLETE, 1, "a write of a logged batch");
+            client.tell(new WriteOutcome.Written(List.of()));
+            return;
+        }
+        var write = live.get();
         if (requests.nowSeconds() - replay.createdAtSeconds()
                 >= requests.plans().gcGraceSeconds(write)) {
             client.tell(new WriteOutcome.Written(List.of()));
@@ -122,8 +134,8 @@ final class ClientWrites {
         return hints.map(hintsActor -> replica -> hintsActor.tell(new Hints.Store(replica, mutation)));
     }
 
-    void writeBatch(Coordinator.WriteBatch batch) {
-        WaitingClient<WriteOutcome> client = requests.client(RequestListener.Kind.WRITE, batch.replyTo());
+    void writeBatch(Coordinator.WriteBatch batch, WaitingClient.OnObsolete onObsolete) {
+        WaitingClient<WriteOutcome> client = requests.client(RequestListener.Kind.WRITE, batch.replyTo(), onObsolete);
         for (var write : batch.writes()) {
             var rejection = requests.plans().writeRejection(write, batch.level(), batch.ring());
             if (rejection.isPresent()) {
@@ -157,8 +169,9 @@ final class ClientWrites {
                         requests.coordinator())));
     }
 
-    void updateCounter(Coordinator.UpdateCounter updateCounter) {
-        WaitingClient<WriteOutcome> client = requests.client(RequestListener.Kind.WRITE, updateCounter.replyTo());
+    void updateCounter(Coordinator.UpdateCounter updateCounter, WaitingClient.OnObsolete onObsolete) {
+        WaitingClient<WriteOutcome> client =
+                requests.client(RequestListener.Kind.WRITE, updateCounter.replyTo(), onObsolete);
         var rejection = requests.plans()
                 .writeRejection(updateCounter.increments(), updateCounter.level(), updateCounter.ring());
         if (rejection.isPresent()) {
@@ -220,8 +233,13 @@ final class ClientWrites {
     }
 
     void truncate(Coordinator.Truncate truncate) {
-        WaitingClient<WriteOutcome> client = requests.client(RequestListener.Kind.WRITE, truncate.replyTo());
-        var table = truncate.table();
+        WaitingClient<WriteOutcome> client =
+                requests.client(RequestListener.Kind.WRITE, truncate.replyTo(), WaitingClient.OnObsolete.FAIL);
+        var table = requests.plans()
+                .schema()
+                .table(truncate.table())
+                .map(current -> current.metadata().id())
+                .orElse(truncate.table());
         var rejection = requests.plans().rejection(table, truncate.ring());
         if (rejection.isPresent()) {
             client.tell(rejection.get());
@@ -233,8 +251,8 @@ final class ClientWrites {
             client.tell(unavailable.get());
             return;
         }
-        long id = requests.next();
-        write(id, new StorageMessage.Truncate(id, table), WriteType.SIMPLE, plan, client, Optional.empty());
+        var truncation = new TruncateCoordinator(setup.self(), table, plan.natural(), setup.node(), client);
+        requests.begin("truncate-", truncation.propose(requests.plans().schema()));
     }
 
     void deliver(Coordinator.DeliverHint hint) {

@@ -24,6 +24,7 @@ import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.schema.Schema;
+import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.LocalStore;
 import java.util.List;
 import java.util.Optional;
@@ -66,20 +67,36 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
     public sealed interface Command {}
 
+    /** A read or write, which is bound to the current incarnations of its tables when it starts. */
+    public sealed interface ClientRequest extends Command {}
+
+    /** Runs a part of a batch or of a Paxos round, which is already bound to the incarnations of the whole request. */
+    record Substep(ClientRequest request) implements Command {}
+
+    /**
+     * Starts a request again once this node knows that one of its tables was dropped or truncated.
+     *
+     * @param fail reports the failure of the first attempt, if the schema change does not arrive in time
+     */
+    record Restart(ClientRequest request, Replicas replicas, Runnable fail) implements Command {}
+
+    /** Signals that a request has waited too long for a schema change. */
+    record WaitExpired(long number) implements Command {}
+
     /** Writes a mutation at the given consistency level. */
     public record Write(
             Mutation mutation, ConsistencyLevel level, RingSnapshot ring, ActorRef<? super WriteOutcome> replyTo)
-            implements Command {}
+            implements ClientRequest {}
 
     /** Reads one partition at the given consistency level. */
     public record Read(
             PartitionQuery query, ConsistencyLevel level, RingSnapshot ring, ActorRef<? super ReadOutcome> replyTo)
-            implements Command {}
+            implements ClientRequest {}
 
     /** Reads one page of a token range. The consistency level applies to each subrange. */
     public record ReadRange(
             RangeQuery query, ConsistencyLevel level, RingSnapshot ring, ActorRef<? super ReadOutcome> replyTo)
-            implements Command {}
+            implements ClientRequest {}
 
     /** Reads a subrange that has a single set of replicas. */
     record ReadPart(RangeQuery query, ConsistencyLevel level, RingSnapshot ring, ActorRef<? super ReadOutcome> replyTo)
@@ -93,6 +110,12 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
     /** A schema message received from a peer. */
     public record SchemaMessageReceived(NodeId peer, StorageMessage.SchemaMessage message) implements ForNode {}
+
+    /** Reports that a peer has schema changes that this node lacks. The node catches up and sends {@link UseSchema}. */
+    public record SchemaBehind(NodeId peer) implements ForNode {}
+
+    /** Requests a schema change, which is not applied if the current schema differs from {@code from}. */
+    public record ProposeSchema(Schema from, Schema to, ActorRef<? super SchemaOutcome> replyTo) implements ForNode {}
 
     /**
      * Requests the replay of a batchlog mutation that its coordinator may not have finished.
@@ -113,7 +136,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             ConsistencyLevel level,
             RingSnapshot ring,
             ActorRef<? super WriteOutcome> replyTo)
-            implements Command {
+            implements ClientRequest {
         public WriteBatch {
             writes = List.copyOf(writes);
         }
@@ -131,12 +154,12 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             ConsistencyLevel commit,
             RingSnapshot ring,
             ActorRef<? super ConditionalOutcome> replyTo)
-            implements Command {}
+            implements ClientRequest {}
 
     /** Increments counters in one table. */
     public record UpdateCounter(
             Mutation increments, ConsistencyLevel level, RingSnapshot ring, ActorRef<? super WriteOutcome> replyTo)
-            implements Command {}
+            implements ClientRequest {}
 
     /** Truncates a table. All ring members must be up. */
     public record Truncate(TableId table, RingSnapshot ring, ActorRef<? super WriteOutcome> replyTo)
@@ -201,6 +224,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     private final Replicas replicas;
     private final Traces traces;
     private final PeerRequests peers;
+    private final SchemaWaits waits;
     private Optional<ActorRef<Hints.Command>> hints = Optional.empty();
 
     private Coordinator(ActorContext<Command> context, Setup setup) {
@@ -213,7 +237,8 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         this.writes = new ClientWrites(setup, requests, replicas, partitionQueue);
         this.serial = new SerialRequests(setup, requests, replicas);
         this.reads = new ClientReads(setup, requests, replicas, serial);
-        this.peers = new PeerRequests(context, setup, replicas, partitionQueue);
+        this.peers = new PeerRequests(context, setup, replicas, partitionQueue, requests.discards());
+        this.waits = new SchemaWaits(context, setup);
         setup.network()
                 .attach(
                         setup.self(),
@@ -229,13 +254,9 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Write.class, then(writes::write))
-                .onMessage(Read.class, then(reads::read))
-                .onMessage(ReadRange.class, then(reads::readRange))
+                .onMessage(ClientRequest.class, then(request -> start(request, replicas, true)))
+                .onMessage(Substep.class, then(step -> run(step.request(), replicas, WaitingClient.OnObsolete.FAIL)))
                 .onMessage(ReadPart.class, then(reads::readPart))
-                .onMessage(WriteBatch.class, then(writes::writeBatch))
-                .onMessage(WriteIf.class, then(serial::writeIf))
-                .onMessage(UpdateCounter.class, then(writes::updateCounter))
                 .onMessage(CounterApplied.class, then(writes::onCounterApplied))
                 .onMessage(Truncate.class, then(writes::truncate))
                 .onMessage(Traced.class, then(this::trace))
@@ -246,7 +267,9 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                 .onMessage(BatchlogId.class, then(peers::ended))
                 .onMessage(LocalPaxosRequest.class, then(part -> peers.handlePaxos(part.request())))
                 .onMessage(PartitionTaskEnded.class, then(taskEnded -> partitionQueue.ended(taskEnded.partition())))
-                .onMessage(UseSchema.class, then(serve -> requests.serve(serve.schema())))
+                .onMessage(UseSchema.class, then(serve -> useSchema(serve.schema())))
+                .onMessage(Restart.class, then(this::restart))
+                .onMessage(WaitExpired.class, then(expired -> waits.onExpired(expired.number())))
                 .onMessage(RingChanged.class, this::onRingChanged)
                 .onMessage(DeliverHint.class, then(writes::deliver))
                 .onMessageEquals(TransferHints.INSTANCE, () -> {
@@ -266,34 +289,71 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         };
     }
 
+    private void start(ClientRequest request, Replicas via, boolean isNew) {
+        var bound = new Incarnations(requests.plans().schema(), isNew).bind(request);
+        var self = getContext().getSelf();
+        run(bound, via, fail -> self.tell(new Restart(bound, via, fail)));
+    }
+
+    /** Repeating a request is safe, because its effects on an obsolete incarnation are deleted with that incarnation. */
+    private void restart(Restart restart) {
+        var tables = Incarnations.tablesOf(restart.request());
+        waits.add(new SchemaWaits.Waiting(
+                schema -> tables.stream().anyMatch(schema::isObsolete),
+                0,
+                () -> start(restart.request(), restart.replicas(), false),
+                restart.fail()));
+    }
+
+    private void run(ClientRequest request, Replicas via, WaitingClient.OnObsolete onObsolete) {
+        if (request instanceof Write write) {
+            writes(via).write(write, onObsolete);
+        } else if (request instanceof Read read) {
+            reads(via).read(read, onObsolete);
+        } else if (request instanceof ReadRange read) {
+            reads(via).readRange(read, onObsolete);
+        } else if (request instanceof WriteBatch batch) {
+            writes(via).writeBatch(batch, onObsolete);
+        } else if (request instanceof WriteIf write) {
+            serial(via).writeIf(write, onObsolete);
+        } else {
+            writes(via).updateCounter((UpdateCounter) request, onObsolete);
+        }
+    }
+
+    private ClientWrites writes(Replicas via) {
+        return via.trace().isEmpty() ? writes : writes.traced(via);
+    }
+
+    private SerialRequests serial(Replicas via) {
+        return via.trace().isEmpty() ? serial : new SerialRequests(setup, requests, via);
+    }
+
+    private ClientReads reads(Replicas via) {
+        return via.trace().isEmpty() ? reads : new ClientReads(setup, requests, via, serial(via));
+    }
+
     private void trace(Traced traced) {
         traces.begin(traced.trace());
-        var tracedReplicas = replicas.traced(traced.trace());
-        var tracedWrites = writes.traced(tracedReplicas);
-        var tracedSerial = new SerialRequests(setup, requests, tracedReplicas);
-        var tracedReads = new ClientReads(setup, requests, tracedReplicas, tracedSerial);
+        var via = replicas.traced(traced.trace());
         var command = traced.command();
-        if (command instanceof Write write) {
-            tracedWrites.write(write);
-        } else if (command instanceof WriteBatch batch) {
-            tracedWrites.writeBatch(batch);
-        } else if (command instanceof UpdateCounter count) {
-            tracedWrites.updateCounter(count);
+        if (command instanceof ClientRequest request) {
+            start(request, via, true);
+        } else if (command instanceof Substep step) {
+            run(step.request(), via, WaitingClient.OnObsolete.FAIL);
         } else if (command instanceof CounterApplied counted) {
-            tracedWrites.onCounterApplied(counted);
-        } else if (command instanceof Truncate truncate) {
-            tracedWrites.truncate(truncate);
-        } else if (command instanceof WriteIf write) {
-            tracedSerial.writeIf(write);
-        } else if (command instanceof Read read) {
-            tracedReads.read(read);
-        } else if (command instanceof ReadRange read) {
-            tracedReads.readRange(read);
+            writes(via).onCounterApplied(counted);
         } else if (command instanceof ReadPart part) {
-            tracedReads.readPart(part);
+            reads(via).readPart(part);
         } else {
             getContext().getSelf().tell(command);
         }
+    }
+
+    private void useSchema(Schema schema) {
+        requests.serve(schema);
+        hints.ifPresent(hintsActor -> hintsActor.tell(new Hints.SchemaChanged(schema)));
+        waits.onSchema(schema);
     }
 
     /**
@@ -302,7 +362,12 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     private Behavior<Command> onRingChanged(RingChanged change) {
         peers.enableBatchlog(change.ring().view().ring().partitioner());
         if (hints.isEmpty() && setup.settings().hints().isEnabled()) {
-            var hintsActor = Hints.create(setup, change.ring(), getContext().getSelf());
+            var hintsActor = Hints.create(
+                    setup,
+                    change.ring(),
+                    requests.plans().schema(),
+                    requests.discards(),
+                    getContext().getSelf());
             hints = Optional.of(getContext().spawn(hintsActor, "hints"));
             hints.ifPresent(writes::enableHints);
         }
@@ -310,9 +375,35 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         return this;
     }
 
+    /** Serves a message if this node and the sender agree on the incarnations of its tables. */
     private Behavior<Command> onFromPeer(FromPeer from) {
+        var schema = requests.plans().schema();
+        for (var table : Incarnations.tablesOf(from.message())) {
+            if (schema.isObsolete(table)) {
+                peers.rejectObsolete(from.peer(), from.message(), table);
+                return this;
+            }
+            if (schema.isBehind(table)) {
+                waits.behind(from.peer());
+                // An abandoned request gets no response, so its coordinator times out and stores a hint.
+                waits.add(new SchemaWaits.Waiting(
+                        later -> !later.isBehind(table), from.message().wireBytes(), () -> onFromPeer(from), () -> {}));
+                return this;
+            }
+        }
+        return serve(from);
+    }
+
+    private void onResponse(NodeId peer, StorageMessage.Response response) {
+        if (Incarnations.isObsolete(response) && !peer.equals(setup.self())) {
+            waits.behind(peer);
+        }
+        requests.onResponse(peer, response);
+    }
+
+    private Behavior<Command> serve(FromPeer from) {
         if (from.message() instanceof StorageMessage.Response answer) {
-            requests.onResponse(from.peer(), answer);
+            onResponse(from.peer(), answer);
         } else if (from.message() instanceof StorageMessage.Traced traced) {
             onTraced(from.peer(), traced);
         } else if (from.message() instanceof StorageMessage.StoreTrace keep) {
@@ -330,7 +421,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             peers.traced(peer, traced.session(), request);
         } else {
             traces.onResponse(peer, traced);
-            requests.onResponse(peer, (StorageMessage.Response) traced.message());
+            onResponse(peer, (StorageMessage.Response) traced.message());
         }
     }
 }

@@ -11,7 +11,7 @@ import org.apiguardian.api.API;
  * @param bytesPerSecond the delivery rate, which is divided by the number of other nodes in the ring
  *     ({@code hinted_handoff_throttle}, default 1024 KiB/s)
  * @param period the interval between checks for replicas that are up again (default 10 s)
- * @param maxHints the maximum number of stored hints; when it is reached, a replica's oldest hint is dropped (default
+ * @param maxHints the maximum number of stored hints; when it is reached, the replica with the most hints loses its oldest (default
  *     1,000,000)
  */
 @API(status = API.Status.EXPERIMENTAL)

@@ -7,23 +7,37 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.client.RequestListener.Discard;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
+import io.ringsim.schema.Schema;
 import io.ringsim.spi.LocalStore;
 import java.time.Duration;
-import java.util.Map;
-import java.util.NavigableMap;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The hinted handoff actor. Stores the writes that replicas missed because they were down or timed out, and delivers
- * the hints one at a time, in order and throttled, once the replica is up. On nodes that store rows, hints are also
- * persisted, so delivery resumes after a restart.
+ * the hints one at a time and throttled, once the replica is up. On nodes that store rows, hints are also persisted, so
+ * delivery resumes after a restart.
+ *
+ * <p>No hint blocks another. A hint whose delivery fails moves to the end of its replica's queue, and the next round of
+ * deliveries goes to another replica. Hints for tables that were dropped or truncated are discarded.
  */
 final class Hints extends AbstractBehavior<Hints.Command> {
+    /** The number of failed deliveries after which a hint is discarded: at least three hours with default settings. */
+    private static final int MAX_FAILURES = 1_080;
+
+    /** The longest pause after a rejected hint, so that large undeliverable hints do not hold up the others. */
+    private static final Duration MAX_PAUSE_AFTER_REJECTION = Duration.ofMillis(100);
+
     sealed interface Command {}
 
     /** Stores a hint for a replica. */
@@ -31,6 +45,9 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     /** Updates the hints actor's view of the ring. */
     record RingChanged(Coordinator.RingSnapshot ring) implements Command {}
+
+    /** Updates the schema, which may have dropped or truncated tables that have hints. */
+    record SchemaChanged(Schema schema) implements Command {}
 
     /** Transfers all hints to a peer, because this node is leaving the ring. */
     enum Transfer implements Command {
@@ -53,19 +70,33 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     /** The outcome of creating the hints table. A store that holds no rows rejects the request. */
     private record TableCreated(LocalStore.ApplyOutcome outcome) implements Command {}
 
+    /**
+     * A stored hint.
+     *
+     * @param failedInRound the last round in which its delivery failed; 0 if none has failed
+     */
+    private record Hint(long number, Mutation mutation, int failures, long failedInRound) {}
+
     private final TimerScheduler<Command> timers;
     private final Coordinator.Setup setup;
     private final HintSettings settings;
     private final Clock clock;
+    private final DiscardLog discards;
     private final ActorRef<? super Coordinator.DeliverHint> coordinator;
     private final PeerTable<Mutation> table;
-    private final SortedMap<NodeId, NavigableMap<Long, Mutation>> hintsByReplica = new TreeMap<>();
+    private final SortedMap<NodeId, Deque<Hint>> hintsByReplica = new TreeMap<>();
     private final SortedMap<NodeId, Long> downSince = new TreeMap<>();
     private Coordinator.RingSnapshot ring;
+    private Schema schema;
     private long next;
     private int count;
+    private long round;
     private boolean delivering;
     private boolean isLeaving;
+
+    /** The replica of the most recent failed delivery. Rounds start with the replica after it. */
+    private Optional<NodeId> lastFailed = Optional.empty();
+
     /** Whether the hints table exists. The table is created when the first hint is stored. */
     private boolean isOnDisk;
 
@@ -74,6 +105,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             TimerScheduler<Command> timers,
             Coordinator.Setup setup,
             Coordinator.RingSnapshot ring,
+            Schema schema,
+            DiscardLog discards,
             ActorRef<? super Coordinator.DeliverHint> coordinator) {
         super(context);
         this.timers = timers;
@@ -87,6 +120,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         this.next = (long) setup.generation() << Integer.SIZE;
         this.clock = Clock.of(context.getSystem());
         this.ring = ring;
+        this.schema = schema;
+        this.discards = discards;
         this.coordinator = coordinator;
         table.load(settings.maxHints(), context.messageAdapter(LocalStore.ReadOutcome.class, Loaded::new));
     }
@@ -99,9 +134,11 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     static Behavior<Command> create(
             Coordinator.Setup setup,
             Coordinator.RingSnapshot ring,
+            Schema schema,
+            DiscardLog discards,
             ActorRef<? super Coordinator.DeliverHint> coordinator) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new Hints(context, timers, setup, ring, coordinator)));
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new Hints(context, timers, setup, ring, schema, discards, coordinator)));
     }
 
     @Override
@@ -109,6 +146,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         return newReceiveBuilder()
                 .onMessage(Store.class, this::onStore)
                 .onMessage(RingChanged.class, this::onRingChanged)
+                .onMessage(SchemaChanged.class, this::onSchemaChanged)
                 .onMessageEquals(DeliveryTick.INSTANCE, this::onDeliveryTick)
                 .onMessage(Next.class, next -> deliver(next.replica()))
                 .onMessage(Delivered.class, this::onDelivered)
@@ -121,13 +159,48 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     private Behavior<Command> onLoaded(Loaded loaded) {
         if (loaded.outcome() instanceof LocalStore.Page page) {
             isOnDisk = true;
-            table.read(page.page()).forEach((replica, hints) -> {
-                count += hints.size();
-                hintsFor(replica).putAll(hints);
-            });
+            table.read(
+                            page.page(),
+                            nowSeconds(),
+                            discards,
+                            getContext().getSystem().ignoreRef())
+                    .forEach((replica, hints) -> hints.forEach((number, mutation) -> add(replica, number, mutation)));
+            discardObsolete();
             scheduleDelivery();
         }
         return this;
+    }
+
+    private Behavior<Command> onSchemaChanged(SchemaChanged change) {
+        var before = schema;
+        schema = change.schema();
+        if (count > 0 && !before.droppedIn(schema).isEmpty()) {
+            discardObsolete();
+        }
+        return this;
+    }
+
+    private void discardObsolete() {
+        hintsByReplica
+                .keySet()
+                .forEach(replica -> discard(
+                        replica,
+                        Discard.OBSOLETE,
+                        hint -> Incarnations.withoutObsolete(hint.mutation(), schema)
+                                .isEmpty()));
+    }
+
+    private void discard(NodeId replica, Discard reason, Predicate<Hint> isDiscarded) {
+        var discarded = hintsFor(replica).stream().filter(isDiscarded).toList();
+        hintsFor(replica).removeIf(isDiscarded);
+        discarded.forEach(hint -> remove(replica, hint));
+        discards.add(reason, discarded.size(), "hints for " + replica);
+    }
+
+    /** Discards the hint at the head of a replica's queue. */
+    private void discardFirst(NodeId replica, Discard reason, String detail) {
+        remove(replica, hintsFor(replica).removeFirst());
+        discards.add(reason, 1, "a hint for " + replica + detail);
     }
 
     /** Sends all hints, including those stored later, to the first live peer that is not leaving. */
@@ -138,10 +211,10 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                         ring.up().contains(node) && !ring.view().leaving().contains(node))
                 .findFirst();
         recipient.ifPresent(peer -> {
-            hintsByReplica.forEach((replica, hints) -> hints.forEach((number, mutation) -> {
-                var hint = new StorageMessage.Hint(number, replica, mutation);
-                setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, hint);
-                remove(replica, number);
+            hintsByReplica.forEach((replica, hints) -> hints.forEach(hint -> {
+                var message = new StorageMessage.Hint(hint.number(), replica, hint.mutation());
+                setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, message);
+                remove(replica, hint);
             }));
             hintsByReplica.clear();
         });
@@ -153,42 +226,59 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         if (created.outcome() instanceof LocalStore.Applied && !isOnDisk) {
             isOnDisk = true;
             hintsByReplica.forEach(
-                    (replica, hints) -> hints.forEach((number, mutation) -> write(replica, number, mutation)));
+                    (replica, hints) -> hints.forEach(hint -> write(replica, hint.number(), hint.mutation())));
         }
         return this;
+    }
+
+    private void add(NodeId replica, long number, Mutation mutation) {
+        hintsFor(replica).add(new Hint(number, mutation, 0, 0));
+        count++;
     }
 
     private void write(NodeId replica, long number, Mutation mutation) {
         table.put(replica, number, mutation, getContext().getSystem().ignoreRef());
     }
 
-    private void remove(NodeId replica, long number) {
+    /** Deletes a hint that the caller takes out of its queue. */
+    private void remove(NodeId replica, Hint hint) {
         count--;
         if (isOnDisk) {
-            long seconds = clock.instant().getEpochSecond();
-            table.delete(replica, number, seconds, getContext().getSystem().ignoreRef());
+            table.delete(
+                    replica,
+                    hint.number(),
+                    nowSeconds(),
+                    getContext().getSystem().ignoreRef());
         }
     }
 
-    private NavigableMap<Long, Mutation> hintsFor(NodeId replica) {
-        return hintsByReplica.computeIfAbsent(replica, any -> new TreeMap<>());
+    private long nowSeconds() {
+        return clock.instant().getEpochSecond();
+    }
+
+    private Deque<Hint> hintsFor(NodeId replica) {
+        return hintsByReplica.computeIfAbsent(replica, any -> new ArrayDeque<>());
+    }
+
+    /** A node has hints for itself if its own store timed out, or if a leaving peer transferred them. */
+    private boolean isUp(NodeId replica) {
+        return replica.equals(setup.self()) || ring.up().contains(replica);
     }
 
     private Behavior<Command> onStore(Store store) {
         long down = clock.nanos() - downSince.getOrDefault(store.replica(), clock.nanos());
         if (down > settings.window().toNanos()) {
-            return this; // the hint window has expired: only repair can restore this write
+            discards.add(Discard.EXPIRED, 1, "a hint for " + store.replica());
+            return this;
         }
-        if (count == settings.maxHints()) {
+        if (count >= settings.maxHints()) {
             hintsByReplica.entrySet().stream()
                     .filter(hints -> !hints.getValue().isEmpty())
-                    .findFirst()
-                    .ifPresent(hints -> remove(
-                            hints.getKey(), hints.getValue().pollFirstEntry().getKey()));
+                    .max(Comparator.comparingInt(hints -> hints.getValue().size()))
+                    .ifPresent(longest -> discardFirst(longest.getKey(), Discard.OVERFLOW, ""));
         }
         long number = next++;
-        hintsFor(store.replica()).put(number, store.mutation());
-        count++;
+        add(store.replica(), number, store.mutation());
         if (isOnDisk) {
             write(store.replica(), number, store.mutation());
         } else if (count == 1) {
@@ -210,64 +300,100 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     private Behavior<Command> onRingChanged(RingChanged change) {
         ring = change.ring();
         for (var member : ring.view().ring().nodes()) {
-            if (ring.up().contains(member)) {
+            if (isUp(member)) {
                 downSince.remove(member);
             } else {
                 downSince.putIfAbsent(member, clock.nanos());
             }
         }
-        hintsByReplica.keySet().removeIf(replica -> !ring.view().knows(replica));
-        count = hintsByReplica.values().stream().mapToInt(Map::size).sum();
         return this;
     }
 
-    /** Starts hint delivery to one live replica, unless a delivery is already running. */
+    /** Starts a round of deliveries to one live replica, unless a round is already running. */
     private Behavior<Command> onDeliveryTick() {
-        hintsByReplica.values().removeIf(Map::isEmpty);
+        hintsByReplica.keySet().stream()
+                .filter(replica -> !ring.view().knows(replica) && !isUp(replica))
+                .forEach(replica -> discard(replica, Discard.REPLICA_LEFT, hint -> true));
+        scheduleIfPending();
+        var live = hintsByReplica.keySet().stream().filter(this::isUp).toList();
+        if (delivering || live.isEmpty()) {
+            return this;
+        }
+        round++;
+        return deliver(live.stream()
+                .filter(replica -> lastFailed.isEmpty() || replica.compareTo(lastFailed.get()) > 0)
+                .findFirst()
+                .orElse(live.get(0)));
+    }
+
+    private void scheduleIfPending() {
+        hintsByReplica.values().removeIf(Deque::isEmpty);
         if (!hintsByReplica.isEmpty()) {
             scheduleDelivery();
         }
-        var next = hintsByReplica.keySet().stream()
-                .filter(replica -> ring.up().contains(replica))
-                .findFirst();
-        return delivering || next.isEmpty() ? this : deliver(next.get());
     }
 
+    /** Sends the next hint, or ends the round if every remaining hint has already failed in this round. */
     private Behavior<Command> deliver(NodeId replica) {
-        var hints = hintsByReplica.get(replica);
-        delivering = hints != null && !hints.isEmpty() && ring.up().contains(replica);
-        if (delivering && hints != null) {
-            var self = getContext().getSelf();
-            var hint = hints.firstEntry();
-            ActorRef<WriteOutcome> replyTo = getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
-                self.tell(new Delivered(replica, hint.getKey(), outcome));
-                return Behaviors.stopped();
-            }));
-            coordinator.tell(new Coordinator.DeliverHint(replica, hint.getValue(), replyTo));
-        } else {
-            hintsByReplica.values().removeIf(Map::isEmpty);
-            if (!hintsByReplica.isEmpty()) {
-                scheduleDelivery();
+        var hints = hintsFor(replica);
+        while (isUp(replica) && !hints.isEmpty() && hints.getFirst().failedInRound() != round) {
+            var hint = hints.getFirst();
+            var live = Incarnations.withoutObsolete(hint.mutation(), schema);
+            if (live.isPresent()) {
+                send(replica, hint.number(), live.get());
+                return this;
             }
+            discardFirst(replica, Discard.OBSOLETE, "");
         }
+        return endRound();
+    }
+
+    private void send(NodeId replica, long number, Mutation mutation) {
+        delivering = true;
+        var self = getContext().getSelf();
+        ActorRef<WriteOutcome> replyTo = getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
+            self.tell(new Delivered(replica, number, outcome));
+            return Behaviors.stopped();
+        }));
+        coordinator.tell(new Coordinator.DeliverHint(replica, mutation, replyTo));
+    }
+
+    private Behavior<Command> endRound() {
+        delivering = false;
+        scheduleIfPending();
         return this;
     }
 
     private Behavior<Command> onDelivered(Delivered delivered) {
-        if (!(delivered.outcome() instanceof WriteOutcome.Written)) {
-            delivering = false;
-            scheduleDelivery();
-            return this;
+        var replica = delivered.replica();
+        var hint = hintsFor(replica).peekFirst();
+        if (hint == null || hint.number() != delivered.number()) {
+            return deliver(replica); // the hint was discarded or transferred while it was in flight
         }
-        var hint = hintsFor(delivered.replica())
-                .remove(delivered.number()); // the hint may have been removed while it was in flight
-        if (hint == null) {
-            return deliver(delivered.replica());
-        }
-        remove(delivered.replica(), delivered.number());
         int others = Math.max(1, ring.view().ring().nodes().size() - 1);
-        double seconds = (double) WireSizes.of(hint) * others / settings.bytesPerSecond();
-        timers.startSingleTimer(new Next(delivered.replica()), Duration.ofNanos((long) (seconds * 1e9)));
+        double seconds = (double) WireSizes.of(hint.mutation()) * others / settings.bytesPerSecond();
+        long pauseNanos = (long) (seconds * 1e9);
+        if (delivered.outcome() instanceof WriteOutcome.Written) {
+            remove(replica, hintsFor(replica).removeFirst());
+        } else {
+            postpone(replica, hint, delivered.outcome());
+            if (!(delivered.outcome() instanceof WriteOutcome.WriteFailed)) {
+                return endRound(); // the replica does not respond
+            }
+            pauseNanos = Math.min(pauseNanos, MAX_PAUSE_AFTER_REJECTION.toNanos());
+        }
+        timers.startSingleTimer(new Next(replica), Duration.ofNanos(pauseNanos));
         return this;
+    }
+
+    /** Moves a hint whose delivery failed to the end of its queue, or discards it if it has failed too often. */
+    private void postpone(NodeId replica, Hint hint, WriteOutcome outcome) {
+        lastFailed = Optional.of(replica);
+        if (hint.failures() + 1 == MAX_FAILURES) {
+            discardFirst(replica, Discard.UNDELIVERABLE, " after " + outcome);
+        } else {
+            hintsFor(replica).removeFirst();
+            hintsFor(replica).add(new Hint(hint.number(), hint.mutation(), hint.failures() + 1, round));
+        }
     }
 }

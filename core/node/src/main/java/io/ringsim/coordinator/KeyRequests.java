@@ -106,7 +106,9 @@ public final class KeyRequests {
      * @param isClient tests whether an actor runs outside the nodes
      */
     public void onNodeMessage(NodeId node, Object message, Predicate<ActorPath> isClient) {
-        if (message instanceof Coordinator.Command command) {
+        if (message instanceof Coordinator.Substep step) {
+            onCommand(node, step.request());
+        } else if (message instanceof Coordinator.Command command) {
             onClientRequest(node, command, isClient);
             onCommand(node, command);
         } else if (message instanceof LocalStore.Apply apply) {

@@ -9,6 +9,7 @@ import io.ringsim.client.CasRequest;
 import io.ringsim.client.ConditionalOutcome;
 import io.ringsim.client.ConditionalOutcome.Decided;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.ReadOutcome.Found;
 import io.ringsim.client.Unavailable;
@@ -188,11 +189,11 @@ final class PaxosCoordinator {
     /** Reads the rows that the conditions refer to, then makes the proposal. */
     private Behavior<Replicas.Event> read() {
         setup.coordinator()
-                .tell(new Coordinator.Read(
+                .tell(new Coordinator.Substep(new Coordinator.Read(
                         setup.query(),
                         setup.plan().readLevel(),
                         setup.ring(),
-                        context.messageAdapter(ReadOutcome.class, Read::new)));
+                        context.messageAdapter(ReadOutcome.class, Read::new))));
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(Read.class, read -> {
                     if (read.outcome() instanceof Found found) {
@@ -271,6 +272,10 @@ final class PaxosCoordinator {
             return end(new Decided(true, before));
         }
         return Behaviors.receive(Replicas.Event.class)
+                .onMessage(
+                        Replicas.Answered.class,
+                        answered -> Incarnations.isObsolete(answered.answer()),
+                        this::onObsolete)
                 .onMessage(Replicas.Answered.class, answered -> {
                     if (answered.answer() instanceof Committed answer
                             && answer.ballot().equals(agreed.ballot())) {
@@ -298,9 +303,17 @@ final class PaxosCoordinator {
 
     private Behavior<Replicas.Event> waiting(Count received, ResponseHandler handler) {
         return Behaviors.receive(Replicas.Event.class)
+                .onMessage(
+                        Replicas.Answered.class,
+                        answered -> Incarnations.isObsolete(answered.answer()),
+                        this::onObsolete)
                 .onMessage(Replicas.Answered.class, handler::on)
                 .onMessageEquals(Replicas.TimedOut.INSTANCE, () -> end(timedOut(received.now())))
                 .build();
+    }
+
+    private Behavior<Replicas.Event> onObsolete(Replicas.Answered answered) {
+        return end(new NotCoordinated(((Refused) answered.answer()).reason()));
     }
 
     /** Counts a replica whose store rejected the request as unavailable. */

@@ -81,8 +81,10 @@ final class PaxosTask {
         return Behaviors.<Event>setup(context -> new PaxosTask(context, store, invocation, ended).loadingState(true));
     }
 
+    /** Each incarnation has its own state, so a proposal from before a drop or truncation is never completed. */
     private Bytes row() {
-        return Bytes.utf8(partitionId.table().toString());
+        var table = partitionId.table();
+        return Bytes.utf8(table.keyspace() + "." + table.uniqueName());
     }
 
     /**

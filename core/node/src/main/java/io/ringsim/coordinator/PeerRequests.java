@@ -4,8 +4,10 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.RequestTrace;
 import io.ringsim.client.WriteOutcome;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
@@ -23,6 +25,7 @@ final class PeerRequests {
     private final Coordinator.Setup setup;
     private final Replicas replicas;
     private final PartitionQueue partitionQueue;
+    private final DiscardLog discards;
     private final Map<Coordinator.BatchlogId, ActorRef<BatchlogEntry.Command>> batches = new TreeMap<>();
     private Optional<PeerTable<BatchlogEntry.Batch>> batchlog = Optional.empty();
 
@@ -30,7 +33,9 @@ final class PeerRequests {
             ActorContext<Coordinator.Command> context,
             Coordinator.Setup setup,
             Replicas replicas,
-            PartitionQueue partitionQueue) {
+            PartitionQueue partitionQueue,
+            DiscardLog discards) {
+        this.discards = discards;
         this.context = context;
         this.self = context.getSelf();
         this.setup = setup;
@@ -60,6 +65,16 @@ final class PeerRequests {
         }
     }
 
+    /** Rejects a request for an incarnation that was dropped or truncated. */
+    void rejectObsolete(NodeId peer, StorageMessage request, TableId table) {
+        var reason = LocalStore.Refused.obsolete(table);
+        answer(
+                peer,
+                request instanceof StorageMessage.CounterMutation
+                        ? new StorageMessage.CounterResponse(request.id(), new NotCoordinated(reason))
+                        : new StorageMessage.Refused(request.id(), reason));
+    }
+
     private void serve(Replicas local, NodeId peer, StorageMessage.Request request) {
         if (request instanceof StorageMessage.Mutate mutate) {
             context.spawnAnonymous(ReplicaTask.apply(local, peer, mutate));
@@ -67,8 +82,6 @@ final class PeerRequests {
             context.spawnAnonymous(ReplicaTask.read(local, peer, read));
         } else if (request instanceof StorageMessage.ReadRange read) {
             context.spawnAnonymous(ReplicaTask.read(local, peer, read));
-        } else if (request instanceof StorageMessage.Truncate truncate) {
-            context.spawnAnonymous(ReplicaTask.truncate(local, peer, truncate));
         } else {
             throw new IllegalStateException("no handler for " + request.kind() + " from " + peer);
         }
@@ -118,7 +131,7 @@ final class PeerRequests {
     void onBatchlogLoaded(LocalStore.ReadOutcome outcome) {
         if (outcome instanceof LocalStore.Page page && batchlog.isPresent()) {
             var table = batchlog.get();
-            table.read(page.page())
+            table.read(page.page(), now(), discards, context.getSystem().ignoreRef())
                     .forEach((peer, all) -> all.forEach((id, batch) -> {
                         var key = new Coordinator.BatchlogId(peer, id);
                         if (!batches.containsKey(key)) {
@@ -132,19 +145,12 @@ final class PeerRequests {
         return Clock.of(context.getSystem()).instant().getEpochSecond();
     }
 
-    /**
-     * Stores a batchlog entry and acknowledges it. A failure is not reported, because the coordinator also sends the
-     * entry to a second node.
-     */
+    /** Stores a batchlog entry, and reports to the coordinator whether it is stored. */
     private void storeBatch(NodeId peer, StorageMessage.StoreBatch message) {
         batchlog.ifPresent(table -> {
             var key = new Coordinator.BatchlogId(peer, message.id());
             var batch = new BatchlogEntry.Batch(now(), message.writes());
-            begin(
-                    key,
-                    BatchlogEntry.create(
-                            setupOf(key, batch, table),
-                            () -> answer(peer, new StorageMessage.BatchStored(message.id()))));
+            begin(key, BatchlogEntry.create(setupOf(key, batch, table), response -> answer(peer, response)));
         });
     }
 
@@ -152,7 +158,7 @@ final class PeerRequests {
     private BatchlogEntry.Setup setupOf(
             Coordinator.BatchlogId key, BatchlogEntry.Batch batch, PeerTable<BatchlogEntry.Batch> table) {
         var replayTimeout = setup.settings().writeRequestTimeout().multipliedBy(2);
-        return new BatchlogEntry.Setup(key, batch, table, replayTimeout, setup.node());
+        return new BatchlogEntry.Setup(key, batch, table, replayTimeout, setup.node(), discards);
     }
 
     private void begin(Coordinator.BatchlogId key, Behavior<BatchlogEntry.Command> batch) {

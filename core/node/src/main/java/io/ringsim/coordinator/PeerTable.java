@@ -1,6 +1,7 @@
 package io.ringsim.coordinator;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.client.RequestListener;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Key;
@@ -55,26 +56,28 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
         store.tell(new LocalStore.Apply(Mutation.of(table.id(), Partition.of(key, row)), replyTo));
     }
 
-    /** Deserializes the live rows of a page, grouped by peer and keyed by sequence number. */
-    SortedMap<NodeId, SortedMap<Long, T>> read(RangePage page) {
+    /** Deserializes the live rows of a page, grouped by peer and keyed by sequence number. Deletes unreadable rows. */
+    SortedMap<NodeId, SortedMap<Long, T>> read(
+            RangePage page, long nowSeconds, DiscardLog discards, ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
         var all = new TreeMap<NodeId, SortedMap<Long, T>>();
         for (var partition : page.partitions()) {
             var peer = new NodeId(new String(partition.key().bytes().toArray(), StandardCharsets.UTF_8));
             for (var row : partition.rows()) {
-                row.cell(COLUMN)
-                        .filter(cell -> !cell.isTombstone())
-                        .ifPresent(cell -> all.computeIfAbsent(peer, any -> new TreeMap<>())
-                                .put(row.clustering().longAt(0), value(cell.value())));
+                var cell = row.cell(COLUMN).filter(stored -> !stored.isTombstone());
+                if (cell.isEmpty()) {
+                    continue;
+                }
+                long number = row.clustering().longAt(0);
+                try {
+                    var value = CODEC.read(kind, cell.get().value().toArray());
+                    all.computeIfAbsent(peer, any -> new TreeMap<>()).put(number, value);
+                } catch (UnreadableException e) {
+                    var subject = "a row of " + table.id() + ": " + e.getMessage();
+                    discards.add(RequestListener.Discard.UNREADABLE, 1, subject);
+                    delete(peer, number, nowSeconds, replyTo);
+                }
             }
         }
         return all;
-    }
-
-    private T value(Bytes value) {
-        try {
-            return CODEC.read(kind, value.toArray());
-        } catch (UnreadableException e) {
-            throw new IllegalStateException("cannot deserialize a row of " + table.id() + ": " + e.getMessage(), e);
-        }
     }
 }

@@ -58,6 +58,9 @@ final class ReadCoordinator {
     /** The current replica plan, and the replicas that rejected the read with their reasons. */
     private record Progress(ReadPlan plan, SortedMap<NodeId, String> refused) {
         private Optional<Progress> without(NodeId replica, Refused rejection) {
+            if (Incarnations.isObsolete(rejection)) {
+                return Optional.empty(); // a replica that still has the incarnation would return deleted rows
+            }
             var more = new TreeMap<>(refused);
             more.put(replica, rejection.reason());
             return plan.without(replica).map(remaining -> new Progress(remaining, more));

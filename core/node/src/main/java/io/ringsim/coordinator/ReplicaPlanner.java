@@ -16,6 +16,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
+import io.ringsim.spi.LocalStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -57,10 +58,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     Optional<NotCoordinated> rejection(Mutation write, Coordinator.RingSnapshot ring) {
-        return rejection(
-                write.keyspace(),
-                write.updates().stream().map(Mutation.Update::table).toList(),
-                ring);
+        return rejection(write.keyspace(), Incarnations.tablesOf(write), ring);
     }
 
     Optional<NotCoordinated> rejection(TableId table, Coordinator.RingSnapshot ring) {
@@ -74,10 +72,17 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
         if (schema.keyspace(keyspace).isEmpty()) {
             return Optional.of(new NotCoordinated("Keyspace " + keyspace + " does not exist"));
         }
-        return tables.stream()
-                .filter(table -> schema.table(table).isEmpty())
-                .findFirst()
-                .map(table -> new NotCoordinated("unconfigured table " + table.table()));
+        for (var table : tables) {
+            var current =
+                    schema.table(table).map(known -> known.metadata().id()).filter(table::isSameTable);
+            if (current.isEmpty()) {
+                return Optional.of(new NotCoordinated("unconfigured table " + table.table()));
+            }
+            if (!current.get().equals(table)) {
+                return Optional.of(new NotCoordinated(LocalStore.Refused.obsolete(table)));
+            }
+        }
+        return Optional.empty();
     }
 
     Optional<NotCoordinated> readRejection(TableId table, ConsistencyLevel level, Coordinator.RingSnapshot ring) {

@@ -6,7 +6,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.coordinator.StorageMessage.Mutate;
 import io.ringsim.coordinator.StorageMessage.Read;
 import io.ringsim.coordinator.StorageMessage.ReadRange;
-import io.ringsim.coordinator.StorageMessage.Truncate;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import java.util.function.Function;
@@ -16,24 +15,9 @@ final class ReplicaTask {
     private ReplicaTask() {}
 
     static Behavior<LocalStore.ApplyOutcome> apply(Replicas local, NodeId coordinator, Mutate mutate) {
-        return apply(
-                local,
-                coordinator,
-                mutate.id(),
-                replyTo -> new LocalStore.Apply(mutate.mutation(), replyTo, local.tracing()));
-    }
-
-    static Behavior<LocalStore.ApplyOutcome> truncate(Replicas local, NodeId coordinator, Truncate truncate) {
-        return apply(local, coordinator, truncate.id(), replyTo -> new LocalStore.Truncate(truncate.table(), replyTo));
-    }
-
-    private static Behavior<LocalStore.ApplyOutcome> apply(
-            Replicas local,
-            NodeId coordinator,
-            long id,
-            Function<ActorRef<LocalStore.ApplyOutcome>, LocalStore.Command> command) {
+        long id = mutate.id();
         return Behaviors.setup(context -> {
-            local.store().tell(command.apply(context.getSelf()));
+            local.store().tell(new LocalStore.Apply(mutate.mutation(), context.getSelf(), local.tracing()));
             return Behaviors.receive(LocalStore.ApplyOutcome.class)
                     .onAnyMessage(outcome -> {
                         local.answer(coordinator, Replicas.answer(id, outcome));

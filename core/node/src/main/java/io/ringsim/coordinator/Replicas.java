@@ -11,7 +11,6 @@ import io.ringsim.coordinator.StorageMessage.ReadRange;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.coordinator.StorageMessage.Request;
 import io.ringsim.coordinator.StorageMessage.Rows;
-import io.ringsim.coordinator.StorageMessage.Truncate;
 import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
@@ -103,12 +102,6 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
                     context.messageAdapter(
                             LocalStore.ReadOutcome.class, outcome -> new Answered(self, answer(request.id(), outcome))),
                     tracing()));
-        } else if (request instanceof Truncate truncate) {
-            store.tell(new LocalStore.Truncate(
-                    truncate.table(),
-                    context.messageAdapter(
-                            LocalStore.ApplyOutcome.class,
-                            outcome -> new Answered(self, answer(request.id(), outcome)))));
         } else if (request instanceof ReadRange read) {
             store.tell(new LocalStore.ReadRange(
                     read.query(),

@@ -21,8 +21,9 @@ final class SerialRequests {
         this.replicas = replicas;
     }
 
-    void writeIf(Coordinator.WriteIf write) {
-        WaitingClient<ConditionalOutcome> client = requests.client(RequestListener.Kind.WRITE, write.replyTo());
+    void writeIf(Coordinator.WriteIf write, WaitingClient.OnObsolete onObsolete) {
+        WaitingClient<ConditionalOutcome> client =
+                requests.client(RequestListener.Kind.WRITE, write.replyTo(), onObsolete);
         startPaxos(write.read(), write.casRequest(), write.serial(), write.commit(), write.ring(), client::tell);
     }
 

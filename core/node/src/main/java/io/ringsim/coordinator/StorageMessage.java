@@ -83,7 +83,7 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** A request from a coordinator to a replica. */
-    sealed interface Request extends Traceable permits Mutate, Read, ReadRange, Truncate {}
+    sealed interface Request extends Traceable permits Mutate, Read, ReadRange {}
 
     /** A replica's response. Each request gets at most one response. */
     sealed interface Response extends Traceable
@@ -285,21 +285,6 @@ public sealed interface StorageMessage extends WireMessage {
     /** The leader's response to a forwarded counter update. */
     @WireName("Counted")
     record CounterResponse(long id, WriteOutcome outcome) implements Response {}
-
-    /** Asks a replica to truncate a table. */
-    record Truncate(long id, TableId table) implements Request {
-        @Override
-        public long wireBytes() {
-            return HEADER_BYTES
-                    + (long) table.keyspace().length()
-                    + table.table().length();
-        }
-
-        @Override
-        public String kind() {
-            return "TRUNCATE";
-        }
-    }
 
     /** Asks a replica to apply a mutation. */
     record Mutate(long id, Mutation mutation) implements Request {

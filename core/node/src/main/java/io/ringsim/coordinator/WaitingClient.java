@@ -10,8 +10,30 @@ import io.ringsim.runtime.Clock;
  * @param startNanos the start time of the request, from the nanosecond clock
  */
 record WaitingClient<O extends RequestListener.Outcome>(
-        ActorRef<? super O> replyTo, RequestListener watch, RequestListener.Kind kind, Clock clock, long startNanos) {
+        ActorRef<? super O> replyTo,
+        RequestListener watch,
+        RequestListener.Kind kind,
+        Clock clock,
+        long startNanos,
+        OnObsolete onObsolete) {
+    /** The handler of a request that failed because its table was dropped or truncated. */
+    interface OnObsolete {
+        /** Reports the failure to the client. */
+        OnObsolete FAIL = Runnable::run;
+
+        /** Either starts the request again, or runs {@code fail} to report the failure to the client. */
+        void handle(Runnable fail);
+    }
+
     void tell(O outcome) {
+        if (Incarnations.isObsolete(outcome)) {
+            onObsolete.handle(() -> reply(outcome));
+        } else {
+            reply(outcome);
+        }
+    }
+
+    private void reply(O outcome) {
         watch.onCompleted(kind, outcome.result(), clock.nanos() - startNanos);
         replyTo.tell(outcome);
     }

@@ -15,6 +15,7 @@ import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.coordinator.StorageMessage.Request;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.LocalStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Coordinates one write, or another request that replicas acknowledge. Sends the request to all live natural and
+ * Coordinates one write. Sends the request to all live natural and
  * pending replicas, and replies to the client once the consistency level is met. Stores a hint for each replica that
  * times out.
  *
@@ -96,7 +97,8 @@ final class WriteCoordinator {
         }
         var remaining = new ArrayList<>(setup.plan().alive());
         remaining.removeAll(refused.keySet());
-        return requirement.isMetBy(remaining)
+        // Replicas that are behind must not complete a write to an incarnation that another replica has deleted.
+        return requirement.isMetBy(remaining) && refused.values().stream().noneMatch(LocalStore.Refused::isObsolete)
                 ? waiting()
                 : end(new WriteFailed(setup.plan().level(), received(), requirement.required(), type(), refused));
     }
@@ -147,6 +149,9 @@ final class WriteCoordinator {
         }
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(Answered.class, answered -> {
+                    if (Incarnations.isObsolete(answered.answer())) {
+                        return Behaviors.same(); // a hint delivers the updates to the mutation's other tables
+                    }
                     if (answered.answer() instanceof Refused rejection) {
                         refused.put(answered.replica(), rejection.reason());
                     } else {

@@ -175,7 +175,7 @@ public sealed interface ClientCommand extends Node.Command {
     }
 
     /**
-     * Deletes all rows of a table. Requires all ring members to be up.
+     * Deletes all rows of a table, by a schema change that gives it a new incarnation. Requires all ring members to be up.
      *
      * @param table the table to truncate
      * @param replyTo the receiver of the outcome

@@ -453,6 +453,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
             schema.tell(new SchemaSynchronizer.FromPeer(update));
             return this;
         }
+        if (message instanceof Coordinator.SchemaBehind behind) {
+            schema.tell(new SchemaSynchronizer.PeerVersion(behind.peer(), ""));
+            return this;
+        }
+        if (message instanceof Coordinator.ProposeSchema change) {
+            return onChangeSchema(new ChangeSchema(change.from(), change.to(), change.replyTo()));
+        }
         if (message instanceof Coordinator.LeadCounterUpdate lead) {
             return coordinate(
                     new Coordinator.UpdateCounter(lead.increments(), lead.level(), ringSnapshot(), lead.replyTo()));

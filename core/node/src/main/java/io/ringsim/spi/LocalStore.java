@@ -28,8 +28,7 @@ public interface LocalStore {
     /** The node-local system tables, which are created on first use. */
     List<TableMetadata> SYSTEM_TABLES = List.of(PAXOS, HINTS, BATCHES);
 
-    sealed interface Command
-            permits Apply, Read, ReadRange, DefineTables, Truncate, GetLoad, LoadRecord, SaveRecord, Extension {}
+    sealed interface Command permits Apply, Read, ReadRange, DefineTables, GetLoad, LoadRecord, SaveRecord, Extension {}
 
     /** Applies a mutation. Replies once the write is as durable as the store guarantees, or has been rejected. */
     record Apply(Mutation mutation, ActorRef<? super ApplyOutcome> replyTo, Tracing tracing) implements Command {
@@ -43,7 +42,19 @@ public interface LocalStore {
     record Applied() implements ApplyOutcome {}
 
     /** The store rejected or failed the request. A failed write may nevertheless appear after a crash. */
-    record Refused(String reason) implements ApplyOutcome, ReadOutcome {}
+    record Refused(String reason) implements ApplyOutcome, ReadOutcome {
+        private static final String OBSOLETE = " was dropped or truncated";
+
+        /** Returns the reason to reject a request for an incarnation that was dropped or truncated. */
+        public static String obsolete(TableId table) {
+            return "table " + table + OBSOLETE;
+        }
+
+        /** Returns whether a reason is {@link #obsolete}, which tells the sender that its schema is out of date. */
+        public static boolean isObsolete(String reason) {
+            return reason.endsWith(OBSOLETE);
+        }
+    }
 
     /** Reads rows of one partition. */
     record Read(PartitionQuery query, ActorRef<? super ReadOutcome> replyTo, Tracing tracing) implements Command {
@@ -66,7 +77,7 @@ public interface LocalStore {
     /**
      * Replaces the store's table definitions. Replies once the new tables are available.
      *
-     * @param dropped the tables whose data is deleted first; a table of the same name may be created again
+     * @param dropped the incarnations whose data is deleted
      * @param tables the complete new list of tables
      */
     record DefineTables(List<TableId> dropped, List<TableMetadata> tables, ActorRef<? super ApplyOutcome> replyTo)
@@ -76,9 +87,6 @@ public interface LocalStore {
             tables = List.copyOf(tables);
         }
     }
-
-    /** Deletes all data written to a table so far. */
-    record Truncate(TableId table, ActorRef<? super ApplyOutcome> replyTo) implements Command {}
 
     /** Requests the size of the node's live data in bytes. */
     record GetLoad(ActorRef<? super Load> replyTo) implements Command {}

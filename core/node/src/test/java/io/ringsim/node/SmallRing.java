@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
+import io.ringsim.client.RequestListener;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.data.Mutation;
@@ -42,6 +43,7 @@ import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,6 +62,7 @@ public final class SmallRing implements AutoCloseable {
 
     public CoordinatorSettings requests = CoordinatorSettings.defaults();
 
+    public final List<RequestListener.Discard> discarded = new ArrayList<>();
     public final DirectNetwork network = new DirectNetwork();
     private final List<Keyspace> keyspaces;
     private final Simulation simulation;
@@ -272,7 +275,20 @@ public final class SmallRing implements AutoCloseable {
         simulation.close();
     }
 
-    private final class Fakes implements Subsystems {
+    private final class Fakes implements Subsystems, RequestListener {
+        @Override
+        public RequestListener requests() {
+            return this;
+        }
+
+        @Override
+        public void onCompleted(Kind kind, Result result, long nanos) {}
+
+        @Override
+        public void onDiscarded(Discard reason, int count) {
+            discarded.addAll(Collections.nCopies(count, reason));
+        }
+
         @Override
         public Network network() {
             return network;

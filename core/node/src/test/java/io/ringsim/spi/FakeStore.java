@@ -38,6 +38,7 @@ public final class FakeStore {
         private final Map<TableId, Table> tables = new TreeMap<>();
         private NodeRecord record = NodeRecord.NEW;
         private final List<String> cleanups = new ArrayList<>();
+        private final List<TableId> rejected = new ArrayList<>();
         private boolean broken;
         private boolean cleansForever;
 
@@ -93,8 +94,13 @@ public final class FakeStore {
             broken = true;
         }
 
+        /** Makes the store reject all reads and writes of one table. */
+        public void reject(TableId table) {
+            rejected.add(table);
+        }
+
         private boolean keeps(TableId table) {
-            return tables.containsKey(table) && !broken;
+            return tables.containsKey(table) && !broken && !rejected.contains(table);
         }
 
         private void apply(Mutation mutation) {
@@ -103,6 +109,12 @@ public final class FakeStore {
                 table.rows()
                         .merge(mutation.key(), update.partition(), (old, more) -> old.merge(more, table.metadata()));
             }
+        }
+
+        /** Adds a row to a node-local table. */
+        public void put(TableMetadata table, Partition partition) {
+            tables.putIfAbsent(table.id(), new Table(table, new TreeMap<>()));
+            apply(Mutation.of(table.id(), partition));
         }
 
         /** Returns the stored rows that match the query. */
@@ -166,11 +178,6 @@ public final class FakeStore {
                             .forEach(table ->
                                     disk.tables.putIfAbsent(table.id(), new Disk.Table(table, new TreeMap<>())));
                     define.replyTo().tell(new LocalStore.Applied());
-                    return Behaviors.same();
-                })
-                .onMessage(LocalStore.Truncate.class, truncate -> {
-                    requireNonNull(disk.tables.get(truncate.table())).rows().clear();
-                    truncate.replyTo().tell(new LocalStore.Applied());
                     return Behaviors.same();
                 })
                 .onMessage(LocalStore.GetLoad.class, get -> {

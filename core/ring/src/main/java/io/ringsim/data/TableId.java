@@ -1,17 +1,43 @@
 package io.ringsim.data;
 
 /**
- * The qualified name of a table. Ordered by keyspace, then by table name. Immutable.
+ * The identity of a table's data: its qualified name and its incarnation. Ordered by keyspace, table name and
+ * incarnation. Immutable.
+ *
+ * <p>A client only needs the name. The coordinator of a request replaces it with the id of the table's current
+ * incarnation. Everything that is stored or sent from there on carries that id, so it never reaches a table that was
+ * recreated or truncated in the meantime.
  *
  * @param keyspace the keyspace name
  * @param table the table name
+ * @param incarnation the incarnation, which the schema assigns
  */
-public record TableId(String keyspace, String table) implements Comparable<TableId> {
+public record TableId(String keyspace, String table, Incarnation incarnation) implements Comparable<TableId> {
+    /**
+     * The period from a table's creation or truncation to its next truncation or drop. A later incarnation of the same
+     * name is greater. Immutable.
+     *
+     * @param created the version of the schema entry that created the table; 0 for a configured table
+     * @param truncations the number of times that the table has been truncated
+     */
+    public record Incarnation(int created, int truncations) implements Comparable<Incarnation> {
+        /** The incarnation of a configured table that was never truncated, and of an id that is only a name. */
+        public static final Incarnation INITIAL = new Incarnation(0, 0);
+
+        @Override
+        public int compareTo(Incarnation other) {
+            return created != other.created
+                    ? Integer.compare(created, other.created)
+                    : Integer.compare(truncations, other.truncations);
+        }
+    }
+
     /**
      * Validates the names.
      *
      * @param keyspace the keyspace name
      * @param table the table name
+     * @param incarnation the incarnation, which the schema assigns
      * @throws IllegalArgumentException if a name is blank
      */
     public TableId {
@@ -20,12 +46,60 @@ public record TableId(String keyspace, String table) implements Comparable<Table
         }
     }
 
-    @Override
-    public int compareTo(TableId other) {
-        int byKeyspace = keyspace.compareTo(other.keyspace);
-        return byKeyspace != 0 ? byKeyspace : table.compareTo(other.table);
+    /**
+     * Creates an id that is only a name. In a client request, it refers to the table's current incarnation.
+     *
+     * @param keyspace the keyspace name
+     * @param table the table name
+     * @throws IllegalArgumentException if a name is blank
+     */
+    public TableId(String keyspace, String table) {
+        this(keyspace, table, Incarnation.INITIAL);
     }
 
+    /**
+     * {@return the id of another incarnation of the same name}
+     *
+     * @param other the incarnation
+     */
+    public TableId with(Incarnation other) {
+        return new TableId(keyspace, table, other);
+    }
+
+    /** {@return the id that has only the name of this table} */
+    public TableId named() {
+        return with(Incarnation.INITIAL);
+    }
+
+    /** {@return whether the incarnation is {@link Incarnation#INITIAL}} */
+    public boolean isInitial() {
+        return incarnation.equals(Incarnation.INITIAL);
+    }
+
+    /**
+     * {@return whether both ids belong to the same table, which may have been truncated but was not recreated}
+     *
+     * @param other the id to compare with
+     */
+    public boolean isSameTable(TableId other) {
+        return incarnation.created == other.incarnation.created
+                && table.equals(other.table)
+                && keyspace.equals(other.keyspace);
+    }
+
+    /** {@return a name that is unique within the keyspace: {@code orders} if initial, otherwise like {@code orders@3.0}} */
+    public String uniqueName() {
+        return isInitial() ? table : table + "@" + incarnation.created + "." + incarnation.truncations;
+    }
+
+    @Override
+    public int compareTo(TableId other) {
+        int order = keyspace.compareTo(other.keyspace);
+        order = order != 0 ? order : table.compareTo(other.table);
+        return order != 0 ? order : incarnation.compareTo(other.incarnation);
+    }
+
+    /** {@return the qualified name, without the incarnation} */
     @Override
     public String toString() {
         return keyspace + "." + table;

@@ -116,7 +116,7 @@ public record Schema(String configured, List<Entry> entries) {
         int version = last.map(Entry::version).orElse(0) + 1;
         var known = last.flatMap(Entry::definition);
         var next = definition instanceof TableDefinition table
-                ? known.<Definition>map(before -> table.withId(((TableDefinition) before).id()))
+                ? known.<Definition>map(before -> table.replacing((TableDefinition) before))
                         .orElse(table.createdBy(version))
                 : definition;
         return with(List.of(new Entry(next.name(), version, Optional.of(next))));
@@ -135,6 +135,47 @@ public record Schema(String configured, List<Entry> entries) {
                 .filter(entry -> entry.definition().isPresent())
                 .map(entry -> new Entry(entry.name(), entry.version() + 1, Optional.empty()))
                 .toList());
+    }
+
+    /**
+     * {@return a schema in which a table has a new, empty incarnation} The table keeps its CQL id and its definition.
+     *
+     * @param id the keyspace and table name
+     * @throws java.util.NoSuchElementException if the table does not exist
+     */
+    public Schema truncated(TableId id) {
+        var table = table(id).orElseThrow();
+        int version = entry(table.name()).orElseThrow().version() + 1;
+        return with(List.of(new Entry(table.name(), version, Optional.of(table.truncated()))));
+    }
+
+    /**
+     * {@return whether an incarnation of a table has been dropped or truncated}
+     *
+     * @param id the id of the incarnation
+     */
+    public boolean isObsolete(TableId id) {
+        return compareWithCurrent(id) < 0;
+    }
+
+    /**
+     * {@return whether an incarnation of a table comes from a schema change that this schema lacks}
+     *
+     * @param id the id of the incarnation
+     */
+    public boolean isBehind(TableId id) {
+        return compareWithCurrent(id) > 0;
+    }
+
+    private int compareWithCurrent(TableId id) {
+        var entry = entry(TableDefinition.named(id));
+        if (entry.isEmpty()) {
+            return id.isInitial() ? 0 : 1;
+        }
+        if (entry.get().definition().orElse(null) instanceof TableDefinition table) {
+            return id.incarnation().compareTo(table.incarnation());
+        }
+        return id.incarnation().created() > entry.get().version() ? 1 : -1;
     }
 
     private Optional<Entry> entry(Definition.Name name) {
@@ -176,16 +217,16 @@ public record Schema(String configured, List<Entry> entries) {
     }
 
     /**
-     * {@return the tables of this schema that a later schema has dropped, or dropped and recreated}
+     * {@return the tables of this schema that a later schema has dropped, recreated or truncated}
      *
      * @param next the later schema
      */
     public List<TableId> droppedIn(Schema next) {
         return tables().stream()
-                .filter(table -> next.table(table.metadata().id())
-                        .filter(later -> later.id().equals(table.id()))
-                        .isEmpty())
                 .map(table -> table.metadata().id())
+                .filter(id -> next.table(id)
+                        .filter(later -> later.metadata().id().equals(id))
+                        .isEmpty())
                 .toList();
     }
 
@@ -218,7 +259,7 @@ public record Schema(String configured, List<Entry> entries) {
     /**
      * {@return the table with the given name, or empty if it or its keyspace does not exist}
      *
-     * @param id the keyspace and table name
+     * @param id the keyspace and table name; the incarnation is ignored
      */
     public Optional<TableDefinition> table(TableId id) {
         return entry(TableDefinition.named(id))

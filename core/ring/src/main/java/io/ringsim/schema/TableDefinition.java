@@ -68,13 +68,34 @@ public record TableDefinition(
         return named(metadata.id());
     }
 
-    /** Returns a copy whose id is derived from the table name and the definition version that created the table. */
+    /** Returns a copy whose ids are derived from the table name and the definition version that created the table. */
     TableDefinition createdBy(int version) {
         var text = metadata.id() + " " + version;
-        return withId(UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)));
+        return identifiedBy(
+                UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)), new TableId.Incarnation(version, 0));
     }
 
-    TableDefinition withId(UUID known) {
-        return new TableDefinition(known, metadata, columns, indexes, properties);
+    /** Returns a copy with the ids of the definition that it replaces. */
+    TableDefinition replacing(TableDefinition before) {
+        return identifiedBy(before.id, before.incarnation());
+    }
+
+    TableDefinition truncated() {
+        var last = incarnation();
+        return identifiedBy(id, new TableId.Incarnation(last.created(), last.truncations() + 1));
+    }
+
+    TableId.Incarnation incarnation() {
+        return metadata.id().incarnation();
+    }
+
+    private TableDefinition identifiedBy(UUID uuid, TableId.Incarnation incarnation) {
+        var stored = new TableMetadata(
+                metadata.id().with(incarnation),
+                metadata.comparator(),
+                metadata.subcomparator(),
+                metadata.indexed(),
+                metadata.options());
+        return new TableDefinition(uuid, stored, columns, indexes, properties);
     }
 }

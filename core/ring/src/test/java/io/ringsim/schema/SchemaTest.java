@@ -67,8 +67,28 @@ class SchemaTest {
         assertThat(altered.table(id).orElseThrow().id())
                 .isEqualTo(created.table(id).orElseThrow().id());
         assertThat(dropped.table(id)).isEmpty();
-        assertThat(created.droppedIn(dropped)).containsExactly(id);
-        assertThat(created.droppedIn(again)).containsExactly(id);
+        var first = created.table(id).orElseThrow().metadata().id();
+        var second = again.table(id).orElseThrow().metadata().id();
+        assertThat(created.droppedIn(dropped)).containsExactly(first);
+        assertThat(created.droppedIn(again)).containsExactly(first);
+        assertThat(List.of(CONFIGURED, created, altered, dropped)).allMatch(earlier -> earlier.isBehind(second));
+        assertThat(List.of(dropped, again)).allMatch(later -> later.isObsolete(first));
+        assertThat(altered.isObsolete(first) || altered.isBehind(first)).isFalse();
+    }
+
+    @Test
+    void aTruncatedTableKeepsItsCqlIdAndGetsANewIncarnation() {
+        var created = CONFIGURED.with(Definitions.table("shop", "t", ""));
+        var before = created.table(new TableId("shop", "t")).orElseThrow();
+        var truncated = created.truncated(before.metadata().id());
+        var after = truncated.table(before.metadata().id()).orElseThrow();
+
+        assertThat(after.id()).isEqualTo(before.id());
+        assertThat(created.droppedIn(truncated))
+                .containsExactly(before.metadata().id());
+        assertThat(created.isBehind(after.metadata().id())).isTrue();
+        assertThat(truncated.droppedIn(truncated.with(Definitions.table("shop", "t", "changed"))))
+                .isEmpty();
     }
 
     @Test

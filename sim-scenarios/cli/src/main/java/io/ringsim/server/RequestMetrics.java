@@ -12,7 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Records the count and the latency of client requests. */
+/** Records the count and the latency of client requests, and the count of discarded writes. */
 final class RequestMetrics implements RequestListener {
     private static final double NANOS = 1e9;
 
@@ -32,12 +32,22 @@ final class RequestMetrics implements RequestListener {
             .withoutExemplars()
             .build();
 
+    private final Counter discarded = Counter.builder()
+            .name("ringsim_discarded_writes_total")
+            .help("Hints and batchlog entries that were discarded without being delivered, by reason")
+            .labelNames("reason")
+            .withoutExemplars()
+            .build();
+
     private record Point(CounterDataPoint count, DistributionDataPoint time) {}
 
     /** The data points by kind and result, resolved in advance to avoid label lookups on the request path. */
     private final Map<Kind, Map<Result, Point>> points = new EnumMap<>(Kind.class);
 
     RequestMetrics() {
+        for (var reason : Discard.values()) {
+            discarded.initLabelValues(reason.toString());
+        }
         for (var kind : Kind.values()) {
             var time = durations.labelValues(kind.toString());
             var ofKind = new EnumMap<Result, Point>(Result.class);
@@ -55,7 +65,12 @@ final class RequestMetrics implements RequestListener {
         point.time().observe(nanos / NANOS);
     }
 
+    @Override
+    public void onDiscarded(Discard reason, int count) {
+        discarded.labelValues(reason.toString()).inc(count);
+    }
+
     List<MetricSnapshot> collect() {
-        return List.of(requests.collect(), durations.collect());
+        return List.of(requests.collect(), durations.collect(), discarded.collect());
     }
 }

@@ -22,14 +22,16 @@ import java.util.ArrayList;
  *
  * <pre>
  * mutation    bytes key, varint updates, updates
- * update      bytes keyspace, bytes table, byte flags, [deletion], [row static], varint rows, rows,
+ * update      bytes keyspace, bytes table, byte flags, [varint created, varint truncations], [deletion],
+ *             [row static], varint rows, rows,
  *             varint tombstones, range tombstones as pairs of markers
- *   flags     1 has a partition deletion, 2 has a static row
+ *   flags     1 has a partition deletion, 2 has a static row, 4 the incarnation is not the initial one
  * </pre>
  */
 public final class MutationCodec {
     private static final int DELETED = 1;
     private static final int STATIC = 2;
+    private static final int INCARNATION = 4;
 
     private MutationCodec() {}
 
@@ -39,9 +41,15 @@ public final class MutationCodec {
         for (var update : mutation.updates()) {
             size += textSize(update.table().keyspace())
                     + textSize(update.table().table());
-            size += size(update.partition());
+            size += size(update.table().incarnation()) + size(update.partition());
         }
         return size;
+    }
+
+    private static int size(TableId.Incarnation incarnation) {
+        return incarnation.equals(TableId.Incarnation.INITIAL)
+                ? 0
+                : Varint.size(incarnation.created()) + Varint.size(incarnation.truncations());
     }
 
     private static int size(Partition partition) {
@@ -66,14 +74,18 @@ public final class MutationCodec {
         for (var update : mutation.updates()) {
             putText(update.table().keyspace(), to);
             putText(update.table().table(), to);
-            write(update.partition(), to);
+            write(update.table(), update.partition(), to);
         }
     }
 
-    private static void write(Partition partition, ByteBuffer to) {
+    private static void write(TableId table, Partition partition, ByteBuffer to) {
         boolean deleted = !partition.deletion().isLive();
         boolean hasStatic = !partition.staticRow().isEmpty();
-        to.put((byte) ((deleted ? DELETED : 0) | (hasStatic ? STATIC : 0)));
+        to.put((byte) ((deleted ? DELETED : 0) | (hasStatic ? STATIC : 0) | (table.isInitial() ? 0 : INCARNATION)));
+        if (!table.isInitial()) {
+            Varint.put(to, table.incarnation().created());
+            Varint.put(to, table.incarnation().truncations());
+        }
         if (deleted) {
             RowCodec.write(partition.deletion(), to);
         }
@@ -97,8 +109,7 @@ public final class MutationCodec {
             int count = Varint.getInt(from, from.remaining());
             var updates = new ArrayList<Mutation.Update>(count);
             for (int i = 0; i < count; i++) {
-                var table = new TableId(text(from), text(from));
-                updates.add(new Mutation.Update(table, readPartition(key, from)));
+                updates.add(readUpdate(key, from));
             }
             return new Mutation(key, updates);
         } catch (IllegalArgumentException refused) {
@@ -106,11 +117,20 @@ public final class MutationCodec {
         }
     }
 
-    private static Partition readPartition(Key key, ByteBuffer from) throws Malformed {
+    private static Mutation.Update readUpdate(Key key, ByteBuffer from) throws Malformed {
+        var table = new TableId(text(from), text(from));
         int flags = Varint.getByte(from);
-        if ((flags & ~(DELETED | STATIC)) != 0) {
+        if ((flags & ~(DELETED | STATIC | INCARNATION)) != 0) {
             throw new Malformed("a partition update has unknown flags " + flags);
         }
+        if ((flags & INCARNATION) != 0) {
+            table = table.with(new TableId.Incarnation(
+                    Varint.getInt(from, Integer.MAX_VALUE), Varint.getInt(from, Integer.MAX_VALUE)));
+        }
+        return new Mutation.Update(table, readPartition(key, flags, from));
+    }
+
+    private static Partition readPartition(Key key, int flags, ByteBuffer from) throws Malformed {
         var deletion = (flags & DELETED) == 0 ? Deletion.LIVE : RowCodec.readDeletion(from);
         var staticRow = (flags & STATIC) == 0 ? Row.empty(Bytes.EMPTY) : readRow(from);
         int count = Varint.getInt(from, from.remaining());

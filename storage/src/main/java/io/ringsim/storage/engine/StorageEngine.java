@@ -143,12 +143,12 @@ public final class StorageEngine implements Closeable {
     }
 
     /**
-     * Returns the store of a table.
+     * Returns the store of a table's latest incarnation.
      *
      * @throws IllegalArgumentException if the table does not exist; the message lists the existing tables
      */
     public TableStore table(TableId id) {
-        return tables.get(id);
+        return tables.latest(id).orElseGet(() -> tables.get(id));
     }
 
     /**

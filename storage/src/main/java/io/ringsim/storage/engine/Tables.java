@@ -7,11 +7,15 @@ import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.TableContext;
+import io.ringsim.storage.table.TableDropped;
 import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -23,8 +27,13 @@ import java.util.function.Consumer;
  * process one table at a time.
  */
 public final class Tables {
+    private static final TableId.Incarnation LAST = new TableId.Incarnation(Integer.MAX_VALUE, Integer.MAX_VALUE);
+
     private final TableContext context;
-    private final SortedMap<TableId, TableStore> stores = new ConcurrentSkipListMap<>();
+    private final NavigableMap<TableId, TableStore> stores = new ConcurrentSkipListMap<>();
+
+    /** The dropped incarnations whose directories still exist. Only tasks of the flush queue use this list. */
+    private final List<TableId> undeleted = new ArrayList<>();
 
     private Tables(TableContext context) {
         this.context = context;
@@ -41,7 +50,7 @@ public final class Tables {
 
     /** Returns the directory of a table, relative to the root of the disk. */
     public static String directoryOf(TableId table) {
-        return "data/" + table.keyspace() + "/" + table.table();
+        return TableDirectories.of(table);
     }
 
     /** Returns an unmodifiable view of all tables, sorted by keyspace and name. */
@@ -51,6 +60,13 @@ public final class Tables {
 
     public Optional<TableStore> find(TableId id) {
         return Optional.ofNullable(stores.get(id));
+    }
+
+    /** Returns the store of the latest incarnation that has the name of the given table. */
+    public Optional<TableStore> latest(TableId id) {
+        return Optional.ofNullable(stores.floorEntry(id.with(LAST)))
+                .filter(entry -> entry.getKey().named().equals(id.named()))
+                .map(Map.Entry::getValue);
     }
 
     /**
@@ -70,7 +86,10 @@ public final class Tables {
     TableStore known(TableId id) throws IOException {
         var store = stores.get(id);
         if (store == null) {
-            throw new IOException("unknown table " + id);
+            boolean isReplaced = latest(id)
+                    .filter(later -> later.table().id().compareTo(id) > 0)
+                    .isPresent();
+            throw isReplaced ? new TableDropped(id) : new IOException("unknown table " + id);
         }
         return store;
     }
@@ -117,28 +136,49 @@ public final class Tables {
     }
 
     /**
-     * Applies a schema change: drops tables, creates missing tables, and updates the options of existing tables.
+     * Applies a schema change: creates missing tables, updates the options of existing tables, and then drops tables.
      * Completes with the number of bytes freed, once all tables are available.
+     *
+     * @param precondition runs first on the flush queue; if it fails, nothing is changed
      */
-    public void define(List<TableId> dropped, List<TableMetadata> wanted, Io.Outcome<? super Long> then) {
-        var gone = dropped.stream().flatMap(id -> find(id).stream()).toList();
-        Consumer<Long> create =
-                bytes -> context.io().run(Io.TaskQueue.FLUSH, () -> redefine(gone, wanted, bytes), then);
+    public void define(
+            Io.Task<?> precondition, List<TableId> dropped, List<TableMetadata> wanted, Io.Outcome<? super Long> then) {
+        Io.Task<List<TableStore>> create = () -> {
+            precondition.run();
+            create(wanted);
+            return dropped.stream().flatMap(id -> find(id).stream()).toList();
+        };
+        context.io().run(Io.TaskQueue.FLUSH, create, Io.Outcome.of(gone -> remove(gone, then), then::failed));
+    }
+
+    private void remove(List<TableStore> gone, Io.Outcome<? super Long> then) {
+        if (gone.isEmpty()) {
+            then.succeeded(0L);
+            return;
+        }
+        for (var store : gone) {
+            var id = store.table().id();
+            if (latest(id)
+                    .map(later -> later.table().id())
+                    .filter(later -> later.isSameTable(id) && !later.equals(id))
+                    .isPresent()) {
+                store.availability().markTruncated();
+            }
+            store.beginDropping();
+        }
+        Consumer<Long> forget = bytes -> context.io().run(Io.TaskQueue.FLUSH, () -> forget(gone, bytes), then);
         SequentialTableRunner.run(
-                gone, (table, next) -> drop(table.table().id(), next), Io.Outcome.of(create, then::failed));
+                gone, (table, next) -> drop(table.table().id(), next), Io.Outcome.of(forget, then::failed));
     }
 
-    private long redefine(List<TableStore> gone, List<TableMetadata> wanted, long freedBytes) throws IOException {
-        forget(gone);
-        create(wanted);
-        return freedBytes;
-    }
-
-    private void forget(List<TableStore> dropped) {
+    private long forget(List<TableStore> dropped, long freedBytes) {
         for (var store : dropped) {
             stores.remove(store.table().id());
             store.close();
+            undeleted.add(store.table().id());
         }
+        undeleted.removeIf(id -> stores.containsKey(id) || TableDirectories.deleteIfUnused(context.disk(), id));
+        return freedBytes;
     }
 
     private void create(List<TableMetadata> wanted) throws IOException {

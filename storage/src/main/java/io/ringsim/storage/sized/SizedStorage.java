@@ -91,7 +91,6 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(LocalStore.Apply.class, apply -> refuse(apply.replyTo()))
                 .onMessage(LocalStore.Read.class, read -> refuse(read.replyTo()))
                 .onMessage(LocalStore.ReadRange.class, read -> refuse(read.replyTo()))
-                .onMessage(LocalStore.Truncate.class, truncate -> refuse(truncate.replyTo()))
                 .onMessage(LocalStore.DefineTables.class, define -> {
                     define.replyTo().tell(new LocalStore.Applied());
                     return this;

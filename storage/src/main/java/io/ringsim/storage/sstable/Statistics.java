@@ -189,7 +189,7 @@ record Statistics(
         if (!by.name().equals(partitioner.name())) {
             throw foreign(path, "the SSTable uses partitioner " + partitioner.name() + ", not " + by.name());
         }
-        if (!table.id().equals(expected.id())) {
+        if (!table.id().named().equals(expected.id().named())) {
             throw foreign(path, "the SSTable belongs to table " + table.id() + ", not " + expected.id());
         }
         if (!table.comparator().equals(expected.comparator())

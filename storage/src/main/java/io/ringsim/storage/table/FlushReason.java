@@ -9,6 +9,5 @@ public enum FlushReason {
     DRAIN,
     STREAMING,
     VALIDATION,
-    OWNED_RANGES_CHANGE,
-    TRUNCATE
+    OWNED_RANGES_CHANGE
 }

@@ -21,6 +21,7 @@ public final class TableAvailability {
     private final QuarantineMark mark;
     private final AtomicReference<@Nullable CorruptFile> quarantined = new AtomicReference<>();
     private volatile boolean dropped;
+    private volatile boolean truncated;
 
     TableAvailability(TableId table, QuarantineMark mark) {
         this.table = table;
@@ -73,6 +74,16 @@ public final class TableAvailability {
 
     public boolean isDropped() {
         return dropped;
+    }
+
+    /** Returns whether this incarnation is dropped because its table was truncated. */
+    public boolean isTruncated() {
+        return truncated;
+    }
+
+    /** Records that the table continues in a later incarnation. */
+    public void markTruncated() {
+        truncated = true;
     }
 
     void drop() {

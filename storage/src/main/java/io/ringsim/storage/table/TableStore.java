@@ -26,7 +26,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -297,25 +296,6 @@ public final class TableStore {
         reads.invalidateKeyCache(sstable.id());
         sstable.markObsolete();
         sstable.release();
-    }
-
-    /**
-     * Flushes the table, then durably deletes its SSTables. Completes with the number of bytes freed, including files
-     * that readers still use.
-     */
-    public void truncate(Io.Outcome<? super Long> then) {
-        Consumer<Long> delete = flushed -> context.io().run(Io.TaskQueue.FLUSH, this::deleteSSTables, then);
-        flush(FlushReason.TRUNCATE, Io.Outcome.of(delete, then::failed));
-    }
-
-    private long deleteSSTables() throws IOException {
-        long bytes = diskBytes();
-        for (var index : indexes) {
-            index.store().deleteSSTables();
-        }
-        tracker.removeSSTables().forEach(this::discard);
-        reads.rowCache().clear();
-        return bytes;
     }
 
     /** Rejects all new requests. Requests in progress run to completion. */

@@ -71,13 +71,6 @@ final class Tracker {
         view = flushed == null ? changed : changed.without(flushed);
     }
 
-    /** Durably removes all SSTables from the table, and returns them. */
-    synchronized List<SSTableReader> removeSSTables() throws IOException {
-        var all = view.sstables();
-        replace(all, List.of(), null);
-        return all;
-    }
-
     /**
      * Durably empties the table, and marks its commit log entries up to the position as flushed. Returns the previous
      * view.

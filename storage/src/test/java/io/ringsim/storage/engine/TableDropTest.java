@@ -26,7 +26,7 @@ class TableDropTest extends TableWorld {
         assertThat(freed).isPositive();
         assertThatThrownBy(() -> all(orders))
                 .isInstanceOf(TableDropped.class)
-                .hasMessage("table shop.orders was dropped");
+                .hasMessage("table shop.orders was dropped or truncated");
         assertThatThrownBy(() -> engine.applyAndWait(Mutation.of(ORDERS.id(), partition(1, 3))))
                 .isInstanceOf(TableDropped.class);
         assertThat(engine.tables().of("shop")).containsExactly(engine.table(ITEMS.id()));
@@ -88,6 +88,6 @@ class TableDropTest extends TableWorld {
         world.settle();
 
         assertThat(disk.list("data/shop/orders")).containsExactly(indexDirectory(), "manifest");
-        assertThat(failed).allMatch(reason -> reason.equals("table shop.orders was dropped"));
+        assertThat(failed).allMatch(reason -> reason.equals("table shop.orders was dropped or truncated"));
     }
 }

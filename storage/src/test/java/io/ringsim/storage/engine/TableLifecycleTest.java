@@ -248,7 +248,7 @@ class TableLifecycleTest extends TableWorld {
         assertThat(read(1).deletion().isLive()).isFalse();
 
         var altered = ORDERS.with(TableOptions.defaults().withGcGrace(Duration.ofSeconds(1)));
-        settled(then -> engine.tables().define(List.of(), List.of(altered), then));
+        settled(then -> engine.tables().define(() -> true, List.of(), List.of(altered), then));
         assertThat(read(1).deletion().isLive()).isTrue();
         settled(orders::compactAll);
 

@@ -126,7 +126,7 @@ final class TableChanges {
         } else {
             throw invalid("Altering column types is no longer supported");
         }
-        var changed = define(id, columns, table.indexes(), properties);
+        var changed = define(table.metadata().id(), columns, table.indexes(), properties);
         var updated = new TableDefinition(
                 table.id(), changed.metadata(), changed.columns(), changed.indexes(), changed.properties());
         return updated.equals(table)

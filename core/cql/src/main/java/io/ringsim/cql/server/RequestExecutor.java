@@ -174,9 +174,10 @@ final class RequestExecutor {
     CompletionStage<CqlResponse> prepare(Prepare prepare) {
         var text = prepare.cqlQuery;
         var keyspace = Optional.ofNullable((@Nullable String) prepare.keyspace).or(() -> currentKeyspace);
+        var schema = node.state().schema(); // read first, so that a concurrent schema change invalidates the entry
         return prepared(text, keyspace).thenApply(statement -> {
             var id = md5(node.isFullyQualified(text) ? text : keyspace.orElse("") + text);
-            var entry = entry(text, keyspace, statement, node.state().schema());
+            var entry = entry(text, keyspace, statement, schema);
             cache.put(id, entry);
             return CqlResponse.of(new com.datastax.oss.protocol.internal.response.result.Prepared(
                     id.toArray(), entry.resultId().toArray(), variables(statement), columns(statement)));

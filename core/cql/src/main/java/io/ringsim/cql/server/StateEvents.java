@@ -71,7 +71,7 @@ record StateEvents(CqlClusterInfo clusterInfo) {
         }
         for (var table : after.tables()) {
             var previous = before.table(table.metadata().id());
-            if (previous.isEmpty() || !previous.get().equals(table)) {
+            if (previous.isEmpty() || isRedefined(previous.get(), table)) {
                 events.add(table(previous.isEmpty() ? "CREATED" : "UPDATED", table));
             }
         }
@@ -82,6 +82,14 @@ record StateEvents(CqlClusterInfo clusterInfo) {
                 .map(keyspace -> keyspace.keyspace().name())
                 .filter(name -> after.keyspace(name).isEmpty())
                 .forEach(name -> events.add(keyspace("DROPPED", name)));
+    }
+
+    /** Ignores the incarnation, because a truncation is not a schema change to clients. */
+    private static boolean isRedefined(TableDefinition before, TableDefinition after) {
+        return !before.id().equals(after.id())
+                || !before.columns().equals(after.columns())
+                || !before.indexes().equals(after.indexes())
+                || !before.properties().equals(after.properties());
     }
 
     @SuppressWarnings("NullAway") // the object name is null for a keyspace

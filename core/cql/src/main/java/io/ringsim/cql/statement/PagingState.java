@@ -35,7 +35,7 @@ record PagingState(Bytes key, Optional<Bytes> clustering, int remaining, int inP
 
     private static int checksum(TableId table, ByteBuffer rest) {
         var sum = new CRC32C();
-        sum.update(table.toString().getBytes(StandardCharsets.UTF_8));
+        sum.update((table + " " + table.incarnation().created()).getBytes(StandardCharsets.UTF_8));
         sum.update(rest);
         return (int) sum.getValue();
     }

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.deser.Deserializers;
 import com.fasterxml.jackson.databind.ser.Serializers;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Partition;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.Token;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,6 +59,9 @@ final class ValueModule extends Module {
             if (raw == Partition.class) {
                 return new PartitionForm.Serializer();
             }
+            if (raw == TableId.class) {
+                return new TableIdForm.Serializer();
+            }
             if (raw == Duration.class) {
                 return new DurationSerializer();
             }
@@ -86,6 +90,9 @@ final class ValueModule extends Module {
             }
             if (raw == Partition.class) {
                 return new PartitionForm.Deserializer();
+            }
+            if (raw == TableId.class) {
+                return new TableIdForm.Deserializer();
             }
             if (raw == Duration.class) {
                 return new DurationDeserializer();

@@ -18,7 +18,7 @@ import java.io.IOException;
  *       written like a record.
  *   <li>A value whose declared type is <em>sealed</em> is written as an array of its subtype's simple name and its
  *       content.
- *   <li>Tokens and bytes have compact custom formats, a partition is written as its content, and an {@code Optional} is
+ *   <li>Tokens, table ids and bytes have compact custom formats, a partition is written as its content, and an {@code Optional} is
  *       an array of at most one element. Other JDK types (numbers, strings, enums, lists, maps, arrays) use Jackson's
  *       default format.
  *   <li>Null values are not allowed.

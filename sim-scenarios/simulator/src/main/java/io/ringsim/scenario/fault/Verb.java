@@ -39,7 +39,6 @@ public enum Verb {
     REQUEST_RESPONSE(Use.REQUESTS),
     /** A hint that a leaving node hands to a peer. A hint that is replayed to its replica is a {@link #MUTATION}. */
     HINT(Use.OTHER),
-    TRUNCATE(Use.OTHER),
     TRACE(Use.OTHER),
     DEFINITIONS_UPDATE(Use.OTHER),
     MIGRATION_REQUEST(Use.OTHER),

@@ -335,7 +335,11 @@ final class Host {
     /** Reads a row from the store of a running node, bypassing coordinators and read repair. */
     void readLocally(NodeId node, String table, int id, Consumer<LocalStore.ReadOutcome> callback) {
         current.filter(process -> process.actors.containsKey(node)).ifPresent(process -> {
-            var query = PartitionQuery.all(new TableId(HostsSpec.KEYSPACE, table), keyOf(id));
+            var name = new TableId(HostsSpec.KEYSPACE, table);
+            var stored = Optional.ofNullable(process.states.get(node))
+                    .flatMap(state -> state.schema().table(name))
+                    .map(definition -> definition.metadata().id());
+            var query = PartitionQuery.all(stored.orElse(name), keyOf(id));
             Adapter.toClassic(process.system)
                     .actorSelection("/user/" + node + "/store")
                     .tell(new LocalStore.Read(query, receiver(callback)), akka.actor.ActorRef.noSender());

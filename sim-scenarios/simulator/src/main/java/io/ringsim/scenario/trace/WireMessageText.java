@@ -95,7 +95,7 @@ final class WireMessageText {
         } else if (request instanceof StorageMessage.PaxosRequest paxos) {
             return DataText.place(paxos.table(), paxos.key());
         }
-        return request instanceof StorageMessage.Truncate truncate ? "truncation of " + truncate.table() : "";
+        return "";
     }
 
     private static String places(Mutation mutation) {

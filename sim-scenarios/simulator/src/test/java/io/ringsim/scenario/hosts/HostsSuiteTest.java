@@ -54,8 +54,6 @@ class HostsSuiteTest {
             alter-on-the-minority-side | SCHEMA_CHANGES_SURVIVE     | shop.t is back after it was dropped .*
             concurrent-alters          | SCHEMA_CHANGES_SURVIVE     | shop.t lacks the column added_.*ALTER.*was acknowledged.*
             ready-before-formed        | NO_WRITE_IS_LOST           | a read of shop.t through host3-1 .*INSERT .* through host1-1 .*no row.*
-            hints-of-a-dropped-table   | NO_DELETED_ROW_RETURNS     | .*INSERT .* is returned after DROP TABLE shop.t.*
-            undeliverable-hint         | HINTS_ARE_DELIVERED        | host3-1 never receives writes .*INSERT INTO shop.b .*
             removal-is-forgotten       | REMOVED_NODES_STAY_REMOVED | host4-1 was removed, but is a member .*
             first-seed-loses-its-disk  | HOSTS_FORM_ONE_RING        | host1 belongs to a second ring .*
             """)
@@ -65,6 +63,18 @@ class HostsSuiteTest {
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
         assertThat(check(run, check).expected()).isTrue();
         assertThat(check(run, check).violations()).first().asString().matches(violation);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            hints-of-a-dropped-table   | NO_DELETED_ROW_RETURNS
+            undeliverable-hint         | HINTS_ARE_DELIVERED
+            """)
+    void aFixedDefectPassesItsCheck(String name, Check check) {
+        var run = run(suite("host-regressions/" + name), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(check(run, check).status()).isEqualTo(CheckResult.Status.PASSED);
     }
 
     static LongStream seeds() {

@@ -126,11 +126,11 @@ class VerbFaultTest {
 
     @Test
     void aFaultThatMatchedNothingSaysSo() {
-        var run = pass(RunListener.SILENT, "{ at: 1s, fault: drop-message, message: TRUNCATE, from: n1, next: 1 }");
+        var run = pass(RunListener.SILENT, "{ at: 1s, fault: drop-message, message: TRACE, from: n1, next: 1 }");
 
         assertThat(run.faults())
                 .extracting(RunResult.FaultRun::detail)
-                .contains("TRUNCATE from n1 (next 1) matched no message");
+                .contains("TRACE from n1 (next 1) matched no message");
     }
 
     @Test

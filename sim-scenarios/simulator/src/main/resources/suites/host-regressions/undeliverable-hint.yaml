@@ -1,8 +1,7 @@
-# The replica rejects a hint for a dropped table. The hint is retried for ever, and blocks all later ones.
-# This is a known defect of RingSim: the run passes as long as the check fails. With the fix, remove `violated`.
+# The first hints for a replica belong to a table that is then dropped. The later hints must still be delivered.
 ringsim: 1
 name: undeliverable-hint
-description: "Known defect: one hint for a dropped table blocks all other hints."
+description: "Hints for a dropped table do not block other hints."
 hosts: { count: 3, num_tokens: 4 }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
@@ -13,5 +12,3 @@ timeline:
   - { at: 47s, do: drop, table: a, via: host1 }
   - { at: 50s, do: write, table: b, via: host1, rows: 200 }
   - { at: 1m, do: start, host: host3 }
-expect:
-  - { violated: hints are delivered }

@@ -1,9 +1,7 @@
-# A hint knows its table by name only. The table is dropped and created again while the replica is down, and the
-# hints then put the old rows into the new table.
-# This is a known defect of RingSim: the run passes as long as the check fails. With the fix, remove `violated`.
+# A table is dropped and created again while a replica is down. The hints of the old table must not reach the new one.
 ringsim: 1
 name: hints-of-a-dropped-table
-description: "Known defect: hints of a dropped table are delivered into its successor."
+description: "Hints of a dropped table are not delivered into its successor."
 hosts: { count: 3, num_tokens: 4 }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
@@ -13,5 +11,3 @@ timeline:
   - { at: 50s, do: drop, table: t, via: host1 }
   - { at: 52s, do: create, table: t, via: host1 }
   - { at: 55s, do: start, host: host3 }
-expect:
-  - { violated: no deleted row returns }

@@ -1,0 +1,150 @@
+package io.ringsim.coordinator;
+
+import io.ringsim.client.CasRequest;
+import io.ringsim.client.NotCoordinated;
+import io.ringsim.client.ReadOutcome;
+import io.ringsim.client.RequestListener;
+import io.ringsim.client.WriteOutcome;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.RangeQuery;
+import io.ringsim.data.TableId;
+import io.ringsim.schema.Schema;
+import io.ringsim.spi.LocalStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Binds client requests to the current incarnations of their tables, and recognizes data for obsolete incarnations.
+ *
+ * <p>A request follows its table through truncations. A request that was made for a dropped table is never bound to a
+ * new table of the same name, whose columns may differ.
+ *
+ * @param resolvesNames whether an initial id is only a name; false for a request that has been bound before
+ */
+record Incarnations(Schema schema, boolean resolvesNames) {
+    Coordinator.ClientRequest bind(Coordinator.ClientRequest request) {
+        if (request instanceof Coordinator.Write write) {
+            return new Coordinator.Write(bind(write.mutation()), write.level(), write.ring(), write.replyTo());
+        } else if (request instanceof Coordinator.Read read) {
+            return new Coordinator.Read(bind(read.query()), read.level(), read.ring(), read.replyTo());
+        } else if (request instanceof Coordinator.ReadRange read) {
+            return new Coordinator.ReadRange(bind(read.query()), read.level(), read.ring(), read.replyTo());
+        } else if (request instanceof Coordinator.WriteBatch batch) {
+            var writes = batch.writes().stream().map(this::bind).toList();
+            return new Coordinator.WriteBatch(writes, batch.logged(), batch.level(), batch.ring(), batch.replyTo());
+        } else if (request instanceof Coordinator.WriteIf write) {
+            CasRequest cas = (current, timestamp) ->
+                    write.casRequest().evaluate(current, timestamp).map(this::bind);
+            return new Coordinator.WriteIf(
+                    bind(write.read()), cas, write.serial(), write.commit(), write.ring(), write.replyTo());
+        }
+        var count = (Coordinator.UpdateCounter) request;
+        return new Coordinator.UpdateCounter(bind(count.increments()), count.level(), count.ring(), count.replyTo());
+    }
+
+    private TableId bind(TableId id) {
+        return schema.table(id)
+                .map(table -> table.metadata().id())
+                .filter(current -> current.isSameTable(id) || (resolvesNames && id.isInitial()))
+                .orElse(id);
+    }
+
+    private Mutation bind(Mutation write) {
+        var updates = new ArrayList<Mutation.Update>(write.updates().size());
+        boolean isChanged = false;
+        for (var update : write.updates()) {
+            var table = bind(update.table());
+            isChanged |= !table.equals(update.table());
+            updates.add(new Mutation.Update(table, update.partition()));
+        }
+        return isChanged ? new Mutation(write.key(), updates) : write;
+    }
+
+    private PartitionQuery bind(PartitionQuery query) {
+        var table = bind(query.table());
+        return table.equals(query.table())
+                ? query
+                : new PartitionQuery(
+                        table, query.key(), query.slices(), query.columns(), query.reversed(), query.limit());
+    }
+
+    private RangeQuery bind(RangeQuery query) {
+        return new RangeQuery(
+                bind(query.table()),
+                query.range(),
+                query.after(),
+                query.slices(),
+                query.columns(),
+                query.perPartition(),
+                query.limit());
+    }
+
+    /** Returns a mutation without its updates to obsolete incarnations, or empty if no update remains. */
+    static Optional<Mutation> withoutObsolete(Mutation write, Schema schema) {
+        var live = write.updates().stream()
+                .filter(update -> !schema.isObsolete(update.table()))
+                .toList();
+        if (live.size() == write.updates().size()) {
+            return Optional.of(write);
+        }
+        return live.isEmpty() ? Optional.empty() : Optional.of(new Mutation(write.key(), live));
+    }
+
+    static List<TableId> tablesOf(Mutation write) {
+        return write.updates().size() == 1
+                ? List.of(write.updates().get(0).table())
+                : write.updates().stream().map(Mutation.Update::table).toList();
+    }
+
+    static List<TableId> tablesOf(Coordinator.ClientRequest request) {
+        if (request instanceof Coordinator.Write write) {
+            return tablesOf(write.mutation());
+        } else if (request instanceof Coordinator.Read read) {
+            return List.of(read.query().table());
+        } else if (request instanceof Coordinator.ReadRange read) {
+            return List.of(read.query().table());
+        } else if (request instanceof Coordinator.WriteBatch batch) {
+            return batch.writes().stream()
+                    .flatMap(write -> tablesOf(write).stream())
+                    .toList();
+        } else if (request instanceof Coordinator.WriteIf write) {
+            return List.of(write.read().table());
+        }
+        return tablesOf(((Coordinator.UpdateCounter) request).increments());
+    }
+
+    /** Returns the tables that a replica accesses when it serves a message. */
+    static List<TableId> tablesOf(StorageMessage message) {
+        if (message instanceof StorageMessage.Mutate mutate) {
+            return tablesOf(mutate.mutation());
+        } else if (message instanceof StorageMessage.Read read) {
+            return List.of(read.query().table());
+        } else if (message instanceof StorageMessage.ReadRange read) {
+            return List.of(read.query().table());
+        } else if (message instanceof StorageMessage.PaxosRequest paxos) {
+            return List.of(paxos.table());
+        } else if (message instanceof StorageMessage.CounterMutation count) {
+            return tablesOf(count.steps());
+        }
+        return message instanceof StorageMessage.Traced traced ? tablesOf(traced.message()) : List.of();
+    }
+
+    /** Returns whether a replica rejected a request because its table was dropped or truncated. */
+    static boolean isObsolete(StorageMessage.Response response) {
+        return response instanceof StorageMessage.Refused refused
+                ? LocalStore.Refused.isObsolete(refused.reason())
+                : response instanceof StorageMessage.CounterResponse counted && isObsolete(counted.outcome());
+    }
+
+    /** Returns whether a request failed because its table was dropped or truncated. */
+    static boolean isObsolete(RequestListener.Outcome outcome) {
+        if (outcome instanceof WriteOutcome.WriteFailed failed) {
+            return failed.reasons().values().stream().anyMatch(LocalStore.Refused::isObsolete);
+        } else if (outcome instanceof ReadOutcome.ReadFailed failed) {
+            return failed.reasons().values().stream().anyMatch(LocalStore.Refused::isObsolete);
+        }
+        return outcome instanceof NotCoordinated rejected && LocalStore.Refused.isObsolete(rejected.reason());
+    }
+}

@@ -1,0 +1,87 @@
+package io.ringsim.coordinator;
+
+import akka.actor.typed.javadsl.ActorContext;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
+import io.ringsim.schema.Schema;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The requests that wait for this node's schema to catch up with a peer's. A request waits for at most the write
+ * timeout. The number and the total size of the waiting requests are limited.
+ */
+final class SchemaWaits {
+    private static final int MAX_REQUESTS = 10_000;
+    private static final long MAX_BYTES = 32 << 20;
+
+    /** The minimum interval between two reports that the same peer has a later schema. */
+    private static final Duration REPORT_INTERVAL = Duration.ofMillis(100);
+
+    /**
+     * A waiting request.
+     *
+     * @param bytes the memory that is retained only because the request waits
+     * @param abandon runs instead of {@code resume} if the schema does not arrive in time
+     */
+    record Waiting(Predicate<Schema> isReady, long bytes, Runnable resume, Runnable abandon) {}
+
+    private final ActorContext<Coordinator.Command> context;
+    private final Coordinator.Setup setup;
+    private final Map<Long, Waiting> waiting = new TreeMap<>();
+    private final Map<NodeId, Long> reportedAt = new TreeMap<>();
+    private Schema schema;
+    private long bytes;
+    private long next;
+
+    SchemaWaits(ActorContext<Coordinator.Command> context, Coordinator.Setup setup) {
+        this.context = context;
+        this.setup = setup;
+        this.schema = setup.schema();
+    }
+
+    /** Asks the node to catch up with a peer that has a later schema. */
+    void behind(NodeId peer) {
+        long now = Clock.of(context.getSystem()).nanos();
+        var last = reportedAt.get(peer);
+        if (last == null || now - last >= REPORT_INTERVAL.toNanos()) {
+            reportedAt.put(peer, now);
+            setup.node().tell(new Coordinator.SchemaBehind(peer));
+        }
+    }
+
+    void add(Waiting request) {
+        if (request.isReady().test(schema)) {
+            request.resume().run();
+        } else if (waiting.size() >= MAX_REQUESTS || bytes >= MAX_BYTES) {
+            request.abandon().run();
+        } else {
+            long number = next++;
+            waiting.put(number, request);
+            bytes += request.bytes();
+            context.scheduleOnce(
+                    setup.settings().writeRequestTimeout(), context.getSelf(), new Coordinator.WaitExpired(number));
+        }
+    }
+
+    void onSchema(Schema now) {
+        schema = now;
+        new TreeMap<>(waiting).forEach((number, request) -> {
+            if (request.isReady().test(now)) {
+                waiting.remove(number);
+                bytes -= request.bytes();
+                request.resume().run();
+            }
+        });
+    }
+
+    void onExpired(long number) {
+        var request = waiting.remove(number);
+        if (request != null) {
+            bytes -= request.bytes();
+            request.abandon().run();
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.ringsim.storage.engine;
+
+import io.ringsim.data.TableId;
+import io.ringsim.storage.disk.Disk;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The directories of the tables. Each incarnation has its own, which is deleted after a drop or truncation. */
+public final class TableDirectories {
+    private static final Logger LOG = LoggerFactory.getLogger(TableDirectories.class);
+    private static final String ROOT = "data";
+    private static final Pattern UNIQUE_NAME = Pattern.compile("(\\S+)@([0-9]{1,9})\\.([0-9]{1,9})");
+
+    private TableDirectories() {}
+
+    static String of(TableId table) {
+        return ROOT + "/" + table.keyspace() + "/" + table.uniqueName();
+    }
+
+    /**
+     * Deletes the directories that a crash or a running stream left behind after a drop or truncation. The caller must
+     * hold the disk lock. Failures are logged.
+     */
+    public static void deleteObsolete(Disk disk, Predicate<TableId> isObsolete) {
+        try {
+            for (var keyspace : subdirectories(disk, ROOT)) {
+                for (var name : subdirectories(disk, ROOT + "/" + keyspace)) {
+                    if (isObsolete.test(parse(keyspace, name))) {
+                        delete(disk, ROOT + "/" + keyspace + "/" + name);
+                    }
+                }
+            }
+        } catch (IOException refused) {
+            LOG.warn("could not delete the files of a dropped table until the next startup: {}", refused.getMessage());
+        }
+    }
+
+    private static TableId parse(String keyspace, String name) {
+        var parts = UNIQUE_NAME.matcher(name);
+        return parts.matches()
+                ? new TableId(
+                        keyspace,
+                        parts.group(1),
+                        new TableId.Incarnation(Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3))))
+                : new TableId(keyspace, name);
+    }
+
+    /** Deletes the directory of a dropped table, unless readers or streams still use it. Returns true if it is gone. */
+    static boolean deleteIfUnused(Disk disk, TableId table) {
+        try {
+            boolean isUnused = hasOnlyManifests(disk, of(table));
+            if (isUnused) {
+                delete(disk, of(table));
+            }
+            return isUnused;
+        } catch (IOException refused) {
+            LOG.warn("could not delete the directory {}, will retry later: {}", of(table), refused.getMessage());
+            return false;
+        }
+    }
+
+    private static boolean hasOnlyManifests(Disk disk, String directory) throws IOException {
+        for (var name : disk.list(directory)) {
+            if (name.endsWith("/") ? !hasOnlyManifests(disk, child(directory, name)) : !name.equals("manifest")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void delete(Disk disk, String directory) throws IOException {
+        for (var name : disk.list(directory)) {
+            if (name.endsWith("/")) {
+                delete(disk, child(directory, name));
+            } else {
+                disk.delete(directory + "/" + name);
+            }
+        }
+        if (disk.exists(directory)) {
+            disk.syncDirectory(directory);
+        }
+        disk.delete(directory);
+    }
+
+    private static String child(String directory, String listed) {
+        return directory + "/" + listed.substring(0, listed.length() - 1);
+    }
+
+    private static List<String> subdirectories(Disk disk, String directory) throws IOException {
+        return disk.list(directory).stream()
+                .filter(name -> name.endsWith("/"))
+                .map(name -> name.substring(0, name.length() - 1))
+                .filter(name -> !name.isBlank())
+                .toList();
+    }
+}
