@@ -26,6 +26,16 @@ public record Described(String kind, String keyspace, String title, SortedMap<St
         properties = Collections.unmodifiableSortedMap(new TreeMap<>(properties));
     }
 
+    /** {@return a description in which the password hash of a role is reduced to its hash code, to keep it out of logs} */
+    @Override
+    public String toString() {
+        var shown = new TreeMap<>(properties);
+        if (kind.equals("role")) {
+            shown.computeIfPresent("hash", (key, hash) -> "#" + hash.hashCode());
+        }
+        return "Described[kind=" + kind + ", keyspace=" + keyspace + ", title=" + title + ", properties=" + shown + "]";
+    }
+
     @Override
     public Name name() {
         return new Name(keyspace, kind, title);

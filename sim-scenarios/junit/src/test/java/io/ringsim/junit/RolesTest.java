@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +64,31 @@ class RolesTest {
     }
 
     @Test
+    void revokingAndDroppingEndTheAccessOfOpenConnectionsToEveryNode(CqlSession admin) {
+        admin.execute("CREATE TABLE notes (id int PRIMARY KEY)");
+        admin.execute("CREATE ROLE guest WITH HASHED PASSWORD = '" + HASH + "' AND LOGIN = true");
+        admin.execute("GRANT SELECT, MODIFY ON notes TO guest");
+        var table = admin.getKeyspace().orElseThrow() + ".notes";
+        try (var guest = logIn("guest", "tea")) {
+            var read = SimpleStatement.newInstance("SELECT * FROM " + table);
+            var write = SimpleStatement.newInstance("INSERT INTO " + table + " (id) VALUES (1)");
+            var nodes = guest.getMetadata().getNodes().values();
+            assertThat(nodes).hasSize(2).allSatisfy(node -> guest.execute(read.setNode(node)));
+
+            admin.execute("REVOKE SELECT ON notes FROM guest");
+            for (var node : nodes) {
+                assertThatThrownBy(() -> guest.execute(read.setNode(node))).isInstanceOf(UnauthorizedException.class);
+                guest.execute(write.setNode(node));
+            }
+
+            admin.execute("DROP ROLE guest");
+            for (var node : nodes) {
+                assertThatThrownBy(() -> guest.execute(write.setNode(node))).isInstanceOf(UnauthorizedException.class);
+            }
+        }
+    }
+
+    @Test
     void aRoleWithoutAPasswordCannotLogIn(CqlSession admin) {
         admin.execute("CREATE ROLE mute WITH LOGIN = true");
 
@@ -72,6 +98,7 @@ class RolesTest {
     @Test
     void rolesSurviveARestartOfAllNodes(CqlSession admin) {
         admin.execute("CREATE USER Bob WITH HASHED PASSWORD '" + HASH + "' NOSUPERUSER");
+        admin.execute("GRANT SELECT ON ALL KEYSPACES TO 'Bob'");
 
         RING.node(1).stop();
         RING.node(2).stop();
@@ -79,6 +106,7 @@ class RolesTest {
 
         try (var bob = logIn("Bob", "tea")) {
             assertThat(names(bob, "LIST USERS")).containsExactly("Bob");
+            assertThat(names(bob, "LIST SELECT ON ALL KEYSPACES OF 'Bob'")).containsExactly("Bob");
         }
     }
 
@@ -118,7 +146,7 @@ class RolesTest {
             {"CREATE ROLE a WITH HASHED PASSWORD = 'tea'", "Invalid hashed password value"},
             {"CREATE ROLE a WITH PASSWORD = '" + "x".repeat(73) + "'", "A password must not be longer than 72 bytes"},
             {"CREATE ROLE a WITH ACCESS TO DATACENTERS {'dc1'}", "ACCESS is not supported"},
-            {"GRANT SELECT ON KEYSPACE test TO a", "GRANT SELECT is not supported"}
+            {"GRANT SELECT ON KEYSPACE test TO a", "Role a doesn't exist"}
         };
         for (var refusal : refusals) {
             assertThatThrownBy(() -> admin.execute(refusal[0])).hasMessageContaining(refusal[1]);

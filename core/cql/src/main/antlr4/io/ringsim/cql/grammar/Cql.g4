@@ -301,6 +301,30 @@ role
     | ALTER USER ifExists? roleName userOptions                                       # alterUser
     | DROP (ROLE | USER) ifExists? roleName                                           # dropRole
     | LIST (ROLES (OF roleName)? NORECURSIVE? | USERS)                                # listRoles
+    | (GRANT permissions ON resource TO | REVOKE permissions ON resource FROM) roleName  # changePermissions
+    | (GRANT roleName TO | REVOKE roleName FROM) roleName                             # changeMembership
+    | LIST permissions (ON resource)? (OF roleName)? NORECURSIVE?                     # listPermissions
+    ;
+
+permissions
+    : ALL PERMISSIONS?
+    | permission PERMISSION? (',' permission PERMISSION?)*
+    ;
+
+permission
+    : CREATE | ALTER | DROP | SELECT | MODIFY | AUTHORIZE | DESCRIBE | EXECUTE | UNMASK | SELECT_MASKED
+    ;
+
+resource
+    : ALL KEYSPACES                                                                   # onAllKeyspaces
+    | KEYSPACE name                                                                   # onKeyspace
+    | ALL TABLES IN KEYSPACE name                                                     # onAllTables
+    | tableWord? qualifiedName                                                        # onTable
+    | ALL ROLES                                                                       # onAllRoles
+    | ROLE roleName                                                                   # onRole
+    // Functions and MBeans are parsed only to be rejected with an error that names them.
+    | (ALL FUNCTIONS (IN KEYSPACE name)? | FUNCTION qualifiedName '(' (type (',' type)*)? ')')  # onFunctions
+    | (ALL MBEANS | (MBEAN | MBEANS) STRING)                                          # onMBeans
     ;
 
 roleName
@@ -321,8 +345,7 @@ userOptions
 
 /* Statements that are parsed only to be rejected with an error that names the feature. */
 unsupported
-    : (GRANT | REVOKE | LIST) .*?
-    | (CREATE | ALTER | DROP) (OR REPLACE)? (TRIGGER | FUNCTION | AGGREGATE | MATERIALIZED) .*?
+    : (CREATE | ALTER | DROP) (OR REPLACE)? (TRIGGER | FUNCTION | AGGREGATE | MATERIALIZED) .*?
     ;
 
 /* ---- Terms ---- */
@@ -398,15 +421,17 @@ name
     ;
 
 unreserved
-    : AGGREGATE | AGGREGATES | ANN | AS | CAST | CLUSTER | CLUSTERING | COMPACT | CONTAINS | COUNT | COUNTER | CUSTOM
+    : AGGREGATE | AGGREGATES | ALL | ANN | AS | CAST | CLUSTER | CLUSTERING | COMPACT | CONTAINS | COUNT | COUNTER | CUSTOM
     | DEFAULT | DISTINCT | EXISTS | FILTERING | FUNCTION | FUNCTIONS | GROUP | HASHED | INTERNALS | JSON | KEY | KEYS
-    | KEYSPACES | LIKE | LIST | LOGIN | MASKED | NOSUPERUSER | ONLY | PARTITION | PASSWORD | PER | REPLACE | ROLE | ROLES
-    | STATIC | STORAGE | SUPERUSER | TABLES | TIMESTAMP | TRIGGER | TTL | TYPE | TYPES | UNSET | USER | USERS | VALUES
+    | KEYSPACES | LIKE | LIST | LOGIN | MASKED | MBEAN | MBEANS | NOSUPERUSER | ONLY | PARTITION | PASSWORD | PER
+    | PERMISSION | PERMISSIONS | REPLACE | ROLE | ROLES | SELECT_MASKED | STATIC | STORAGE | SUPERUSER | TABLES | TIMESTAMP
+    | TRIGGER | TTL | TYPE | TYPES | UNMASK | UNSET | USER | USERS | VALUES
     ;
 
 ADD: 'ADD';
 AGGREGATE: 'AGGREGATE';
 AGGREGATES: 'AGGREGATES';
+ALL: 'ALL';
 ALLOW: 'ALLOW';
 ALTER: 'ALTER';
 AND: 'AND';
@@ -463,6 +488,8 @@ LIST: 'LIST';
 LOGIN: 'LOGIN';
 MASKED: 'MASKED';
 MATERIALIZED: 'MATERIALIZED';
+MBEAN: 'MBEAN';
+MBEANS: 'MBEANS';
 MODIFY: 'MODIFY';
 NORECURSIVE: 'NORECURSIVE';
 NOSUPERUSER: 'NOSUPERUSER';
@@ -476,6 +503,8 @@ ORDER: 'ORDER';
 PARTITION: 'PARTITION';
 PASSWORD: 'PASSWORD';
 PER: 'PER';
+PERMISSION: 'PERMISSION';
+PERMISSIONS: 'PERMISSIONS';
 PRIMARY: 'PRIMARY';
 RENAME: 'RENAME';
 REPLACE: 'REPLACE';
@@ -484,6 +513,7 @@ ROLE: 'ROLE';
 ROLES: 'ROLES';
 SCHEMA: 'SCHEMA';
 SELECT: 'SELECT';
+SELECT_MASKED: 'SELECT_MASKED';
 SET: 'SET';
 STATIC: 'STATIC';
 STORAGE: 'STORAGE';
@@ -499,6 +529,7 @@ TTL: 'TTL';
 TYPE: 'TYPE';
 TYPES: 'TYPES';
 UNLOGGED: 'UNLOGGED';
+UNMASK: 'UNMASK';
 UNSET: 'UNSET';
 UPDATE: 'UPDATE';
 USE: 'USE';

@@ -163,7 +163,7 @@ final class IndexChanges {
         return SchemaChange.of(schema.with(next), "UPDATED", TableChanges.TARGET, id.keyspace(), id.table());
     }
 
-    private Optional<TableDefinition> find(String keyspace, String index) {
+    Optional<TableDefinition> find(String keyspace, String index) {
         return schema.tables(keyspace).stream()
                 .filter(table ->
                         table.indexes().stream().anyMatch(each -> each.name().equals(index)))

@@ -30,13 +30,23 @@ public record PreparedSchemaStatement(
     }
 
     private StatementStep change(Schema from, long micros, Optional<Login> login) {
+        login.ifPresent(user -> authorize(user, from));
         var change = computeChange(from, micros, login);
         return change.to()
+                .map(new AutomaticGrants(statement, currentKeyspace, login)::appliedTo)
                 .<StatementStep>map(to -> new StatementStep.Ask<>(
                         SchemaOutcome.class,
                         replyTo -> new Node.ChangeSchema(from, to, replyTo),
                         outcome -> onOutcome(outcome, change, micros, login)))
                 .orElseGet(() -> new StatementStep.Done(change.response()));
+    }
+
+    /** Checks against the schema that is changed, so that no change is applied after a concurrent REVOKE. */
+    private void authorize(Login login, Schema from) {
+        var roles = new Roles(from, login.configuredUsers());
+        roles.checkActive(login);
+        RequiredPermission.of(statement, currentKeyspace, from)
+                .forEach(required -> roles.check(login.user(), required.permission(), required.resource()));
     }
 
     private StatementStep onOutcome(SchemaOutcome outcome, SchemaChange change, long micros, Optional<Login> login) {
@@ -77,9 +87,9 @@ public record PreparedSchemaStatement(
             check(drop.ifExists(), "Materialized view '" + name + "' doesn't exist");
             return SchemaChange.NO_CHANGE;
         } else if (statement instanceof Statement.RoleStatement roles) {
-            return RoleStatements.execute(roles, from, login);
+            return RoleStatements.execute(roles, from, login, currentKeyspace, micros);
         } else if (statement instanceof Statement.Unsupported other) {
-            return new UnsupportedStatements(currentKeyspace, login.isPresent()).execute(other);
+            return new UnsupportedStatements(currentKeyspace).execute(other);
         }
         throw CqlError.unsupported("This");
     }

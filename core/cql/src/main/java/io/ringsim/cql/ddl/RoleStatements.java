@@ -7,6 +7,8 @@ import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.RowsResponse;
+import io.ringsim.cql.syntax.AuthResource;
+import io.ringsim.cql.syntax.Permission;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.MapType;
@@ -17,113 +19,161 @@ import io.ringsim.data.TableId;
 import io.ringsim.schema.Schema;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/**
- * Executes CREATE, ALTER, DROP and LIST statements for roles. The rules are Cassandra's for users without granted
- * permissions: superusers manage all roles, and other users can only list their own role and change its password.
- */
+/** Executes the statements that manage and list roles on behalf of a user, with the rules of Cassandra 5.0. */
 final class RoleStatements {
     private static final MapType OPTIONS = new MapType(SimpleType.TEXT, SimpleType.TEXT, false);
 
-    private final Schema schema;
-    private final Login login;
-    private final SortedMap<String, Role> byName = new TreeMap<>();
+    /** The maximum length of a role name, in characters. The names of grants are derived from it. */
+    private static final int NAME_MAX = 256;
 
-    private RoleStatements(Schema schema, Login login) {
-        this.schema = schema;
-        this.login = login;
-        Role.all(schema).forEach(role -> byName.put(role.name(), role));
-        login.configuredUsers().forEach(name -> byName.put(name, new Role(name, true, true, "")));
+    private final Roles roles;
+    private final String user;
+
+    private RoleStatements(Roles roles, String user) {
+        this.roles = roles;
+        this.user = user;
     }
 
-    static SchemaChange execute(Statement.RoleStatement statement, Schema schema, Optional<Login> login) {
-        if (login.isEmpty()
-                && statement instanceof Statement.CreateRole create
-                && create.options().password().isPresent()) {
-            throw CqlError.invalid("org.apache.cassandra.auth.CassandraRoleManager doesn't support PASSWORD");
+    /**
+     * Executes a statement about roles or permissions.
+     *
+     * @param micros the current time
+     */
+    static SchemaChange execute(
+            Statement.RoleStatement statement,
+            Schema schema,
+            Optional<Login> login,
+            Optional<String> currentKeyspace,
+            long micros) {
+        if (login.isEmpty()) {
+            throw statement instanceof Statement.CreateRole create
+                            && create.options().password().isPresent()
+                    ? CqlError.invalid("org.apache.cassandra.auth.CassandraRoleManager doesn't support PASSWORD")
+                    : CqlError.unauthorized("You have to be logged in and not anonymous to perform this request");
         }
-        var roles = new RoleStatements(schema, login.orElseThrow(RoleStatements::anonymousError));
+        var all = new Roles(schema, login.get().configuredUsers());
+        var roles = new RoleStatements(all, login.get().user());
+        var permissions = new PermissionStatements(all, login.get().user(), currentKeyspace);
         if (statement instanceof Statement.CreateRole create) {
-            return roles.create(create);
+            return roles.create(create, micros);
         } else if (statement instanceof Statement.AlterRole alter) {
             return roles.alter(alter);
         } else if (statement instanceof Statement.DropRole drop) {
             return roles.drop(drop);
+        } else if (statement instanceof Statement.ChangeMembership change) {
+            return roles.change(change);
+        } else if (statement instanceof Statement.ChangePermissions change) {
+            return permissions.change(change);
+        } else if (statement instanceof Statement.ListPermissions list) {
+            return new SchemaChange(Optional.empty(), permissions.list(list));
         }
         return new SchemaChange(Optional.empty(), roles.list((Statement.ListRoles) statement));
     }
 
-    static CqlError anonymousError() {
-        return CqlError.unauthorized("You have to be logged in and not anonymous to perform this request");
-    }
-
-    private SchemaChange create(Statement.CreateRole create) {
+    private SchemaChange create(Statement.CreateRole create, long micros) {
         var name = create.name();
+        checkPermission(Permission.CREATE, AuthResource.ALL_ROLES);
+        checkAuthorized(
+                !create.options().isSuperuser().orElse(false) || roles.isSuperuser(user),
+                "Only superusers can create a role with superuser status");
         check(!name.isEmpty(), "Role name can't be an empty string");
-        checkSuperuser();
-        check(create.ifNotExists() || !byName.containsKey(name), name + " already exists");
-        return byName.containsKey(name)
-                ? SchemaChange.NO_CHANGE
-                : save(new Role(name, false, false, "").with(create.options()));
+        check(name.length() <= NAME_MAX, "A role name must not be longer than " + NAME_MAX + " characters");
+        if (roles.find(name).isPresent()) {
+            check(create.ifNotExists(), name + " already exists");
+            return SchemaChange.NO_CHANGE;
+        }
+        return save(new Role(name, false, false, "", micros).with(create.options()));
     }
 
     private SchemaChange alter(Statement.AlterRole alter) {
         var options = alter.options();
+        var name = alter.name();
+        if (options.isSuperuser().isPresent()) {
+            checkAuthorized(
+                    !roles.grantedTo(user, true).contains(name),
+                    "You aren't allowed to alter your own superuser status or that of a role granted to you");
+            checkAuthorized(roles.isSuperuser(user), "Only superusers are allowed to alter superuser status");
+        }
+        if (name.equals(user)) {
+            checkAuthorized(
+                    roles.isSuperuser(user) || options.canLogIn().isEmpty(), "You aren't allowed to alter LOGIN");
+        } else {
+            checkPermission(Permission.ALTER, AuthResource.ofRole(name));
+            // Otherwise the ALTER permission would be enough to take over a superuser by setting its password.
+            checkAuthorized(
+                    !roles.isSuperuser(name) || roles.isSuperuser(user),
+                    "Only superusers can alter a role with superuser status");
+        }
         check(
                 options.password().isPresent()
                         || options.canLogIn().isPresent()
                         || options.isSuperuser().isPresent(),
                 "ALTER [ROLE|USER] can't be empty");
-        var role = byName.get(alter.name());
-        if (role == null) {
-            check(alter.ifExists(), "Role " + alter.name() + " doesn't exist");
+        var role = roles.find(name);
+        if (role.isEmpty()) {
+            check(alter.ifExists(), "Role " + name + " doesn't exist");
             return SchemaChange.NO_CHANGE;
         }
-        boolean isOwn = role.name().equals(login.user());
-        if (options.isSuperuser().isPresent()) {
-            checkAuthorized(
-                    !isOwn, "You aren't allowed to alter your own superuser status or that of a role granted to you");
-            checkAuthorized(isSuperuser(), "Only superusers are allowed to alter superuser status");
-        }
-        if (isOwn) {
-            checkAuthorized(isSuperuser() || options.canLogIn().isEmpty(), "You aren't allowed to alter LOGIN");
-        } else {
-            checkSuperuser();
-        }
-        checkNotConfigured(role);
-        return save(role.with(options));
+        checkNotConfigured(name);
+        return save(role.get().with(options));
     }
 
     private SchemaChange drop(Statement.DropRole drop) {
-        var role = byName.get(drop.name());
-        if (role == null) {
-            check(drop.ifExists(), drop.name() + " doesn't exist");
+        var name = drop.name();
+        checkPermission(Permission.DROP, AuthResource.ofRole(name));
+        checkAuthorized(
+                !roles.isSuperuser(name) || roles.isSuperuser(user),
+                "Only superusers can drop a role with superuser status");
+        var role = roles.find(name);
+        if (role.isEmpty()) {
+            check(drop.ifExists(), name + " doesn't exist");
             return SchemaChange.NO_CHANGE;
         }
-        check(!role.name().equals(login.user()), "Cannot DROP primary role for current login");
-        checkSuperuser();
-        checkNotConfigured(role);
-        return new SchemaChange(Optional.of(schema.without(role.described())), CqlResponse.VOID);
+        check(!name.equals(user), "Cannot DROP primary role for current login");
+        checkNotConfigured(name);
+        return changed(roles.schema().without(role.get().described()));
+    }
+
+    private SchemaChange change(Statement.ChangeMembership change) {
+        var role = change.role();
+        var grantee = change.grantee();
+        checkPermission(Permission.AUTHORIZE, AuthResource.ofRole(role));
+        check(roles.find(role).isPresent(), role + " doesn't exist");
+        check(roles.find(grantee).isPresent(), grantee + " doesn't exist");
+        var membership = new RoleMembership(role, grantee);
+        if (!change.isGrant()) {
+            check(roles.memberships().contains(membership), grantee + " is not a member of " + role);
+            return changed(roles.schema().without(membership.described()));
+        }
+        check(!roles.grantedTo(grantee, true).contains(role), grantee + " is a member of " + role);
+        check(!roles.grantedTo(role, true).contains(grantee), role + " is a member of " + grantee);
+        return changed(roles.schema().with(membership.described()));
     }
 
     private SchemaChange save(Role role) {
-        return new SchemaChange(Optional.of(schema.with(role.described())), CqlResponse.VOID);
+        return changed(roles.schema().with(role.described()));
+    }
+
+    private static SchemaChange changed(Schema to) {
+        return new SchemaChange(Optional.of(to), CqlResponse.VOID);
     }
 
     private CqlResponse list(Statement.ListRoles list) {
+        boolean seesAll = roles.holds(user, Permission.DESCRIBE, AuthResource.ALL_ROLES);
         list.of().ifPresent(name -> {
-            check(byName.containsKey(name), "<role " + name + "> doesn't exist");
             checkAuthorized(
-                    isSuperuser() || name.equals(login.user()),
+                    seesAll || roles.grantedTo(user, true).contains(name),
                     "You are not authorized to view roles granted to " + name + " ");
+            check(roles.find(name).isPresent(), AuthResource.ofRole(name) + " doesn't exist");
         });
-        var only = isSuperuser() ? list.of() : Optional.of(login.user());
-        var roles = byName.values().stream()
-                .filter(role -> only.map(role.name()::equals).orElse(true))
+        var only = list.of()
+                .or(() -> seesAll ? Optional.empty() : Optional.of(user))
+                .map(name -> roles.grantedTo(name, list.isRecursive()));
+        var listed = roles.all().stream()
+                .filter(role -> only.map(names -> names.contains(role.name())).orElse(true))
                 .toList();
-        return list.usersOnly() ? users(roles) : roles(roles);
+        return list.usersOnly() ? users(listed) : roles(listed);
     }
 
     private static CqlResponse roles(List<Role> roles) {
@@ -145,15 +195,15 @@ final class RoleStatements {
         return RowsResponse.of(columns, rows, Optional.empty(), List.of());
     }
 
-    private static CqlResponse users(List<Role> roles) {
+    private CqlResponse users(List<Role> listed) {
         var table = new TableId("system_auth", "users");
         var columns = List.of(
                 new ResultColumn(table, "name", SimpleType.TEXT),
                 new ResultColumn(table, "super", SimpleType.BOOLEAN),
                 new ResultColumn(table, "datacenters", SimpleType.TEXT));
-        var rows = roles.stream()
+        var rows = listed.stream()
                 .filter(Role::canLogIn)
-                .map(role -> List.of(text(role.name()), flag(role.isSuperuser()), text("ALL")))
+                .map(role -> List.of(text(role.name()), flag(roles.isSuperuser(role.name())), text("ALL")))
                 .toList();
         return RowsResponse.of(columns, rows, Optional.empty(), List.of());
     }
@@ -166,22 +216,16 @@ final class RoleStatements {
         return Value.of(ValueText.parse(SimpleType.BOOLEAN, String.valueOf(flag)));
     }
 
-    /** Returns true if the logged-in role is a superuser in the current schema, regardless of its status at login. */
-    private boolean isSuperuser() {
-        var own = byName.get(login.user());
-        return own != null && own.isSuperuser();
-    }
-
-    private void checkSuperuser() {
+    private void checkPermission(Permission permission, AuthResource resource) {
         checkAuthorized(
-                isSuperuser(),
-                "User " + login.user() + " does not have sufficient privileges to perform the requested operation");
+                roles.holds(user, permission, resource),
+                "User " + user + " does not have sufficient privileges to perform the requested operation");
     }
 
-    private void checkNotConfigured(Role role) {
+    private void checkNotConfigured(String role) {
         check(
-                !login.configuredUsers().contains(role.name()),
-                role.name() + " is defined in the nodes' configuration and can only be changed there");
+                !roles.isConfigured(role),
+                role + " is defined in the nodes' configuration and can only be changed there");
     }
 
     private static void checkAuthorized(boolean isAllowed, String message) {

@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Handles statements about unsupported features: user-defined functions and aggregates, permissions, triggers and
+ * Handles statements about unsupported features: user-defined functions and aggregates, triggers and
  * materialized views. Each is rejected with an error, except DROP FUNCTION or DROP AGGREGATE with IF EXISTS, which does
  * nothing.
  */
-record UnsupportedStatements(Optional<String> currentKeyspace, boolean isLoggedIn) {
+record UnsupportedStatements(Optional<String> currentKeyspace) {
     private static final Pattern DROP =
             Pattern.compile("(?is)DROP\\s+(FUNCTION|AGGREGATE)\\s+(IF\\s+EXISTS\\s+)?([\\w.\"]+)\\s*(\\(.*\\))?.*");
     private static final Pattern AGGREGATE = Pattern.compile(
@@ -38,10 +38,6 @@ record UnsupportedStatements(Optional<String> currentKeyspace, boolean isLoggedI
         if (aggregate.matches()) {
             throw invalid("State function " + qualified(aggregate.group(2)) + "(" + aggregate.group(3) + ", "
                     + aggregate.group(1) + ") doesn't exist");
-        } else if (text.matches("(?is)(GRANT|REVOKE|LIST)\\s.*")) {
-            throw isLoggedIn
-                    ? invalid(words + " is not supported: every role that can log in has access to all keyspaces")
-                    : RoleStatements.anonymousError();
         }
         throw CqlError.unsupported(words);
     }

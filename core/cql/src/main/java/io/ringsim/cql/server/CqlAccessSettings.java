@@ -7,7 +7,7 @@ import javax.net.ssl.SSLEngine;
 /**
  * The access settings of a CQL server: authentication, authorization, TLS and resource limits.
  *
- * @param permissions the keyspace permissions of each user; if empty, all users have full access
+ * @param permissions the keyspace permissions of each user; if empty, the grants in the schema apply
  * @param tls the TLS settings; if empty, connections are not encrypted
  */
 public record CqlAccessSettings(
@@ -21,7 +21,8 @@ public record CqlAccessSettings(
      * @param provesClients whether clients must present a certificate that the SSL context trusts
      */
     public record Tls(SSLContext context, boolean provesClients) {
-        SSLEngine engine() {
+        /** Creates the engine for one accepted connection. */
+        public SSLEngine engine() {
             var engine = context.createSSLEngine();
             engine.setUseClientMode(false);
             engine.setNeedClientAuth(provesClients);
@@ -30,7 +31,7 @@ public record CqlAccessSettings(
     }
 
     /**
-     * Returns settings with password authentication, full access for every logged-in user, no TLS and default limits.
+     * Returns settings with password authentication, authorization by grants, no TLS and default limits.
      */
     public static CqlAccessSettings of(Passwords passwords) {
         return new CqlAccessSettings(passwords, Optional.empty(), Optional.empty(), CqlServerLimits.defaults());

@@ -2,7 +2,8 @@ package io.ringsim.cql.server;
 
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import com.datastax.oss.protocol.internal.response.Error;
-import io.ringsim.cql.ddl.Role;
+import io.ringsim.cql.ddl.PasswordHashes;
+import io.ringsim.cql.ddl.Roles;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.statement.Login;
 import io.ringsim.schema.Schema;
@@ -16,8 +17,8 @@ import java.util.function.Supplier;
 /**
  * Authenticates clients against the users in the configuration and the roles in the schema.
  *
- * <p>Verifying a role's bcrypt hash is slow. These checks therefore run one at a time on the blocking dispatcher, so a
- * client that guesses passwords uses at most one core. Users from the configuration do not wait in this queue.
+ * <p>Verifying a bcrypt hash is slow. These checks therefore run one at a time on the blocking dispatcher, so a
+ * client that guesses passwords uses at most one core. Configured users with an unhashed password do not wait in this queue.
  */
 final class CqlAuthenticator {
     /**
@@ -28,6 +29,7 @@ final class CqlAuthenticator {
     private final Passwords passwords;
     private final Supplier<CompletionStage<Schema>> schema;
     private final Executor blocking;
+    private final FailedLoginLog failures;
     private int pending;
     private CompletionStage<?> last = CompletableFuture.completedFuture(true);
 
@@ -35,10 +37,12 @@ final class CqlAuthenticator {
      * Creates an authenticator. {@code schema} fetches the current schema from the node, so a role can log in
      * immediately after it is created.
      */
-    CqlAuthenticator(Passwords passwords, Supplier<CompletionStage<Schema>> schema, Executor blocking) {
+    CqlAuthenticator(
+            Passwords passwords, Supplier<CompletionStage<Schema>> schema, Executor blocking, FailedLoginLog failures) {
         this.passwords = passwords;
         this.schema = schema;
         this.blocking = blocking;
+        this.failures = failures;
     }
 
     boolean isLoginRequired() {
@@ -47,31 +51,35 @@ final class CqlAuthenticator {
 
     /**
      * Authenticates SASL PLAIN credentials: a NUL byte, the user name, a NUL byte and the password. The result fails
-     * with a {@link CqlError} if the credentials are invalid.
+     * with a {@link CqlError} if the credentials are invalid, and the failure is logged.
+     *
+     * @param client the client's address, for the log
      */
-    CompletionStage<Login> authenticate(byte[] credentials) {
+    CompletionStage<Login> authenticate(byte[] credentials, String client) {
         var parts = new String(credentials, StandardCharsets.UTF_8).split("\0", -1);
         if (parts.length != 3) {
+            failures.record("", client, "malformed credentials");
             return CompletableFuture.failedFuture(authError("Password must not be null"));
         }
         var user = parts[1];
-        if (passwords.matches(user, parts[2])) {
-            return CompletableFuture.completedFuture(login(user));
+        if (!passwords.byUser().containsKey(user) || passwords.isHashed(user)) {
+            return enqueueCheck(user, parts[2], client);
         }
-        return passwords.byUser().containsKey(user)
-                ? CompletableFuture.failedFuture(badCredentials(user))
-                : enqueueRoleCheck(user, parts[2]);
+        return passwords.matches(user, parts[2])
+                ? CompletableFuture.completedFuture(new Login(user, configuredUsers(), 0))
+                : CompletableFuture.failedFuture(badCredentials(user, client));
     }
 
-    private synchronized CompletionStage<Login> enqueueRoleCheck(String user, String password) {
+    private synchronized CompletionStage<Login> enqueueCheck(String user, String password, String client) {
         if (pending == MAX_PENDING) {
+            failures.record(user, client, "too many pending login attempts");
             return CompletableFuture.failedFuture(
                     new CqlError(new Error(ErrorCode.OVERLOADED, "Too many pending login attempts; retry later")));
         }
         pending++;
         var checked = last.handle((before, failure) -> user)
                 .thenCompose(turn -> schema.get())
-                .thenApplyAsync(currentSchema -> authenticateRole(currentSchema, user, password), blocking);
+                .thenApplyAsync(currentSchema -> check(currentSchema, user, password, client), blocking);
         last = checked.whenComplete((login, failure) -> done());
         return checked;
     }
@@ -80,21 +88,26 @@ final class CqlAuthenticator {
         pending--;
     }
 
-    private Login authenticateRole(Schema currentSchema, String user, String password) {
-        var role = Role.find(currentSchema, user)
-                .filter(known -> known.hasPassword(password))
-                .orElseThrow(() -> badCredentials(user));
+    private Login check(Schema currentSchema, String user, String password, String client) {
+        var role = new Roles(currentSchema, configuredUsers())
+                .find(user)
+                .filter(known -> passwords.isHashed(user)
+                        ? passwords.matches(user, password)
+                        : PasswordHashes.matches(known.hash(), password))
+                .orElseThrow(() -> badCredentials(user, client));
         if (!role.canLogIn()) {
+            failures.record(user, client, "the role is not permitted to log in");
             throw authError(user + " is not permitted to log in");
         }
-        return login(user);
+        return new Login(user, configuredUsers(), role.created());
     }
 
-    private Login login(String user) {
-        return new Login(user, List.copyOf(passwords.byUser().keySet()));
+    private List<String> configuredUsers() {
+        return List.copyOf(passwords.byUser().keySet());
     }
 
-    private static CqlError badCredentials(String user) {
+    private CqlError badCredentials(String user, String client) {
+        failures.record(user, client, "unknown user or wrong password");
         return authError("Provided username " + user + " and/or password are incorrect");
     }
 

@@ -73,6 +73,7 @@ final class CqlConnection {
     private final EventSubscription events;
     private final ConnectionCodec framing;
     private final CqlAuthenticator authenticator;
+    private final String client;
     private volatile State state = State.NEW;
 
     /** The protocol version of the client's STARTUP message. */
@@ -83,12 +84,14 @@ final class CqlConnection {
             Tracer tracer,
             EventSubscription events,
             ConnectionCodec framing,
-            CqlAuthenticator authenticator) {
+            CqlAuthenticator authenticator,
+            String client) {
         this.requests = requests;
         this.tracer = tracer;
         this.events = events;
         this.framing = framing;
         this.authenticator = authenticator;
+        this.client = client;
     }
 
     /**
@@ -219,7 +222,7 @@ final class CqlConnection {
                     "Unexpected message " + nameOf(message) + ", expecting " + state.expected));
         }
         if (message instanceof Register register) {
-            events.register(register.eventTypes, frame.protocolVersion);
+            events.register(register.eventTypes, frame.protocolVersion, requests::hasAccess);
             return completed(CqlResponse.of(new Ready()));
         } else if (message instanceof Query query) {
             return traced(frame, query.query, trace -> requests.query(query, trace));
@@ -287,7 +290,7 @@ final class CqlConnection {
         var token = response.token == null ? ByteBuffer.allocate(0) : response.token;
         var credentials = new byte[token.remaining()];
         token.duplicate().get(credentials);
-        return authenticator.authenticate(credentials).thenApply(login -> {
+        return authenticator.authenticate(credentials, client).thenApply(login -> {
             requests.setLogin(login);
             state = state == State.AUTHENTICATING ? State.READY : state;
             return success();

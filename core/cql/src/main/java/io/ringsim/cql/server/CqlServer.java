@@ -2,6 +2,7 @@ package io.ringsim.cql.server;
 
 import akka.Done;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The CQL server (native transport) of a node. This actor binds a TCP address and serves Cassandra drivers until it is
@@ -152,13 +154,16 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         var authenticator = new CqlAuthenticator(
                 access.passwords(),
                 () -> first.refresh().thenApply(Node.State::schema),
-                getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking()));
+                getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking()),
+                failedLoginLog(getContext().getSystem(), state));
+        var authorizer = new Authorizer(() -> first.state().schema(), access);
         var bound = connections()
                 .toMat(
                         Sink.foreach(client -> client.handleWith(
                                 evictable(
                                         client,
-                                        onReady -> connectionFlow(client, first, timestamps, authenticator, onReady)),
+                                        onReady -> connectionFlow(
+                                                client, first, timestamps, authenticator, authorizer, onReady)),
                                 materializer)),
                         Keep.both())
                 // Run on the system materializer so that the stream outlives this actor and can unbind cleanly. An
@@ -170,6 +175,14 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                         bound.first(),
                         (listening, failure) ->
                                 failure == null ? new Bound(listening, bound.second()) : new BindFailed(failure));
+    }
+
+    private static FailedLoginLog failedLoginLog(ActorSystem<?> system, Node.State state) {
+        var log = LoggerFactory.getLogger(CqlServer.class);
+        var node = state.node();
+        return new FailedLoginLog(
+                line -> log.warn("{}: {}", node, line),
+                (delay, task) -> system.scheduler().scheduleOnce(delay, task, system.executionContext()));
     }
 
     private Source<Tcp.IncomingConnection, CompletionStage<Tcp.ServerBinding>> connections() {
@@ -223,6 +236,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
             QueryProcessor service,
             TimestampGenerator timestamps,
             CqlAuthenticator authenticator,
+            Authorizer authorizer,
             Runnable onReady) {
         var from = client.remoteAddress().getAddress();
         var limits = access.limits();
@@ -238,9 +252,9 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         var framing = new ConnectionCodec(limits.frame());
         var feed = new EventSubscription(events.first(), framing);
         feeds.add(feed);
-        var requests = new RequestExecutor(service, cache, timestamps, interceptor, access.permissions());
+        var requests = new RequestExecutor(service, cache, timestamps, interceptor, authorizer);
         var tracer = new Tracer(service, timestamps, from);
-        var connection = new CqlConnection(requests, tracer, feed, framing, authenticator);
+        var connection = new CqlConnection(requests, tracer, feed, framing, authenticator, from.getHostAddress());
         return Flow.of(ByteString.class)
                 .via(new CqlConnectionStage(
                         connection,

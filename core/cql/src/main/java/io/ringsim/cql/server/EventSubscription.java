@@ -7,6 +7,7 @@ import com.datastax.oss.protocol.internal.response.Event;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Pushes the server events that one client registered for. Events are dropped if the client does not read them and the
@@ -21,24 +22,27 @@ final class EventSubscription {
     private final ConnectionCodec framing;
     private volatile List<String> kinds = List.of();
     private volatile int version;
+    private volatile BooleanSupplier hasAccess = () -> false;
 
     EventSubscription(BoundedSourceQueue<ByteString> out, ConnectionCodec framing) {
         this.out = out;
         this.framing = framing;
     }
 
-    void register(List<String> eventTypes, int protocolVersion) {
+    /** Subscribes to events, which are sent only while {@code access} returns true. */
+    void register(List<String> eventTypes, int protocolVersion, BooleanSupplier access) {
         for (var kind : eventTypes) {
             if (!KINDS.contains(kind)) {
                 throw CqlError.protocol("Invalid value '" + kind + "' for Type");
             }
         }
         version = protocolVersion;
+        hasAccess = access;
         kinds = List.copyOf(eventTypes);
     }
 
     void publish(Event event) {
-        if (kinds.contains(event.type)) {
+        if (kinds.contains(event.type) && hasAccess.getAsBoolean()) {
             out.offer(framing.encode(version, STREAM, CqlResponse.of(event)));
         }
     }

@@ -2,6 +2,7 @@ package io.ringsim.cql.server;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.response.CqlResponse;
+import io.ringsim.cql.syntax.CqlSecrets;
 import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +37,13 @@ public interface Interceptor {
          */
         public CqlRequest {
             statements = List.copyOf(statements);
+        }
+
+        /** {@return a description of the request, in which passwords are masked} */
+        @Override
+        public String toString() {
+            return "CqlRequest[node=" + node + ", statements="
+                    + statements.stream().map(CqlSecrets::masked).toList() + ", level=" + level + "]";
         }
     }
 

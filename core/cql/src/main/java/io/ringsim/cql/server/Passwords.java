@@ -1,5 +1,6 @@
 package io.ringsim.cql.server;
 
+import io.ringsim.cql.ddl.PasswordHashes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -19,6 +20,7 @@ public record Passwords(SortedMap<String, String> byUser, Form form) {
 
     /** The format of stored passwords, corresponding to {@code passwd.mode} in Cassandra 0.6. */
     public enum Form {
+        /** The password itself, or its bcrypt hash. */
         PLAIN,
 
         /** The MD5 digest of the password, in hexadecimal. */
@@ -29,7 +31,7 @@ public record Passwords(SortedMap<String, String> byUser, Form form) {
         byUser = new TreeMap<>(byUser);
     }
 
-    /** Creates a set of users with plain-text passwords. */
+    /** Creates a set of users with plain-text passwords or bcrypt hashes. */
     public Passwords(SortedMap<String, String> byUser) {
         this(byUser, Form.PLAIN);
     }
@@ -38,9 +40,17 @@ public record Passwords(SortedMap<String, String> byUser, Form form) {
         return !byUser.isEmpty();
     }
 
+    /** Returns true if the user's password is stored as a bcrypt hash, which is slow to verify. */
+    boolean isHashed(String user) {
+        return PasswordHashes.isHash(byUser.getOrDefault(user, ""));
+    }
+
     /** Returns true if the user exists and the password matches. */
     boolean matches(String user, String password) {
         var stored = byUser.getOrDefault(user, "");
+        if (isHashed(user)) {
+            return PasswordHashes.matches(stored, password);
+        }
         boolean isMatch =
                 MessageDigest.isEqual(bytes(normalize(stored)), bytes(form == Form.MD5 ? md5(password) : password));
         return isMatch && byUser.containsKey(user);

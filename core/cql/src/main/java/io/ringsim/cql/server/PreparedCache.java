@@ -1,6 +1,7 @@
 package io.ringsim.cql.server;
 
 import io.ringsim.cql.statement.Prepared;
+import io.ringsim.cql.syntax.Statement;
 import io.ringsim.data.Bytes;
 import io.ringsim.schema.Schema;
 import java.util.Optional;
@@ -20,7 +21,13 @@ final class PreparedCache {
      * @param schema the schema that the statement was prepared against
      * @param resultId the result metadata id, used to detect that a client's column metadata is stale
      */
-    record Entry(String text, Optional<String> currentKeyspace, Prepared prepared, Schema schema, Bytes resultId) {}
+    record Entry(
+            String text,
+            Statement parsed,
+            Optional<String> currentKeyspace,
+            Prepared prepared,
+            Schema schema,
+            Bytes resultId) {}
 
     private final ConcurrentSkipListMap<Bytes, Entry> byId = new ConcurrentSkipListMap<>();
     private long characters;

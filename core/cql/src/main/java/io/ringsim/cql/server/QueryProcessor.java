@@ -8,6 +8,7 @@ import io.ringsim.client.TracedRequest;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.StatementStep;
+import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
@@ -54,9 +55,13 @@ final class QueryProcessor {
         return statements.state();
     }
 
+    Statement parse(String text) {
+        return statements.parse(text);
+    }
+
     /** Prepares a statement for a client with the given current keyspace. */
-    Prepared prepare(String text, Optional<String> currentKeyspace) {
-        return statements.prepare(text, currentKeyspace);
+    Prepared prepare(Statement statement, Optional<String> currentKeyspace) {
+        return statements.prepare(statement, currentKeyspace);
     }
 
     /**

@@ -23,6 +23,8 @@ import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.ProtocolBatch;
 import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.StatementStep;
+import io.ringsim.cql.syntax.CqlSecrets;
+import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.Statement.BatchKind;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.term.Variables;
@@ -52,7 +54,7 @@ final class RequestExecutor {
     private final PreparedCache cache;
     private final TimestampGenerator timestamps;
     private final Interceptor interceptor;
-    private final Optional<Permissions> permissions;
+    private final Authorizer authorizer;
     private volatile Optional<String> currentKeyspace = Optional.empty();
     private volatile Optional<Login> login = Optional.empty();
 
@@ -61,12 +63,12 @@ final class RequestExecutor {
             PreparedCache cache,
             TimestampGenerator timestamps,
             Interceptor interceptor,
-            Optional<Permissions> permissions) {
+            Authorizer authorizer) {
         this.node = node;
         this.cache = cache;
         this.timestamps = timestamps;
         this.interceptor = interceptor;
-        this.permissions = permissions;
+        this.authorizer = authorizer;
     }
 
     /** Sets the user that the connection has authenticated as. */
@@ -74,17 +76,39 @@ final class RequestExecutor {
         login = Optional.of(user);
     }
 
-    private void checkPermissions(String text, Optional<String> keyspace) {
-        permissions.ifPresent(all -> all.check(login.map(Login::user).orElse(""), text, keyspace));
+    /** Returns true unless the role of the connection was dropped or may no longer log in. */
+    boolean hasAccess() {
+        return login.map(authorizer::isActive).orElse(true);
+    }
+
+    /**
+     * Completes with {@code result} if the user may execute a statement. Before a denial, refreshes the node state and
+     * checks again, because the permission may have just been granted.
+     */
+    private <T> CompletionStage<T> authorized(Statement statement, Optional<String> keyspace, T result) {
+        try {
+            login.ifPresent(user -> authorizer.checkExecute(user, statement, keyspace));
+            return CompletableFuture.completedFuture(result);
+        } catch (CqlError denied) {
+            return node.refresh().thenApply(state -> {
+                login.ifPresent(user -> authorizer.checkExecute(user, statement, keyspace));
+                return result;
+            });
+        }
+    }
+
+    /** Prepares a statement for immediate execution. */
+    private CompletionStage<Prepared> preparedAndAuthorized(Statement statement) {
+        var keyspace = currentKeyspace;
+        return prepared(statement, keyspace).thenCompose(prepared -> authorized(statement, keyspace, prepared));
     }
 
     CompletionStage<CqlResponse> query(Query query, Optional<RequestTrace> trace) {
-        trace.ifPresent(steps -> steps.step("Parsing " + query.query));
-        return intercepted(
-                List.of(query.query),
-                query.options.consistency,
-                () -> prepared(query.query, currentKeyspace)
-                        .thenCompose(statement -> run(statement, query.options, trace)));
+        trace.ifPresent(steps -> steps.step("Parsing " + CqlSecrets.masked(query.query)));
+        return intercepted(List.of(query.query), query.options.consistency, () -> {
+            var parsed = node.parse(query.query);
+            return preparedAndAuthorized(parsed).thenCompose(statement -> run(parsed, statement, query.options, trace));
+        });
     }
 
     private CompletionStage<CqlResponse> intercepted(
@@ -102,12 +126,12 @@ final class RequestExecutor {
      * Prepares a statement. If the statement is invalid, refreshes the node state and retries once, because the schema
      * may have just changed.
      */
-    private CompletionStage<Prepared> prepared(String text, Optional<String> keyspace) {
-        checkPermissions(text, keyspace);
+    private CompletionStage<Prepared> prepared(Statement statement, Optional<String> keyspace) {
+        login.ifPresent(user -> authorizer.checkPrepare(user, statement, keyspace));
         try {
-            return CompletableFuture.completedFuture(node.prepare(text, keyspace));
+            return CompletableFuture.completedFuture(node.prepare(statement, keyspace));
         } catch (InvalidRequestException e) {
-            return node.refresh().thenApply(state -> node.prepare(text, keyspace));
+            return node.refresh().thenApply(state -> node.prepare(statement, keyspace));
         }
     }
 
@@ -117,21 +141,22 @@ final class RequestExecutor {
         return trace.isPresent() ? step.traced(trace.get()) : step;
     }
 
-    private CompletionStage<CqlResponse> run(Prepared statement, QueryOptions options, Optional<RequestTrace> trace) {
+    private CompletionStage<CqlResponse> run(
+            Statement parsed, Prepared statement, QueryOptions options, Optional<RequestTrace> trace) {
         var values = values(statement.variables(), options.positionalValues, options.namedValues);
         return node.run(traced(() -> statement.execute(request(options, values)), trace))
-                .thenCompose(this::applySideEffects);
+                .thenCompose(response -> applySideEffects(parsed, response));
     }
 
     /**
-     * Applies the side effects of a response: USE sets the connection's keyspace, and a schema change refreshes the
+     * Applies the side effects of a response: USE sets the connection's keyspace, and a schema or role change refreshes the
      * cached schema so that the client's next statement sees the change.
      */
-    private CompletionStage<CqlResponse> applySideEffects(CqlResponse response) {
+    private CompletionStage<CqlResponse> applySideEffects(Statement statement, CqlResponse response) {
         if (response.message() instanceof SetKeyspace use) {
             currentKeyspace = Optional.of(use.keyspace);
         }
-        return response.message() instanceof SchemaChange
+        return response.message() instanceof SchemaChange || statement instanceof Statement.RoleStatement
                 ? node.refresh().thenApply(state -> response)
                 : CompletableFuture.completedFuture(response);
     }
@@ -175,9 +200,10 @@ final class RequestExecutor {
         var text = prepare.cqlQuery;
         var keyspace = Optional.ofNullable((@Nullable String) prepare.keyspace).or(() -> currentKeyspace);
         var schema = node.state().schema(); // read first, so that a concurrent schema change invalidates the entry
-        return prepared(text, keyspace).thenApply(statement -> {
+        var parsed = node.parse(text);
+        return prepared(parsed, keyspace).thenApply(statement -> {
             var id = md5(node.isFullyQualified(text) ? text : keyspace.orElse("") + text);
-            var entry = entry(text, keyspace, statement, schema);
+            var entry = entry(text, parsed, keyspace, statement, schema);
             cache.put(id, entry);
             return CqlResponse.of(new com.datastax.oss.protocol.internal.response.result.Prepared(
                     id.toArray(), entry.resultId().toArray(), variables(statement), columns(statement)));
@@ -185,9 +211,14 @@ final class RequestExecutor {
     }
 
     private static PreparedCache.Entry entry(
-            String text, Optional<String> keyspace, Prepared statement, Schema schema) {
+            String text, Statement parsed, Optional<String> keyspace, Prepared statement, Schema schema) {
         return new PreparedCache.Entry(
-                text, keyspace, statement, schema, md5(statement.columns().toString()));
+                text,
+                parsed,
+                keyspace,
+                statement,
+                schema,
+                md5(statement.columns().toString()));
     }
 
     /** Adds the new result metadata id to a response if the client's id is stale (protocol v5 and later). */
@@ -237,12 +268,12 @@ final class RequestExecutor {
                 List.of(textOf(execute.queryId)),
                 execute.options.consistency,
                 () -> lookUpPrepared(execute.queryId)
-                        .thenCompose(entry -> run(entry.prepared(), execute.options, trace)
+                        .thenCompose(entry -> run(entry.parsed(), entry.prepared(), execute.options, trace)
                                 .thenApply(response ->
                                         withChangedMetadata(response, entry.resultId(), execute.resultMetadataId))));
     }
 
-    /** Looks up a prepared statement by id, and prepares it again if the schema has changed since. */
+    /** Looks up a prepared statement by id, and authorizes it. Any user may have prepared it. */
     private CompletionStage<PreparedCache.Entry> lookUpPrepared(byte[] queryId) {
         var id = Bytes.of(queryId);
         var entry = cache.get(id);
@@ -253,13 +284,19 @@ final class RequestExecutor {
                             + " evicted from the internal cache)",
                     queryId)));
         }
-        checkPermissions(entry.get().text(), entry.get().currentKeyspace());
+        return renewed(id, entry.get())
+                .thenCompose(current -> authorized(current.parsed(), current.currentKeyspace(), current));
+    }
+
+    /** Prepares a cached statement again if the schema has changed since. */
+    private CompletionStage<PreparedCache.Entry> renewed(Bytes id, PreparedCache.Entry entry) {
         var schema = node.state().schema();
-        if (entry.get().schema().equals(schema)) {
-            return CompletableFuture.completedFuture(entry.get());
+        if (entry.schema().equals(schema)) {
+            login.ifPresent(user -> authorizer.checkPrepare(user, entry.parsed(), entry.currentKeyspace()));
+            return CompletableFuture.completedFuture(entry);
         }
-        return prepared(entry.get().text(), entry.get().currentKeyspace()).thenApply(statement -> {
-            var renewed = entry(entry.get().text(), entry.get().currentKeyspace(), statement, schema);
+        return prepared(entry.parsed(), entry.currentKeyspace()).thenApply(statement -> {
+            var renewed = entry(entry.text(), entry.parsed(), entry.currentKeyspace(), statement, schema);
             cache.put(id, renewed);
             return renewed;
         });
@@ -289,7 +326,7 @@ final class RequestExecutor {
             var given = batch.queriesOrIds.get(i);
             var values = batch.values.get(i);
             var statement = given instanceof String text
-                    ? prepared(text, currentKeyspace)
+                    ? preparedAndAuthorized(node.parse(text))
                     : lookUpPrepared((byte[]) given).thenApply(PreparedCache.Entry::prepared);
             entries = entries.thenCombine(statement, (all, next) -> {
                 var bound = values(next.variables(), values, Collections.emptyMap());

@@ -67,7 +67,10 @@ public final class StatementPreparer {
 
     /** Parses and prepares a statement for a client with the given current keyspace. */
     public Prepared prepare(String text, Optional<String> currentKeyspace) {
-        var statement = parse(text);
+        return prepare(parse(text), currentKeyspace);
+    }
+
+    Prepared prepare(Statement statement, Optional<String> currentKeyspace) {
         var snapshot = latest;
         if (statement instanceof Statement.Describe describe) {
             return request -> new StatementStep.Done(new DescribeExecution(describe, latest.schema(), currentKeyspace)
@@ -101,7 +104,7 @@ public final class StatementPreparer {
                 && truncate.table().keyspace().isPresent();
     }
 
-    private Statement parse(String text) {
+    Statement parse(String text) {
         var before = parseCache.get(text);
         if (before != null) {
             return before;

@@ -9,6 +9,7 @@ import io.ringsim.client.RequestTrace;
 import io.ringsim.client.TracedRequest.Parameter;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.statement.ConsistencyCodes;
+import io.ringsim.cql.syntax.CqlSecrets;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ final class Tracer {
         }
         QueryOptions options = message instanceof Query query ? query.options : ((Execute) message).options;
         var parameters = new ArrayList<>(levels(options.consistency, options.serialConsistency));
-        parameters.add(new Parameter("query", text));
+        parameters.add(new Parameter("query", CqlSecrets.masked(text)));
         if (options.pageSize > 0) {
             parameters.add(new Parameter("page_size", String.valueOf(options.pageSize)));
         }

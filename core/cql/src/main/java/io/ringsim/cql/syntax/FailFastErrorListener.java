@@ -31,9 +31,19 @@ final class FailFastErrorListener extends BaseErrorListener {
             throw new SyntaxError("line " + line + ":" + column + " " + message);
         }
         boolean isEnd = token.getType() == Token.EOF;
+        if (!isEnd && isSecret(token)) {
+            throw new SyntaxError(
+                    "line " + line + ":" + column + " " + describeError(recognizer, cause, CqlSecrets.MASK)
+                            + " (the text is hidden because it may contain a password)");
+        }
         var found = isEnd ? "<EOF>" : token.getText();
         throw new SyntaxError("line " + line + ":" + column + " " + describeError(recognizer, cause, found)
                 + (isEnd ? "" : " (" + snippet(token) + ")"));
+    }
+
+    private boolean isSecret(Token token) {
+        return text.offsetByCodePoints(0, token.getStopIndex())
+                >= CqlSecrets.start(text).orElse(text.length());
     }
 
     private static String describeError(

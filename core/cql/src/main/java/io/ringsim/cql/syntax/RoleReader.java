@@ -2,15 +2,17 @@ package io.ringsim.cql.syntax;
 
 import io.ringsim.cql.grammar.CqlBaseVisitor;
 import io.ringsim.cql.grammar.CqlParser;
+import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.syntax.Statement.Password;
 import io.ringsim.cql.syntax.Statement.RoleOptions;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Converts role and user statements from the parse tree. A user is a role with LOGIN enabled. */
+/** Converts role, user and permission statements from the parse tree. A user is a role with LOGIN enabled. */
 final class RoleReader extends CqlBaseVisitor<Statement> {
     @Override
     public Statement visitCreateRole(CqlParser.CreateRoleContext create) {
@@ -48,7 +50,61 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
         return new Statement.ListRoles(
                 Optional.ofNullable((CqlParser.@Nullable RoleNameContext) list.roleName())
                         .map(RoleReader::role),
+                list.NORECURSIVE() == null,
                 list.USERS() != null);
+    }
+
+    @Override
+    public Statement visitChangeMembership(CqlParser.ChangeMembershipContext change) {
+        return new Statement.ChangeMembership(
+                change.GRANT() != null, role(change.roleName(0)), role(change.roleName(1)));
+    }
+
+    @Override
+    public Statement visitChangePermissions(CqlParser.ChangePermissionsContext change) {
+        var permissions = permissions(change.permissions());
+        var resource = resource(change.resource());
+        if (!permissions.isEmpty() && Collections.disjoint(permissions, resource.applicablePermissions())) {
+            throw new SyntaxError("Resource type " + (resource.isData() ? "DataResource" : "RoleResource")
+                    + " does not support any of the requested permissions");
+        }
+        return new Statement.ChangePermissions(change.GRANT() != null, permissions, resource, role(change.roleName()));
+    }
+
+    @Override
+    public Statement visitListPermissions(CqlParser.ListPermissionsContext list) {
+        return new Statement.ListPermissions(
+                permissions(list.permissions()),
+                Optional.ofNullable((CqlParser.@Nullable ResourceContext) list.resource())
+                        .map(RoleReader::resource),
+                Optional.ofNullable((CqlParser.@Nullable RoleNameContext) list.roleName())
+                        .map(RoleReader::role),
+                list.NORECURSIVE() == null);
+    }
+
+    private static List<Permission> permissions(CqlParser.PermissionsContext permissions) {
+        return permissions.permission().stream()
+                .map(permission -> Permission.valueOf(permission.getText().toUpperCase(Locale.ROOT)))
+                .toList();
+    }
+
+    private static AuthResource resource(CqlParser.ResourceContext resource) {
+        if (resource instanceof CqlParser.OnAllKeyspacesContext) {
+            return AuthResource.ALL_KEYSPACES;
+        } else if (resource instanceof CqlParser.OnKeyspaceContext on) {
+            return AuthResource.ofKeyspace(NameReader.of(on.name()));
+        } else if (resource instanceof CqlParser.OnAllTablesContext on) {
+            return AuthResource.ofAllTables(NameReader.of(on.name()));
+        } else if (resource instanceof CqlParser.OnTableContext on) {
+            var table = NameReader.of(on.qualifiedName());
+            return AuthResource.ofTable(table.keyspace().orElse(""), table.name());
+        } else if (resource instanceof CqlParser.OnAllRolesContext) {
+            return AuthResource.ALL_ROLES;
+        } else if (resource instanceof CqlParser.OnRoleContext on) {
+            return AuthResource.ofRole(role(on.roleName()));
+        }
+        throw CqlError.unsupported(
+                "A permission on " + (resource instanceof CqlParser.OnFunctionsContext ? "functions" : "MBeans"));
     }
 
     private static String role(CqlParser.RoleNameContext name) {
@@ -79,8 +135,10 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
     private static RoleOptions options(List<CqlParser.RoleOptionContext> all) {
         for (var option : all) {
             if (option.other != null) {
+                // Any other word is not quoted, because it may be a part of a password with an unescaped quote.
+                var name = option.other.getText().toUpperCase(Locale.ROOT);
                 throw new SyntaxError(
-                        option.other.getText().toUpperCase(Locale.ROOT)
+                        (name.equals("OPTIONS") || name.equals("ACCESS") ? name : "This option")
                                 + " is not supported for a role; the supported options are PASSWORD, HASHED PASSWORD, LOGIN and SUPERUSER");
             }
         }

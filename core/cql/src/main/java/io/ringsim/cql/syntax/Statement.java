@@ -192,7 +192,7 @@ public sealed interface Statement {
 
     record DropView(QualifiedName name, boolean ifExists) implements Statement {}
 
-    /** A statement that creates, alters, drops or lists roles. */
+    /** A statement that manages or lists roles and their permissions. */
     sealed interface RoleStatement extends Statement {}
 
     /** A CREATE ROLE or CREATE USER statement. */
@@ -203,7 +203,28 @@ public sealed interface Statement {
     record DropRole(String name, boolean ifExists) implements RoleStatement {}
 
     /** A LIST ROLES or LIST USERS statement. LIST USERS shows only the roles that can log in. */
-    record ListRoles(Optional<String> of, boolean usersOnly) implements RoleStatement {}
+    record ListRoles(Optional<String> of, boolean isRecursive, boolean usersOnly) implements RoleStatement {}
+
+    /** A GRANT or REVOKE of one role to another. */
+    record ChangeMembership(boolean isGrant, String role, String grantee) implements RoleStatement {}
+
+    /**
+     * A GRANT or REVOKE of permissions.
+     *
+     * @param permissions the named permissions; empty for ALL PERMISSIONS
+     */
+    record ChangePermissions(boolean isGrant, List<Permission> permissions, AuthResource resource, String grantee)
+            implements RoleStatement {}
+
+    /**
+     * A LIST PERMISSIONS statement.
+     *
+     * @param permissions the named permissions; empty for ALL PERMISSIONS
+     * @param isRecursive whether permissions on the parents of the resource are included
+     */
+    record ListPermissions(
+            List<Permission> permissions, Optional<AuthResource> resource, Optional<String> of, boolean isRecursive)
+            implements RoleStatement {}
 
     /** The options of a CREATE ROLE or ALTER ROLE statement. An option that the statement does not set is empty. */
     record RoleOptions(Optional<Password> password, Optional<Boolean> canLogIn, Optional<Boolean> isSuperuser) {}

@@ -9,6 +9,7 @@ import com.datastax.oss.protocol.internal.Compressor;
 import com.datastax.oss.protocol.internal.Frame;
 import com.datastax.oss.protocol.internal.FrameCodec;
 import com.datastax.oss.protocol.internal.Message;
+import com.datastax.oss.protocol.internal.request.AuthResponse;
 import com.datastax.oss.protocol.internal.request.Query;
 import com.datastax.oss.protocol.internal.request.Startup;
 import com.datastax.oss.protocol.internal.request.query.QueryOptions;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,8 @@ public final class SimulatedConnection implements AutoCloseable {
     private static final int VERSION = 4;
     private static final FrameCodec<WireBuffer> CODEC = FrameCodec.defaultClient(new BufferCodec(), Compressor.none());
 
-    private final SmallRing ring = new SmallRing(1, 1);
+    private final SmallRing ring;
+    private final Supplier<CqlConnection> server;
     private final CqlConnection connection;
 
     public SimulatedConnection() {
@@ -42,21 +45,59 @@ public final class SimulatedConnection implements AutoCloseable {
     }
 
     SimulatedConnection(Interceptor interceptor) {
+        this(interceptor, Passwords.NONE);
+    }
+
+    /** Connects as the first of the configured users, if there are any. Their passwords must not be hashed. */
+    SimulatedConnection(Interceptor interceptor, Passwords passwords) {
+        ring = new SmallRing(1, 1);
         ring.members(1);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 9042);
         var facts = new CqlClusterInfo("test", node -> Optional.of(address));
         var node = new QueryProcessor(ring.system(), ring.node("n1"), facts, ring.state("n1"));
         var moments = new TimestampGenerator(ring.system(), "n1");
-        var framing = new ConnectionCodec(1 << 20);
-        connection = new CqlConnection(
-                new RequestExecutor(node, new PreparedCache(), moments, interceptor, Optional.empty()),
-                new Tracer(node, moments, address.getAddress()),
-                new EventSubscription(new NoEvents(), framing),
-                framing,
-                new CqlAuthenticator(
-                        Passwords.NONE, () -> node.refresh().thenApply(state -> state.schema()), Runnable::run));
+        var cache = new PreparedCache();
+        var authorizer = new Authorizer(() -> node.state().schema(), CqlAccessSettings.of(passwords));
+        var authenticator = new CqlAuthenticator(
+                passwords,
+                () -> node.refresh().thenApply(state -> state.schema()),
+                Runnable::run,
+                new FailedLoginLog(line -> {}, (delay, task) -> {}));
+        server = () -> {
+            var framing = new ConnectionCodec(1 << 20);
+            return new CqlConnection(
+                    new RequestExecutor(node, cache, moments, interceptor, authorizer),
+                    new Tracer(node, moments, address.getAddress()),
+                    new EventSubscription(new NoEvents(), framing),
+                    framing,
+                    authenticator,
+                    "127.0.0.1");
+        };
+        connection = server.get();
         ask(new Startup());
+        passwords.byUser().entrySet().stream().findFirst().ifPresent(user -> logIn(user.getKey(), user.getValue()));
         execute("CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}", "USE k");
+    }
+
+    /** Opens a further connection to the node of {@code other}, which remains responsible for closing the ring. */
+    SimulatedConnection(SimulatedConnection other, String user, String password) {
+        ring = other.ring;
+        server = other.server;
+        connection = server.get();
+        ask(new Startup());
+        logIn(user, password);
+        execute("USE k");
+    }
+
+    private void logIn(String user, String password) {
+        assertThat(ask(new AuthResponse(StandardCharsets.UTF_8.encode("\0" + user + "\0" + password))))
+                .isNotInstanceOf(Error.class);
+    }
+
+    /** Sends a request with tracing enabled. */
+    Message askTraced(Message request) {
+        return ask(CODEC.encode(Frame.forRequest(VERSION, 1, true, Collections.emptyMap(), request))
+                .array());
     }
 
     /** Executes statements that must succeed. */

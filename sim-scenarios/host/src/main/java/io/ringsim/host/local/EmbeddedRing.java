@@ -103,7 +103,7 @@ public final class EmbeddedRing implements AutoCloseable {
         this.lastNumber = layout.nodes();
         IntStream.rangeClosed(1, lastNumber).forEach(number -> nodes.add(idOf(number)));
         var users = List.copyOf(passwords.byUser().keySet());
-        this.login = users.stream().findFirst().map(user -> new Login(user, users));
+        this.login = users.stream().findFirst().map(user -> new Login(user, users, 0));
         var parts = faults.decorate(
                 directory.map(HostDisks::in).orElseGet(HostDisks::inMemory),
                 (request, node) -> interceptor.intercept(request, node));

@@ -1,0 +1,42 @@
+package io.ringsim.cql.ddl;
+
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** Creates and verifies bcrypt password hashes in Cassandra's format. Either takes about 60 ms of CPU time. */
+public final class PasswordHashes {
+    /** The maximum password length that bcrypt supports, in bytes. */
+    public static final int PASSWORD_MAX = 72;
+
+    /** The bcrypt cost factor, which is Cassandra's default of 2^10 rounds. */
+    private static final int COST = 10;
+
+    /**
+     * Matches a bcrypt hash with a cost of 4 to 14. The cost is capped because each increment doubles the time that a
+     * login occupies a thread.
+     */
+    private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
+
+    private PasswordHashes() {}
+
+    public static boolean isHash(String text) {
+        return HASH.matcher(text).matches();
+    }
+
+    public static boolean isWithinMaxLength(String password) {
+        return password.getBytes(StandardCharsets.UTF_8).length <= PASSWORD_MAX;
+    }
+
+    /** Returns a hash with a random salt. The password must be within the maximum length. */
+    public static String of(String password) {
+        return BCrypt.withDefaults().hashToString(COST, password.toCharArray());
+    }
+
+    /** Returns true if {@code hash} is a hash of the password. */
+    public static boolean matches(String hash, String password) {
+        return isHash(hash)
+                && isWithinMaxLength(password)
+                && BCrypt.verifyer().verify(password.toCharArray(), hash).verified;
+    }
+}

@@ -1,0 +1,127 @@
+package io.ringsim.cql.ddl;
+
+import static io.ringsim.cql.response.CqlError.check;
+
+import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.CqlResponse;
+import io.ringsim.cql.schema.Catalog;
+import io.ringsim.cql.statement.ResultColumn;
+import io.ringsim.cql.statement.RowsResponse;
+import io.ringsim.cql.syntax.AuthResource;
+import io.ringsim.cql.syntax.Permission;
+import io.ringsim.cql.syntax.QualifiedName;
+import io.ringsim.cql.syntax.Statement;
+import io.ringsim.cql.term.Value;
+import io.ringsim.cql.type.SimpleType;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.TableId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Executes GRANT, REVOKE and LIST for permissions on behalf of a user, with the rules of Cassandra 5.0. */
+record PermissionStatements(Roles roles, String user, Optional<String> currentKeyspace) {
+    private static final List<Permission> VALID_FOR_SYSTEM_KEYSPACES = List.of(Permission.SELECT, Permission.ALTER);
+
+    /** The order of Cassandra's {@code PermissionDetails}. */
+    private static final Comparator<Grant> ORDER = Comparator.comparing(Grant::role)
+            .thenComparing(grant -> !grant.resource().isData())
+            .thenComparing(grant -> grant.resource().keyspace())
+            .thenComparing(grant -> grant.resource().kind())
+            .thenComparing(grant -> grant.resource().name());
+
+    SchemaChange change(Statement.ChangePermissions change) {
+        var resource = qualified(change.resource());
+        var permissions = resource.applicablePermissions();
+        if (!change.permissions().isEmpty()) {
+            permissions.retainAll(change.permissions());
+        }
+        roles.check(user, Permission.AUTHORIZE, resource);
+        permissions.forEach(permission -> roles.check(user, permission, resource));
+        check(roles.find(change.grantee()).isPresent(), "Role " + change.grantee() + " doesn't exist");
+        check(roles.exists(resource), "Resource " + resource + " doesn't exist");
+        if (change.isGrant() && isStoredSystemData(resource) && !VALID_FOR_SYSTEM_KEYSPACES.containsAll(permissions)) {
+            throw CqlError.unauthorized(
+                    "Granting permissions on system keyspaces is strictly limited, this operation is not permitted");
+        }
+        var before = roles.granted(change.grantee(), resource);
+        var after = EnumSet.noneOf(Permission.class);
+        after.addAll(before);
+        boolean isChanged = change.isGrant() ? after.addAll(permissions) : after.removeAll(permissions);
+        return new SchemaChange(
+                isChanged
+                        ? Optional.of(new Grant(change.grantee(), resource, after).savedIn(roles.schema()))
+                        : Optional.empty(),
+                new CqlResponse(CqlResponse.VOID.message(), warnings(change, resource, before)));
+    }
+
+    private static boolean isStoredSystemData(AuthResource resource) {
+        return SystemKeyspaceNames.ALL.contains(resource.keyspace())
+                && !SystemKeyspaceNames.isVirtual(resource.keyspace());
+    }
+
+    /** Returns a warning about the named permissions that the statement does not change. */
+    private static List<String> warnings(
+            Statement.ChangePermissions change, AuthResource resource, Set<Permission> before) {
+        var unchanged = resource.applicablePermissions().stream()
+                .filter(each -> change.permissions().contains(each) && before.contains(each) == change.isGrant())
+                .map(Permission::name)
+                .collect(Collectors.joining(", "));
+        return unchanged.isEmpty()
+                ? List.of()
+                : List.of("Role '" + change.grantee() + "' was " + (change.isGrant() ? "already" : "not") + " granted "
+                        + unchanged + " on " + resource);
+    }
+
+    CqlResponse list(Statement.ListPermissions list) {
+        var of = list.of();
+        if (!roles.holds(user, Permission.DESCRIBE, of.map(AuthResource::ofRole).orElse(AuthResource.ALL_ROLES))
+                && of.filter(roles.grantedTo(user, true)::contains).isEmpty()) {
+            throw CqlError.unauthorized("You are not authorized to view " + of.orElse("everyone") + "'s permissions");
+        }
+        var resource = list.resource().map(this::qualified);
+        Stream.concat(resource.stream(), of.map(AuthResource::ofRole).stream())
+                .forEach(each -> check(roles.exists(each), each + " doesn't exist"));
+        var grantees = of.map(role -> roles.grantedTo(role, true));
+        var resources = resource.map(on -> list.isRecursive() ? on.chain() : List.of(on));
+        var grants = roles.grants().stream()
+                .filter(grant -> grantees.map(all -> all.contains(grant.role())).orElse(true))
+                .filter(grant ->
+                        resources.map(all -> all.contains(grant.resource())).orElse(true))
+                .sorted(ORDER)
+                .toList();
+        return response(grants, list.permissions());
+    }
+
+    private static CqlResponse response(List<Grant> grants, List<Permission> named) {
+        var rows = new ArrayList<List<Value>>();
+        for (var grant : grants) {
+            for (var permission : grant.permissions()) {
+                if (named.isEmpty() || named.contains(permission)) {
+                    rows.add(Stream.of(
+                                    grant.role(), grant.role(), grant.resource().toString(), permission.name())
+                            .map(text -> Value.of(Bytes.utf8(text)))
+                            .toList());
+                }
+            }
+        }
+        var table = new TableId(Role.KEYSPACE, "permissions");
+        var columns = Stream.of("role", "username", "resource", "permission")
+                .map(name -> new ResultColumn(table, name, SimpleType.TEXT))
+                .toList();
+        return rows.isEmpty() ? CqlResponse.VOID : RowsResponse.of(columns, rows, Optional.empty(), List.of());
+    }
+
+    private AuthResource qualified(AuthResource resource) {
+        return resource.kind() == AuthResource.Kind.TABLE && resource.keyspace().isEmpty()
+                ? AuthResource.ofTable(
+                        Catalog.keyspaceOf(new QualifiedName(Optional.empty(), resource.name()), currentKeyspace),
+                        resource.name())
+                : resource;
+    }
+}

@@ -1,0 +1,114 @@
+package io.ringsim.cql.ddl;
+
+import io.ringsim.cql.schema.Catalog;
+import io.ringsim.cql.syntax.AuthResource;
+import io.ringsim.cql.syntax.Permission;
+import io.ringsim.cql.syntax.QualifiedName;
+import io.ringsim.cql.syntax.Statement;
+import io.ringsim.schema.Schema;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A permission that a statement requires, following the {@code authorize} methods of Cassandra 5.0's statements. Grants
+ * and {@code access.properties} are both checked against these requirements.
+ *
+ * @param keyspace the keyspace that the statement reads, changes or creates
+ */
+public record RequiredPermission(Permission permission, AuthResource resource, String keyspace) {
+    private static final List<String> READABLE_KEYSPACES =
+            List.of("system_schema", "system_traces", "system_virtual_schema");
+    private static final List<String> READABLE_SYSTEM_TABLES = List.of("local", "peers", "peers_v2", "size_estimates");
+
+    /**
+     * Returns the permissions that a statement requires on keyspaces and tables. Role statements have none, because
+     * {@link RoleStatements} and {@link PermissionStatements} apply their more complex rules.
+     */
+    public static List<RequiredPermission> of(Statement statement, Optional<String> current, Schema schema) {
+        if (statement instanceof Statement.Select select) {
+            var read = onTable(Permission.SELECT, select.table(), current);
+            return isReadableByAll(read.resource()) ? List.of() : List.of(read);
+        } else if (statement instanceof Statement.Write write) {
+            var modify = onTable(Permission.MODIFY, write.table(), current);
+            // The result of a conditional write reveals the row.
+            return isConditional(write) ? List.of(modify, on(Permission.SELECT, modify.resource())) : List.of(modify);
+        } else if (statement instanceof Statement.Batch batch) {
+            return batch.writes().stream()
+                    .flatMap(write -> of(write, current, schema).stream())
+                    .distinct()
+                    .toList();
+        } else if (statement instanceof Statement.Use
+                || statement instanceof Statement.Describe
+                || statement instanceof Statement.RoleStatement
+                || statement instanceof Statement.Unsupported) {
+            return List.of();
+        }
+        return List.of(ofChange(statement, current, schema));
+    }
+
+    private static RequiredPermission ofChange(Statement statement, Optional<String> current, Schema schema) {
+        if (statement instanceof Statement.Truncate truncate) {
+            return onTable(Permission.MODIFY, truncate.table(), current);
+        } else if (statement instanceof Statement.CreateKeyspace create) {
+            return new RequiredPermission(Permission.CREATE, AuthResource.ALL_KEYSPACES, create.name());
+        } else if (statement instanceof Statement.AlterKeyspace alter) {
+            return on(Permission.ALTER, AuthResource.ofKeyspace(alter.name()));
+        } else if (statement instanceof Statement.DropKeyspace drop) {
+            return on(Permission.DROP, AuthResource.ofKeyspace(drop.name()));
+        } else if (statement instanceof Statement.CreateTable create) {
+            return onAllTables(Permission.CREATE, create.name(), current);
+        } else if (statement instanceof Statement.AlterTable alter) {
+            return onTable(Permission.ALTER, alter.name(), current);
+        } else if (statement instanceof Statement.DropTable drop) {
+            return onTable(Permission.DROP, drop.name(), current);
+        } else if (statement instanceof Statement.CreateType create) {
+            return onAllTables(Permission.CREATE, create.name(), current);
+        } else if (statement instanceof Statement.AlterType alter) {
+            return onAllTables(Permission.ALTER, alter.name(), current);
+        } else if (statement instanceof Statement.DropType drop) {
+            return onAllTables(Permission.DROP, drop.name(), current);
+        } else if (statement instanceof Statement.CreateIndex create) {
+            return onTable(Permission.ALTER, create.table(), current);
+        } else if (statement instanceof Statement.DropIndex drop) {
+            var keyspace = Catalog.keyspaceOf(drop.name(), current);
+            return new IndexChanges(schema, current)
+                    .find(keyspace, drop.name().name())
+                    .map(table -> on(
+                            Permission.ALTER,
+                            AuthResource.ofTable(keyspace, table.metadata().id().table())))
+                    .orElseGet(() -> onAllTables(Permission.ALTER, drop.name(), current));
+        } else if (statement instanceof Statement.DropView drop) {
+            return onAllTables(Permission.ALTER, drop.name(), current);
+        }
+        throw new IllegalStateException("no permission is defined for " + statement.getClass());
+    }
+
+    private static boolean isConditional(Statement.Write write) {
+        if (write instanceof Statement.Insert insert) {
+            return insert.ifNotExists();
+        } else if (write instanceof Statement.InsertJson insert) {
+            return insert.ifNotExists();
+        }
+        var condition =
+                write instanceof Statement.Update update ? update.condition() : ((Statement.Delete) write).condition();
+        return !condition.equals(Statement.Condition.NONE);
+    }
+
+    /** Returns true for the tables that drivers and tools read, which need no permission. */
+    private static boolean isReadableByAll(AuthResource table) {
+        return READABLE_KEYSPACES.contains(table.keyspace())
+                || (table.keyspace().equals("system") && READABLE_SYSTEM_TABLES.contains(table.name()));
+    }
+
+    private static RequiredPermission on(Permission permission, AuthResource resource) {
+        return new RequiredPermission(permission, resource, resource.keyspace());
+    }
+
+    private static RequiredPermission onTable(Permission permission, QualifiedName table, Optional<String> current) {
+        return on(permission, AuthResource.ofTable(Catalog.keyspaceOf(table, current), table.name()));
+    }
+
+    private static RequiredPermission onAllTables(Permission permission, QualifiedName name, Optional<String> current) {
+        return on(permission, AuthResource.ofAllTables(Catalog.keyspaceOf(name, current)));
+    }
+}
