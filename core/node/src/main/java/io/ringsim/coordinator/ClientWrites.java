@@ -215,6 +215,7 @@ final class ClientWrites {
                 new PartitionId(table, updateCounter.increments().key()),
                 CounterTask.create(new CounterTask.Setup(
                         setup.self(),
+                        setup.generation(),
                         updateCounter.increments(),
                         requests.plans().table(table),
                         setup.store(),

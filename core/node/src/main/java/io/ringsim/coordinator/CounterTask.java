@@ -19,9 +19,12 @@ import java.util.ArrayList;
 import java.util.function.Consumer;
 
 /**
- * Applies one counter update on the leader replica. A counter has one shard for each replica that has ever led an
- * update. The shard holds the sum of that replica's increments, and only that replica writes it. Shards therefore
+ * Applies one counter update on the leader replica. A counter has one shard for each generation of a replica that has
+ * led an update. The shard holds the sum of that generation's increments, and no other writes it. Shards therefore
  * reconcile like ordinary cells, and the counter's value is the sum of its shards. [db/CounterMutation]
+ *
+ * <p>A restarted replica must not continue its old shard: after a power loss or a replacement, its copy can be older than
+ * those of the other replicas, and would overwrite acknowledged increments.
  */
 final class CounterTask {
     private static final long MICROS_PER_SECOND = 1_000_000;
@@ -46,6 +49,7 @@ final class CounterTask {
      */
     record Setup(
             NodeId self,
+            int generation,
             Mutation increments,
             TableMetadata table,
             ActorRef<LocalStore.Command> store,
@@ -111,7 +115,7 @@ final class CounterTask {
     private Row onCounterApplied(Row increments, Row before, long deleted) {
         var now = Clock.of(context.getSystem()).instant();
         long micros = now.getEpochSecond() * MICROS_PER_SECOND + now.getNano() / 1_000;
-        var own = Bytes.utf8(setup.self().value());
+        var own = Bytes.utf8(setup.self().value() + "@" + setup.generation());
         var cells = new ArrayList<Cell>();
         for (var increment : increments.cells()) {
             long last = Math.max(deleted, micros - 1);

@@ -17,6 +17,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
+import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.time.Duration;
@@ -122,6 +123,32 @@ class MultiStepRequestsTest {
             var found = (Found) ring.read("n1", QUERY, ConsistencyLevel.ALL).get(0);
             assertThat(found.partition().row(0).counter(COLUMN)).contains(820L);
         }
+    }
+
+    @Test
+    void aReplicaThatReplacedItselfDoesNotOverwriteItsEarlierIncrements() {
+        try (var ring = five()) {
+            increment(ring, 10);
+            ring.crash("n2");
+            ring.loseDisk("n2");
+            ring.start("n2");
+            var replacement = ring.replace("n2", "n2"); // streams nothing, like a source that missed the increment
+            ring.runFor(Duration.ofMinutes(3));
+            assertThat(replacement).singleElement().isInstanceOf(Operation.Completed.class);
+
+            increment(ring, 1);
+
+            var found = (Found) ring.read("n1", QUERY, ConsistencyLevel.ALL).get(0);
+            assertThat(found.partition().row(0).counter(COLUMN)).contains(11L);
+        }
+    }
+
+    private static void increment(SmallRing ring, long by) {
+        var step = Mutation.of(TABLE, Partition.of(KEY, Row.of(Bytes.EMPTY, Cell.live(COLUMN, 0, Bytes.ofLong(by)))));
+        var outcome = ring.ask(
+                "n2", WriteOutcome.class, replyTo -> new ClientCommand.Count(step, ConsistencyLevel.QUORUM, replyTo));
+        ring.runFor(Duration.ofSeconds(1));
+        assertThat(outcome).singleElement().isInstanceOf(Written.class);
     }
 
     @Test

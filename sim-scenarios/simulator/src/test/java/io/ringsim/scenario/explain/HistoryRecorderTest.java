@@ -80,7 +80,7 @@ class HistoryRecorderTest {
                 "n1 promised .* Paxos ballot of n.",
                 "n1 accepted \\w+ \\d+ .*",
                 "n1 logged \\w+ \\d+ .* Paxos commit from n.",
-                "(n.) logged counter \\1=\\d+ .* counter shard from \\1");
+                "(n.) logged counter \\1@\\d+=\\d+ .* counter shard from \\1");
         assertHas(run.explain("queue1", "shop.orders"), "n1 logged row 1 / row 1 / write from n.");
     }
 
