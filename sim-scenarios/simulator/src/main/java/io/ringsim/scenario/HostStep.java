@@ -34,6 +34,7 @@ public sealed interface HostStep extends Step.Action {
             STOP,
             REPLACE,
             REMOVE,
+            DECOMMISSION,
             CLEANUP,
             REPAIR,
             CRASH,
@@ -67,12 +68,24 @@ public sealed interface HostStep extends Step.Action {
     /**
      * CQL that a client sends to a node.
      *
+     * @param table a table of the keyspace {@value HostsSpec#KEYSPACE}, or {@code KEYSPACE.TABLE} for the only table of
+     *     a keyspace that is created and dropped with it
      * @param first the first key to write or delete; otherwise zero
      * @param rows the number of consecutive keys to write or delete; otherwise zero
      */
     record Statement(Statement.Kind kind, String table, NodeId via, int first, int rows) implements HostStep {
         public Statement(Statement.Kind kind, String table, NodeId via) {
             this(kind, table, via, 0, 0);
+        }
+
+        /** Returns the keyspace of a {@link #table}. */
+        public static String keyspaceOf(String table) {
+            return table.contains(".") ? table.substring(0, table.indexOf('.')) : HostsSpec.KEYSPACE;
+        }
+
+        /** Returns the name of a {@link #table} within its keyspace. */
+        public static String nameOf(String table) {
+            return table.substring(table.indexOf('.') + 1);
         }
 
         /** The kinds of statement. */

@@ -41,6 +41,6 @@ public record HostNetworkSettings(Duration keepAlive, Duration timeout, int wind
 
     /** Returns the number of consecutive heartbeats that a host may miss. */
     int maxMissedHeartbeats() {
-        return (int) timeout.dividedBy(keepAlive);
+        return (int) (timeout.toNanos() / keepAlive.toNanos());
     }
 }

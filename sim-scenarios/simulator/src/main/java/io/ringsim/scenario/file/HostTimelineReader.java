@@ -167,10 +167,11 @@ final class HostTimelineReader {
     }
 
     private static String table(String name) {
-        if (!name.matches("[a-z][a-z0-9_]{0,31}")) {
+        if (!name.matches("([a-z][a-z0-9_]{0,31}\\.)?[a-z][a-z0-9_]{0,31}")
+                || name.startsWith(HostsSpec.KEYSPACE + ".")) {
             throw new MalformedText(
                     "'" + name + "' is not a valid table name",
-                    "use up to 32 lower-case letters, digits and '_', without the keyspace");
+                    "use up to 32 lower-case letters, digits and '_', without the keyspace " + HostsSpec.KEYSPACE);
         }
         return name;
     }
@@ -202,6 +203,11 @@ final class HostTimelineReader {
             return Optional.of(new Mistake(
                     "no step creates the table " + statement.table(), "use do: create, table: " + statement.table()));
         }
+        var keyspace = Statement.keyspaceOf(statement.table()) + ".";
+        if (created.stream().filter(table -> table.startsWith(keyspace)).count() > 1) {
+            return Optional.of(new Mistake(
+                    statement.table() + " is not the only table of its keyspace", "use one keyspace for each table"));
+        }
         return hosts.random().isEmpty() && !running.contains(host) ? notRunning(host) : Optional.empty();
     }
 
@@ -230,7 +236,7 @@ final class HostTimelineReader {
                     running.remove(host);
                     wiped.add(host);
                 }
-                case REMOVE -> removed.add(host);
+                case REMOVE, DECOMMISSION -> removed.add(host);
                 case CLEANUP, REPAIR, PAUSE, PARTITION, CORRUPT_TRANSFER -> {}
             }
         }
@@ -252,6 +258,8 @@ final class HostTimelineReader {
                 wiped.contains(host) && isMember(host)
                         ? Optional.empty()
                         : Optional.of(new Mistake(name + " is no member that lost its disk", "use do: start"));
+            case DECOMMISSION ->
+                running.contains(host) ? isMember(host) ? tooFewWithout(name) : notMember(name) : notRunning(host);
             case REMOVE -> isMember(host) ? tooFewWithout(name) : notMember(name);
         };
     }

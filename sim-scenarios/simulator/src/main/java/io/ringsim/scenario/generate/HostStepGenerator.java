@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class HostStepGenerator {
     private static final List<String> RECURRING =
             List.of("crash", "kill", "stop", "restart-all", "pause", "partition", "cleanup");
-    private static final List<String> LOSSES = List.of("lose-disk", "remove");
+    private static final List<String> LOSSES = List.of("lose-disk", "remove", "decommission");
     private static final List<String> STATEMENTS = List.of("alter", "drop", "truncate");
 
     /** The names that {@code mix:} accepts. */
@@ -35,8 +35,8 @@ public final class HostStepGenerator {
             .flatMap(List::stream)
             .toList();
 
-    /** The first table is never dropped or truncated, so every acknowledged write to it is checked at the end. */
-    private static final List<String> TABLES = List.of("t1", "t2", "t3");
+    /** The first table is never dropped or truncated, so every acknowledged write to it is checked at the end. The last one is created and dropped with its keyspace. */
+    private static final List<String> TABLES = List.of("t1", "t2", "app.t3");
 
     private static final double KIND_PROBABILITY = 0.6;
     private static final Optional<Duration> RETRY = Optional.of(Duration.ofSeconds(2));
@@ -104,7 +104,7 @@ public final class HostStepGenerator {
     private long join(long from, long until) {
         long formed = Math.max(from, upSince.values().stream().reduce(0L, Math::max) + FORMATION);
         long joined = formed;
-        if (kinds.contains("join") || kinds.contains("remove")) {
+        if (kinds.contains("join") || kinds.contains("remove") || kinds.contains("decommission")) {
             for (int host : hosts.numbers().subList(hosts.seeds(), hosts.count())) {
                 long at = formed + random.nextLong(1 + (until - from) / 6);
                 start(at, Control.Kind.START, host);
@@ -120,7 +120,7 @@ public final class HostStepGenerator {
         var recurring = RECURRING.stream().filter(kinds::contains).toList();
         var losses = LOSSES.stream()
                 .filter(kinds::contains)
-                .filter(kind -> !kind.equals("remove") || upSince.size() > HostsSpec.REPLICATION_FACTOR)
+                .filter(kind -> kind.equals("lose-disk") || upSince.size() > HostsSpec.REPLICATION_FACTOR)
                 .toList();
         long lossAt = losses.isEmpty() || joined >= until ? Long.MAX_VALUE : random.nextLong(joined, until);
         long pace = random.pick(List.of(20_000L, 40_000L, 90_000L));
@@ -160,8 +160,12 @@ public final class HostStepGenerator {
         }
     }
 
-    /** Loses the data of a host. Returns the time of the next loss, which is never. */
+    /** Takes the data of a host out of the ring. Returns the time of the next loss, which is never. */
     private long lose(String kind, long at, int host) {
+        if (kind.equals("decommission")) { // loses nothing, so no repair follows; faults continue to target the host
+            add(at, new Control(Control.Kind.DECOMMISSION, host));
+            return Long.MAX_VALUE;
+        }
         long back = at + 1_000 + random.nextLong(20_000);
         if (kind.equals("remove")) {
             shutDown(at, anyShutdown(), List.of(host));

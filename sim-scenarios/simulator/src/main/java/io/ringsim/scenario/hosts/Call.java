@@ -2,9 +2,11 @@ package io.ringsim.scenario.hosts;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.HostStep.Statement;
 import io.ringsim.scenario.HostStep.Statement.Kind;
 import io.ringsim.scenario.HostsSpec;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A CQL request and its response.
@@ -37,12 +39,25 @@ record Call(int number, Kind kind, String table, int key, NodeId via, Duration s
         return (kind == Kind.CREATE ? "created_" : "added_") + number;
     }
 
+    /** Returns the statement that must succeed first, if this request creates a table with its own keyspace. */
+    Optional<String> prerequisite() {
+        return kind == Kind.CREATE && hasOwnKeyspace()
+                ? Optional.of("CREATE KEYSPACE IF NOT EXISTS " + Statement.keyspaceOf(table)
+                        + " WITH replication = {'class': 'NetworkTopologyStrategy', '" + HostsSpec.DATACENTER + "': "
+                        + HostsSpec.REPLICATION_FACTOR + "}")
+                : Optional.empty();
+    }
+
+    private boolean hasOwnKeyspace() {
+        return !Statement.keyspaceOf(table).equals(HostsSpec.KEYSPACE);
+    }
+
     String cql() {
-        var name = HostsSpec.KEYSPACE + ".\"" + table + "\"";
+        var name = Statement.keyspaceOf(table) + ".\"" + Statement.nameOf(table) + "\"";
         return switch (kind) {
             case CREATE -> "CREATE TABLE " + name + " (id int PRIMARY KEY, v int, " + column() + " int)";
             case ALTER -> "ALTER TABLE " + name + " ADD " + column() + " int";
-            case DROP -> "DROP TABLE " + name;
+            case DROP -> hasOwnKeyspace() ? "DROP KEYSPACE " + Statement.keyspaceOf(table) : "DROP TABLE " + name;
             case TRUNCATE -> "TRUNCATE " + name;
             case WRITE -> "INSERT INTO " + name + " (id, v) VALUES (" + key + ", " + number + ")";
             case DELETE -> "DELETE FROM " + name + " WHERE id = " + key;

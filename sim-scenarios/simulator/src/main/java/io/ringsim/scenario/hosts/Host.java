@@ -21,6 +21,7 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.scenario.HostStep.Statement;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.sim.SimulatedHosts;
 import io.ringsim.spi.LocalStore;
@@ -52,6 +53,7 @@ final class Host {
     /** What the operator has decided about a host. */
     enum Fate {
         KEPT,
+        LEAVING,
         REMOVING,
         REMOVED
     }
@@ -335,7 +337,7 @@ final class Host {
     /** Reads a row from the store of a running node, bypassing coordinators and read repair. */
     void readLocally(NodeId node, String table, int id, Consumer<LocalStore.ReadOutcome> callback) {
         current.filter(process -> process.actors.containsKey(node)).ifPresent(process -> {
-            var name = new TableId(HostsSpec.KEYSPACE, table);
+            var name = new TableId(Statement.keyspaceOf(table), Statement.nameOf(table));
             var stored = Optional.ofNullable(process.states.get(node))
                     .flatMap(state -> state.schema().table(name))
                     .map(definition -> definition.metadata().id());

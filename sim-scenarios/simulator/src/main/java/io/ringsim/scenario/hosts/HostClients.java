@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -142,19 +143,30 @@ final class HostClients {
         long timestamp = Math.max(lastTimestamp + 1, micros);
         lastTimestamp = timestamp;
         var replicas = kind.changesRows() ? fleet.hostOf(via).replicas(via, key) : List.<NodeId>of();
-        connection(via)
-                .send(
-                        stream -> CqlFrames.query(stream, call.cql(), consistency, timestamp),
-                        now.plus(TIMEOUT),
-                        response -> {
-                            var ended = call.ended(agenda.now(), response);
-                            calls.add(ended);
-                            if (kind.changesRows()) {
-                                mutations.add(new Mutation(ended, timestamp, replicas));
+        Consumer<Response> end = response -> {
+            var ended = call.ended(agenda.now(), response);
+            calls.add(ended);
+            if (kind.changesRows()) {
+                mutations.add(new Mutation(ended, timestamp, replicas));
+            }
+            log.called(ended);
+            callback.accept(ended);
+        };
+        var connection = connection(via);
+        BiConsumer<String, Consumer<Response>> query = (cql, then) -> connection.send(
+                stream -> CqlFrames.query(stream, cql, consistency, timestamp),
+                agenda.now().plus(TIMEOUT),
+                then);
+        call.prerequisite()
+                .ifPresentOrElse(
+                        first -> query.accept(first, response -> {
+                            if (response.status() == Status.OK) {
+                                query.accept(call.cql(), end);
+                            } else {
+                                end.accept(response);
                             }
-                            log.called(ended);
-                            callback.accept(ended);
-                        });
+                        }),
+                        () -> query.accept(call.cql(), end));
     }
 
     private SimulatedCqlClient connection(NodeId node) {

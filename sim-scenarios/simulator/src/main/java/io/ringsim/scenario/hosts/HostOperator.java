@@ -2,13 +2,13 @@ package io.ringsim.scenario.hosts;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Request;
 import io.ringsim.scenario.HostStep.Control;
-import io.ringsim.scenario.HostsSpec;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Executes the faults and the operator's actions of a timeline. Removals, cleanups and repairs run node by node, and
+ * Executes the faults and the operator's actions of a timeline. Removals, decommissions, cleanups and repairs run node by node, and
  * each is retried until it completes.
  */
 final class HostOperator {
@@ -77,6 +77,7 @@ final class HostOperator {
                 });
             case PARTITION -> fleet.partition(hosts, step.length());
             case REMOVE -> hosts.forEach(this::remove);
+            case DECOMMISSION -> hosts.forEach(this::decommission);
             case CLEANUP ->
                 hosts.forEach(host -> tasks.add(
                         new Task(host.nodes().stream().map(Cleanup::new).toList(), () -> {})));
@@ -87,7 +88,7 @@ final class HostOperator {
     /** Starts every member that is not running. One that lost its disk replaces itself. */
     void startAll() {
         for (var host : fleet.members()) {
-            if (!host.isWanted() && host.fate() == Host.Fate.KEPT) {
+            if (!host.isWanted() && host.fate() != Host.Fate.REMOVING) {
                 fleet.disturb();
                 if (host.isWiped() && !host.replacesItself()) {
                     wipe(host); // discards what a start without replace may have left
@@ -125,6 +126,13 @@ final class HostOperator {
         tasks.add(new Task(host.nodes().stream().map(RemoveNode::new).toList(), () -> host.decide(Host.Fate.REMOVED)));
     }
 
+    private void decommission(Host host) {
+        host.decide(Host.Fate.LEAVING);
+        var requests =
+                host.nodes().stream().map(node -> new Decommission(node, false)).toList();
+        tasks.add(new Task(requests, () -> host.decide(Host.Fate.REMOVED)));
+    }
+
     /**
      * Returns whether a step that loses a host's data must be skipped. A host that has not joined cannot be replaced or
      * removed, and cannot finish its bootstrap without its sources.
@@ -160,25 +168,30 @@ final class HostOperator {
 
     private void next(Task task) {
         task.left.removeIf(request ->
-                !request.isRunByAnotherNode() && fleet.hostOf(request.node()).fate() != Host.Fate.KEPT);
+                !takesNodeOut(request) && fleet.hostOf(request.node()).fate() != Host.Fate.KEPT);
         var request = task.left.peek();
         if (request == null) {
             tasks.remove(task);
             task.whenDone.run();
             return;
         }
-        var candidates = fleet.members().stream()
-                .filter(Host::isServing)
-                .filter(host -> request.isRunByAnotherNode() || host.number() == HostsSpec.hostOf(request.node()))
-                .toList();
+        var serving = fleet.members().stream().filter(Host::isServing).toList();
+        if (takesNodeOut(request)
+                && task.attempts > 0
+                && !serving.isEmpty()
+                && serving.stream().allMatch(host -> hasDropped(host, request))) {
+            onOutcome(task, new Operation.Completed(List.of())); // the outcome of an earlier attempt was lost
+            return;
+        }
+        var own = fleet.hostOf(request.node());
+        boolean canRunItself = request instanceof Decommission
+                ? own.isRunning() && fleet.members().stream().allMatch(Host::hasJoined)
+                : own.isServing();
+        var candidates = request.isRunByAnotherNode() ? serving : canRunItself ? List.of(own) : List.<Host>of();
         if (candidates.isEmpty()) {
             return;
         }
         var host = candidates.get(task.attempts++ % candidates.size());
-        if (request instanceof RemoveNode && task.attempts > 1 && hasDropped(host, request)) {
-            onOutcome(task, new Operation.Completed(List.of())); // the outcome of an earlier attempt was lost
-            return;
-        }
         int starts = host.starts();
         task.problem = "it is still running";
         task.isInFlight = () -> host.isRunning() && host.starts() == starts;
@@ -187,6 +200,10 @@ final class HostOperator {
                 onOutcome(task, outcome);
             }
         });
+    }
+
+    private static boolean takesNodeOut(Request request) {
+        return request instanceof RemoveNode || request instanceof Decommission;
     }
 
     private static boolean hasDropped(Host host, Request removal) {

@@ -284,8 +284,8 @@ public final class HostsRun {
         for (var host : fleet.members()) {
             all.forEach(table ->
                     clients.send(Kind.READ, table, Call.ALL_KEYS, host.nodes().get(0)));
-            awaitResponses();
         }
+        awaitResponses();
         all.forEach(table -> clients.readFromAllReplicas(table, nodes.get(0)));
         awaitResponses();
     }

@@ -3,6 +3,7 @@ package io.ringsim.scenario.hosts;
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
 import io.ringsim.data.Amounts;
+import io.ringsim.scenario.HostStep.Statement;
 import io.ringsim.scenario.HostStep.Statement.Kind;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.hosts.Response.Status;
@@ -43,7 +44,7 @@ final class TableHistory {
      * @param settled the time from which no request of unknown outcome takes effect
      */
     TableHistory(String table, List<Call> all, Duration settled, List<DataLoss> losses) {
-        this.name = HostsSpec.KEYSPACE + "." + table;
+        this.name = Statement.keyspaceOf(table) + "." + Statement.nameOf(table);
         this.calls = all.stream()
                 .filter(call -> call.table().equals(table))
                 .sorted(Comparator.comparing(Call::number))
