@@ -771,6 +771,7 @@
                 <exclude>io/ringsim/data/RangeTombstoneMarker.java</exclude>
                 <exclude>io/ringsim/data/Unfiltered.java</exclude>
                 <exclude>io/ringsim/data/UnfilteredRows.java</exclude>
+                <exclude>io/ringsim/host/DataFormat.java</exclude>
                 <exclude>io/ringsim/host/HostDisks.java</exclude>
                 <exclude>io/ringsim/host/HostMetrics.java</exclude>
                 <exclude>io/ringsim/host/HostParts.java</exclude>

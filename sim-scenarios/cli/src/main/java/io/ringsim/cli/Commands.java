@@ -26,6 +26,7 @@ import io.ringsim.cli.run.ValidateCommand;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.HelpText;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.host.DataFormat;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Suggestion;
@@ -191,6 +192,10 @@ public final class Commands {
         }
         if (failure instanceof ParameterException error) {
             return reportInvalidArguments(error, new String[0], shell);
+        }
+        if (failure.getCause() instanceof DataFormat.Unsupported format) {
+            shell.printErr(name + ": " + format.getMessage());
+            return ExitCode.ENVIRONMENT;
         }
         if (failure instanceof UncheckedIOException io) {
             shell.printErr(name + ": " + io.getMessage() + "; check the paths, permissions and free disk space");

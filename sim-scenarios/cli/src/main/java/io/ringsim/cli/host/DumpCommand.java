@@ -3,6 +3,7 @@ package io.ringsim.cli.host;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.host.DataFormat;
 import io.ringsim.input.BadInput;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.storage.disk.CorruptFile;
@@ -110,6 +111,7 @@ public final class DumpCommand implements Callable<Integer> {
         if (!isDirectory && !Files.isRegularFile(wanted)) {
             throw BadInput.in(path, "no such file or directory", "specify a Data.db file or a directory");
         }
+        DataFormat.checkEnclosing(wanted);
         var directory = isDirectory ? wanted : wanted.getParent();
         if (directory == null || directory.getParent() == null) {
             throw BadInput.in(path, "the directory contains no SSTables", "specify the directory of a table");

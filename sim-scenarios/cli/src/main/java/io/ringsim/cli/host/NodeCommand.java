@@ -4,6 +4,7 @@ import io.ringsim.cli.run.SweepWorkers;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.host.DataFormat;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.input.BadInput;
 import io.ringsim.server.HostProcess;
@@ -128,6 +129,7 @@ public final class NodeCommand implements Callable<Integer> {
         var read = configuration.read();
         shell.warn(read.warnings());
         if (check) {
+            checkFormat(read.settings().directory());
             shell.out().print(read.rendered());
             return ExitCode.OK;
         }
@@ -140,6 +142,15 @@ public final class NodeCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed.getMessage(), failed);
+        }
+    }
+
+    /** Ends the command with exit code 5 if this release cannot use the data directory. */
+    static void checkFormat(Path directory) {
+        try {
+            DataFormat.check(directory);
+        } catch (IOException refused) {
+            throw new UncheckedIOException(refused.getMessage(), refused);
         }
     }
 

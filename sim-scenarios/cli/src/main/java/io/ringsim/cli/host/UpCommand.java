@@ -65,6 +65,9 @@ public final class UpCommand implements Callable<Integer> {
                     "ringsim up: --nodes must be between 1 and 100, and the port of each node must be at most 65535");
             return ExitCode.BAD_INPUT;
         }
+        if (directory != null) {
+            NodeCommand.checkFormat(directory);
+        }
         LoggerFactory.getLogger(UpCommand.class)
                 .debug("Starting {} nodes", nodes); // initializes logging before several threads use it
         try (var interrupt = Interrupt.watch();

@@ -1,5 +1,6 @@
 package io.ringsim.host.config;
 
+import io.ringsim.host.DataFormat;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.storage.disk.Disk;
@@ -26,9 +27,10 @@ public final class HostDirectory implements Closeable {
     /**
      * Locks the directory, and checks that it belongs to the ring.
      *
-     * @throws IOException if another process has locked it, it belongs to another ring, or it cannot be written
+     * @throws IOException if another process has locked it, it has another {@link DataFormat}, it belongs to another ring, or it cannot be written
      */
     public static HostDirectory take(Path directory, HostSettings.RingSettings ring) throws IOException {
+        DataFormat.claim(directory); // before the lock, which writes to the directory
         var disk = RealDisk.at(directory);
         var lock = disk.lock();
         try {

@@ -22,6 +22,7 @@ import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.host.DataFormat;
 import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.Profile;
@@ -174,6 +175,9 @@ public final class EmbeddedRing implements AutoCloseable {
      */
     public static EmbeddedRing start(RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords)
             throws IOException {
+        if (directory.isPresent()) {
+            DataFormat.claim(directory.get());
+        }
         var ring = new EmbeddedRing(layout, firstPort, directory, passwords);
         try {
             var starts = ring.nodes.stream().map(ring::awaitStart).toList();
