@@ -257,7 +257,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         this.settings = settings;
         this.watcher = watcher;
         this.operations = new OperationSlot(context);
-        var record = last.startedAt(Clock.of(context.getSystem()).instant());
+        var kept = subsystems.resumesJoinAfterRestart() ? last : last.withDone(List.of());
+        var record = kept.startedAt(Clock.of(context.getSystem()).instant());
         this.network = subsystems.network();
         this.generation = record.generation();
         this.store = store;

@@ -26,6 +26,14 @@ public interface Subsystems {
         return RequestListener.NONE;
     }
 
+    /**
+     * Returns whether a node that restarts during its join keeps the ranges that it has fetched, as Cassandra's resumable
+     * bootstrap does. It then lacks the writes to those ranges that it missed in the meantime.
+     */
+    default boolean resumesJoinAfterRestart() {
+        return true;
+    }
+
     /** Spawns the store. Called first, because the store holds the node's saved state. */
     ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self);
 

@@ -8,6 +8,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,9 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
         var chosen = keyspaces.stream()
                 .filter(any -> keyspace.isEmpty() || keyspace.get().equals(any.name()))
                 .toList();
+        if (keyspace.isPresent() && chosen.isEmpty()) {
+            return new Refusal("Keyspace " + keyspace.get() + " does not exist");
+        }
         return fromDatacenter.isPresent()
                 ? RangeMovement.rebuild(view, chosen, node, fromDatacenter.get(), choice)
                 : RangeMovement.rebuild(view, chosen, node, choice);

@@ -84,6 +84,11 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
         if (!choice.alive().test(node)) {
             return Refusal.down(node);
         }
+        for (var name : options.keyspaces()) {
+            if (keyspaces.stream().noneMatch(keyspace -> keyspace.name().equals(name))) {
+                return new Refusal("Keyspace " + name + " does not exist");
+            }
+        }
         var owned = keyspaces.stream()
                 .flatMap(keyspace -> keyspace.replication().rangesOf(view.ring(), node).stream())
                 .toList();

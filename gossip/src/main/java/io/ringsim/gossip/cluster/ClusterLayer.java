@@ -72,6 +72,19 @@ public final class ClusterLayer implements MembershipLayer {
         return index.endpoints();
     }
 
+    /** Returns those of the {@link #endpoints()} that are down, in no particular order. Thread-safe. */
+    public List<NodeId> down() {
+        return index.down();
+    }
+
+    /**
+     * Makes all hosts forget the pending ranges of a local node that has restarted and has not announced itself since.
+     * Has no effect on a member. The node can join again later. Thread-safe.
+     */
+    public void withdrawJoin(NodeId node) {
+        registry.tell(new HostRegistry.WithdrawJoin(node));
+    }
+
     @Override
     public Behavior<Membership.Command> member(NodeId node, Location location, int generation, String schema) {
         return Behaviors.transformMessages(

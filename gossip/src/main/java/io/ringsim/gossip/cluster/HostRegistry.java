@@ -34,6 +34,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                     Announce,
                     AnnounceRemoval,
                     Evict,
+                    WithdrawJoin,
                     Stopped,
                     Replicated,
                     InitialRead,
@@ -55,6 +56,9 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     /** Evicts a node that has lost its place in the ring to another node. */
     record Evict(NodeId node) implements Command {}
+
+    /** Evicts the joining state that a local node announced before its restart. */
+    record WithdrawJoin(NodeId node) implements Command {}
 
     /** The membership actor of a local node has stopped. */
     private record Stopped(NodeId node, ActorRef<HostedMember.Message> member) implements Command {}
@@ -131,6 +135,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                 .onMessage(Announce.class, this::onAnnounce)
                 .onMessage(AnnounceRemoval.class, this::onAnnounceRemoval)
                 .onMessage(Evict.class, this::onEvict)
+                .onMessage(WithdrawJoin.class, withdraw -> onWithdrawJoin(withdraw.node()))
                 .onMessage(Stopped.class, this::onStopped)
                 .onMessage(Replicated.class, replicated -> onReplicated(replicated.states()))
                 .onMessage(InitialRead.class, this::onInitialRead)
@@ -166,6 +171,14 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private Behavior<Command> onEvict(Evict lost) {
         if (!locals.containsKey(lost.node())) {
             evict(lost.node());
+        }
+        return this;
+    }
+
+    private Behavior<Command> onWithdrawJoin(NodeId node) {
+        if (entries.get(node) instanceof Present last
+                && last.endpoint().status().isBootstrapping()) {
+            evict(node);
         }
         return this;
     }

@@ -6,6 +6,7 @@ import io.ringsim.network.remote.Hosts;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,16 @@ final class NodeIndex implements Hosts {
     /** The node states in the latest snapshot. */
     private volatile MembershipTable latest = MembershipTable.EMPTY;
 
-    void update(MembershipTable table) {
+    private volatile BitSet latestDown = new BitSet();
+
+    /** Publishes a snapshot. The caller must not modify the bit set afterwards. */
+    void update(MembershipTable table, BitSet down) {
+        latestDown = down;
         latest = table;
+    }
+
+    List<NodeId> down() {
+        return latestDown.stream().mapToObj(this::node).toList();
     }
 
     List<Endpoint> endpoints() {

@@ -62,7 +62,7 @@ final class SnapshotBuilder {
         last = new MembershipSnapshot(table, changed, evicted, members, down);
         changed = new BitSet();
         evicted = new BitSet();
-        index.update(table);
+        index.update(table, down);
         return last;
     }
 

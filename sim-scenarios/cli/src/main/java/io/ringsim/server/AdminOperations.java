@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -77,6 +78,12 @@ final class AdminOperations {
         }
         switch (operationName) {
             case "leave" -> runAndStream(response, any -> true, () -> host.leave(force), this::stopIfCompleted);
+            case "cancel" -> {
+                var nodes = arguments.containsKey("node") ? List.of(node) : host.joiningNodes();
+                runAndStream(response, any -> false, () -> host.cancelJoins(nodes), outcome -> {});
+            }
+            case "resume" ->
+                runAndStream(response, moved -> moved.node().equals(node), () -> host.resumeJoin(node), outcome -> {});
             case "flush" -> maintain(response, node, RingHost.MaintenanceTask.FLUSH);
             case "compact" -> maintain(response, node, RingHost.MaintenanceTask.COMPACT);
             case "stop" -> {
@@ -94,7 +101,7 @@ final class AdminOperations {
         if (form.isEmpty()) {
             response.sendText(
                     404,
-                    "unknown operation " + operationName + "; use one of leave, flush, compact, stop, "
+                    "unknown operation " + operationName + "; use one of leave, cancel, resume, flush, compact, stop, "
                             + String.join(", ", RequestForms.names()));
             return;
         }
@@ -109,12 +116,16 @@ final class AdminOperations {
     }
 
     private Request read(RequestForm form, NodeId node, Map<String, String> arguments) {
-        var datacenters = host.state().endpoints().stream()
-                .map(endpoint -> endpoint.location().datacenter())
+        var live = host.ring(ring.partitioner());
+        var datacenters = live.lines().stream()
+                .map(line -> line.endpoint().location().datacenter())
                 .distinct()
                 .sorted()
                 .toList();
-        var keyspaces = ring.keyspaces().stream().map(Keyspace::name).toList();
+        // Without a live schema the host rejects the request anyway, and its reason is the more useful one.
+        var keyspaces = live.from().isEmpty()
+                ? List.of(arguments.getOrDefault("keyspace", ""))
+                : live.keyspaces().stream().map(Keyspace::name).toList();
         var known = new FormValues(ring.partitioner(), datacenters, keyspaces);
         var values = new TreeMap<String, String>();
         for (var field : form.fields()) {

@@ -118,13 +118,12 @@ final class AdminServer implements Closeable {
     }
 
     private String metrics() {
-        return PrometheusExporter.of(ring(), config.settings().ring().keyspaces(), requests);
+        return PrometheusExporter.of(ring(), requests);
     }
 
     private HttpPage ready() {
         var ring = ring();
-        var notReadyReason =
-                Readiness.notReadyReason(ring, config.settings().ring().keyspaces());
+        var notReadyReason = Readiness.notReadyReason(ring);
         var text =
                 new StringBuilder(notReadyReason.map(why -> "not ready: " + why).orElse("ready"));
         ring.host().nodes().stream()
@@ -135,10 +134,7 @@ final class AdminServer implements Closeable {
     }
 
     private LiveRing ring() {
-        var state = host.state();
-        var running = state.nodes().stream().filter(HostedNode::running).findFirst();
-        return new LiveRing(
-                config.settings().ring().partitioner(), state, running.flatMap(node -> host.state(node.node())));
+        return host.ring(config.settings().ring().partitioner());
     }
 
     /** Streams node events until the client disconnects. */

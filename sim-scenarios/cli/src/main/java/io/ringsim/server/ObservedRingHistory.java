@@ -4,6 +4,7 @@ import io.ringsim.host.LiveRing;
 import io.ringsim.node.Mode;
 import io.ringsim.report.LiveSnapshot;
 import io.ringsim.report.RunRecord;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
@@ -14,32 +15,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The history of the ring as one host observed it: nodes joining, leaving, going down and coming up, and the streams
- * and operations of the host's own nodes. After {@link #EVENTS_MAX} events, the history restarts from the current state
+ * and operations of the host's own nodes. After {@link #EVENTS_MAX} events, or when the replication that it shows changes, the history restarts from the current state
  * of the ring.
  */
 final class ObservedRingHistory {
     static final int EVENTS_MAX = 5_000;
 
     private final String title;
-    private final String replication;
+
     private final HostEventConverter converter = new HostEventConverter();
     private RunRecord record = new RunRecord();
     private Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
+    private String replication = "";
     private Duration startTime = Duration.ZERO;
     private Duration now = Duration.ZERO;
     private int events = EVENTS_MAX;
 
-    /**
-     * Creates an empty history.
-     *
-     * @param replication the replication of the first keyspace, such as {@code NetworkTopologyStrategy dc1:3}
-     */
-    ObservedRingHistory(String title, String replication) {
+    ObservedRingHistory(String title) {
         this.title = title;
-        this.replication = replication;
     }
 
     /** Records an event of a local node. */
@@ -59,13 +56,24 @@ final class ObservedRingHistory {
             return;
         }
         now = at;
-        if (events >= EVENTS_MAX) {
+        var live = ring.from().isPresent() ? replication(ring.keyspaces()) : replication;
+        if (events >= EVENTS_MAX || !live.equals(replication)) {
+            replication = live;
             restart(at, seen);
         }
         seen.forEach((id, node) -> compare(Optional.ofNullable(nodes.get(id)), node));
         nodes.values().stream().filter(known -> !seen.containsKey(known.node())).forEach(this::recordDeparture);
         nodes = seen;
         record.onStreams(at.minus(startTime), converter.streams());
+    }
+
+    /** Returns the replication options of the first keyspace, such as {@code dc1:3}. */
+    private static String replication(List<Keyspace> keyspaces) {
+        return keyspaces.stream()
+                .limit(1)
+                .flatMap(keyspace -> keyspace.replication().options().entrySet().stream())
+                .map(option -> option.getKey() + ":" + option.getValue())
+                .collect(Collectors.joining(" "));
     }
 
     private void recordDeparture(NodeRun gone) {

@@ -12,13 +12,11 @@ import io.ringsim.host.HostMetrics.Store;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.Readiness;
-import io.ringsim.ring.Keyspace;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -37,20 +35,20 @@ final class PrometheusExporter {
         this.hostMetrics = hostMetrics;
     }
 
-    static String of(LiveRing ring, List<Keyspace> keyspaces, RequestMetrics requests) {
+    static String of(LiveRing ring, RequestMetrics requests) {
         var metrics = new PrometheusExporter(ring.host().metrics());
-        metrics.addRing(ring, keyspaces);
+        metrics.addRing(ring);
         metrics.addStores();
         metrics.addStreams();
         requests.collect().forEach(metrics.all::metricSnapshot);
         return metrics.text();
     }
 
-    private void addRing(LiveRing ring, List<Keyspace> keyspaces) {
+    private void addRing(LiveRing ring) {
         gauge(
                 "ready",
                 "1 if this host is ready to serve clients, as reported by /ready",
-                Readiness.notReadyReason(ring, keyspaces).isEmpty() ? 1 : 0);
+                Readiness.notReadyReason(ring).isEmpty() ? 1 : 0);
         var nodes = ring.host().nodes();
         gauge(
                 "nodes_running",

@@ -4,13 +4,18 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
+import io.ringsim.host.HostedNode;
+import io.ringsim.host.LiveRing;
 import io.ringsim.host.RingHost;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.Maintenance;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,6 +33,11 @@ record RingHostFacade(ActorSystem<RingHost.Command> host) {
         return ask(host, RingHost.GetState::new, TIMEOUT).join();
     }
 
+    LiveRing ring(Partitioner partitioner) {
+        var state = state();
+        return new LiveRing(partitioner, state, LiveRing.source(state).flatMap(this::state));
+    }
+
     /** Returns the state of a local node, including its view of the ring, or empty if the node is not running. */
     Optional<Node.State> state(NodeId node) {
         return ask(host, (ActorRef<RingHost.Found> replyTo) -> new RingHost.FindNode(node, replyTo), TIMEOUT)
@@ -40,6 +50,39 @@ record RingHostFacade(ActorSystem<RingHost.Command> host) {
         return ask(
                 host,
                 (ActorRef<Operation.Outcome> replyTo) -> new RingHost.Operate(request, replyTo),
+                OPERATION_TIMEOUT);
+    }
+
+    /**
+     * Cancels the joins of nodes, the last node first, so that none of them gets its turn in between. Stops at the first
+     * outcome that is not {@code Completed}.
+     */
+    CompletableFuture<Operation.Outcome> cancelJoins(List<NodeId> nodes) {
+        if (nodes.isEmpty()) {
+            return CompletableFuture.completedFuture(new Operation.Refused("no node of this host is joining"));
+        }
+        var last = nodes.get(nodes.size() - 1);
+        return ask(
+                        host,
+                        (ActorRef<Operation.Outcome> replyTo) -> new RingHost.CancelJoin(last, replyTo),
+                        OPERATION_TIMEOUT)
+                .thenCompose(outcome -> outcome instanceof Operation.Completed && nodes.size() > 1
+                        ? cancelJoins(nodes.subList(0, nodes.size() - 1))
+                        : CompletableFuture.completedFuture(outcome));
+    }
+
+    /** Returns the running nodes that are not members yet, in the order in which they join. */
+    List<NodeId> joiningNodes() {
+        return state().nodes().stream()
+                .filter(node -> node.running() && (node.mode() == Mode.STARTING || node.mode() == Mode.JOINING))
+                .map(HostedNode::node)
+                .toList();
+    }
+
+    CompletableFuture<Operation.Outcome> resumeJoin(NodeId node) {
+        return ask(
+                host,
+                (ActorRef<Operation.Outcome> replyTo) -> new RingHost.ResumeJoin(node, replyTo),
                 OPERATION_TIMEOUT);
     }
 

@@ -5,14 +5,11 @@ import io.ringsim.host.LiveRing;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.report.LiveSnapshot;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The read-only web page that shows a host's ring. A thread records the host's events from startup, so a viewer sees
@@ -27,16 +24,7 @@ final class RingPage {
 
     RingPage(HostConfig config) {
         var ring = config.settings().ring();
-        this.history =
-                new ObservedRingHistory(ring.cluster() + ", seen by " + config.name(), replication(ring.keyspaces()));
-    }
-
-    private static String replication(List<Keyspace> keyspaces) {
-        return keyspaces.stream()
-                .limit(1)
-                .flatMap(keyspace -> keyspace.replication().options().entrySet().stream())
-                .map(option -> option.getKey() + ":" + option.getValue())
-                .collect(Collectors.joining(" "));
+        this.history = new ObservedRingHistory(ring.cluster() + ", seen by " + config.name());
     }
 
     /**

@@ -19,8 +19,8 @@ record Scraped(Map<String, String> types, Map<String, Double> values) {
 
     /** Reads what a simulated host would serve as {@code /metrics}. */
     static Scraped of(SimulatedHosts hosts, int number, RequestMetrics requests) {
-        var keyspaces = hosts.settings(number).ring().keyspaces();
-        return of(PrometheusExporter.of(hosts.ring(number).orElseThrow(), keyspaces, requests));
+
+        return of(PrometheusExporter.of(hosts.ring(number).orElseThrow(), requests));
     }
 
     private static Scraped of(String text) {

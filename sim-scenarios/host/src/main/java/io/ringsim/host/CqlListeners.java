@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.cql.server.CqlServer;
 import io.ringsim.cql.server.Interceptor;
@@ -17,10 +18,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /**
- * The CQL servers of a host's nodes. A node's server runs from the time the node becomes a member until the node
+ * The CQL servers of a host's nodes. A node's server runs from the time the node is a member and knows which peers are up, until the node
  * leaves, drains or stops.
  */
 final class CqlListeners {
@@ -32,7 +34,7 @@ final class CqlListeners {
     private final CqlClusterInfo facts;
     private final Interceptor interceptor;
     private final ActorRef<CqlListener.ListenerState> owner;
-    private final SortedMap<NodeId, ActorRef<CqlListener.Command>> listeners = new TreeMap<>();
+    private final SortedMap<NodeId, ActorRef<?>> listeners = new TreeMap<>();
     private final SortedMap<NodeId, CqlServer.BindStatus> results = new TreeMap<>();
     /** The ports that nodes have listened on. A node keeps its port across restarts. The CQL servers read this map. */
     private final SortedMap<NodeId, Integer> bound = new ConcurrentSkipListMap<>();
@@ -93,23 +95,35 @@ final class CqlListeners {
      * Starts or stops a node's server after the node changed its mode.
      *
      * @param isAwaited whether a caller waits for the node to serve
+     * @param delay wraps the behavior of a server that starts, to delay it
      */
-    void changed(NodeId node, Mode mode, Optional<ActorRef<Node.Command>> actor, boolean isAwaited) {
+    void changed(
+            NodeId node,
+            Mode mode,
+            Optional<ActorRef<Node.Command>> actor,
+            boolean isAwaited,
+            BiFunction<ActorRef<Node.Command>, Behavior<?>, Behavior<?>> delay) {
         if (mode == Mode.NORMAL && actor.isPresent()) {
-            listeners.computeIfAbsent(node, any -> open(node, actor.get(), isAwaited));
+            listeners.computeIfAbsent(
+                    node, any -> host.spawnAnonymous(delay.apply(actor.get(), listener(node, actor.get(), isAwaited))));
         } else if (mode == Mode.DRAINING || mode.hasLeft()) {
             stop(node);
         }
     }
 
-    private ActorRef<CqlListener.Command> open(NodeId node, ActorRef<Node.Command> actor, boolean isAwaited) {
+    /** Returns whether a node's server is waiting to make its first attempt to listen. */
+    boolean isStarting(NodeId node) {
+        return listeners.containsKey(node) && !results.containsKey(node);
+    }
+
+    private Behavior<CqlListener.Command> listener(NodeId node, ActorRef<Node.Command> actor, boolean isAwaited) {
         var address = new InetSocketAddress(ports.bindAddress(), portOf(node));
-        return host.spawnAnonymous(CqlListener.create(
+        return CqlListener.create(
                 node,
                 address,
                 new CqlListener.Start(bound.containsKey(node), isAwaited),
                 opened -> CqlServer.create(actor, address, facts, interceptor, ports.admission(), opened),
-                owner));
+                owner);
     }
 
     /** Records the result of a server's attempt to listen, unless the server was stopped in the meantime. */

@@ -9,7 +9,6 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.movement.Refusal;
@@ -37,19 +36,18 @@ final class HostLeave {
 
     private final ActorContext<Command> context;
     private final SortedMap<NodeId, ActorRef<Node.Command>> nodes;
-    private final List<Keyspace> keyspaces;
+
     private final boolean force;
     private final ActorRef<? super Operation.Outcome> replyTo;
 
     private HostLeave(
             ActorContext<Command> context,
             SortedMap<NodeId, ActorRef<Node.Command>> nodes,
-            List<Keyspace> keyspaces,
             boolean force,
             ActorRef<? super Operation.Outcome> replyTo) {
         this.context = context;
         this.nodes = nodes;
-        this.keyspaces = keyspaces;
+
         this.force = force;
         this.replyTo = replyTo;
     }
@@ -62,11 +60,10 @@ final class HostLeave {
      */
     static Behavior<Command> create(
             SortedMap<NodeId, ActorRef<Node.Command>> nodes,
-            List<Keyspace> keyspaces,
             boolean force,
             ActorRef<? super Operation.Outcome> replyTo) {
         return Behaviors.setup(context -> {
-            var leave = new HostLeave(context, nodes, keyspaces, force, replyTo);
+            var leave = new HostLeave(context, nodes, force, replyTo);
             var stateAdapter = context.messageAdapter(Node.State.class, StateReceived::new);
             nodes.forEach((node, actor) -> {
                 context.watchWith(actor, new NodeTerminated(node));
@@ -120,14 +117,14 @@ final class HostLeave {
         if (members.isEmpty()) {
             return Optional.of("all nodes of this host have already left");
         }
-        var view = states.stream()
+        var knowledge = states.stream()
                 .filter(state -> !state.mode().hasLeft())
                 .findFirst()
                 .orElseThrow()
-                .knowledge()
-                .view();
+                .knowledge();
+        var view = knowledge.view();
         for (var node : members) {
-            if (leave(node).movement(view, keyspaces, SourceChoice.relaxed(Proximity.BY_LOCATION))
+            if (leave(node).movement(view, knowledge.keyspaces(), SourceChoice.relaxed(Proximity.BY_LOCATION))
                     instanceof Refusal refusal) {
                 return Optional.of(refusal.reason());
             }

@@ -15,9 +15,10 @@ import org.apiguardian.api.API;
  * A snapshot of a host's metrics.
  *
  * @param stores the storage metrics of each running node
+ * @param down the nodes of the ring that the host sees as down, even if none of its own nodes takes part in the ring
  */
 @API(status = API.Status.INTERNAL)
-public record HostMetrics(SortedMap<NodeId, Store> stores, Streams streams) {
+public record HostMetrics(SortedMap<NodeId, Store> stores, Streams streams, List<NodeId> down) {
     /**
      * The metrics of one node's store. Counts and times are totals since the node started.
      *
@@ -76,10 +77,11 @@ public record HostMetrics(SortedMap<NodeId, Store> stores, Streams streams) {
 
     public HostMetrics {
         stores = Collections.unmodifiableSortedMap(new TreeMap<>(stores));
+        down = List.copyOf(down);
     }
 
     /** Returns the metrics of a host that has just started. */
     static HostMetrics none() {
-        return new HostMetrics(Collections.emptySortedMap(), new Streams(0, 0, 0, 0, 0));
+        return new HostMetrics(Collections.emptySortedMap(), new Streams(0, 0, 0, 0, 0), List.of());
     }
 }

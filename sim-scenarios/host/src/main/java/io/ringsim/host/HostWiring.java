@@ -7,7 +7,10 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.network.Network;
+import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
@@ -20,6 +23,7 @@ import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.streaming.Streamer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,6 +38,7 @@ final class HostWiring implements Subsystems {
     private final SortedMap<NodeId, ActorRef<LocalStore.Command>> stores = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, StorageEngine> engines = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Integer> generations = new ConcurrentSkipListMap<>();
+    private final SortedMap<NodeId, RingKnowledge> knowledge = new ConcurrentSkipListMap<>();
     private final Network network;
 
     HostWiring(HostSettings settings, HostParts parts, ClusterLayer layer, HostLinks links) {
@@ -52,6 +57,11 @@ final class HostWiring implements Subsystems {
     @Override
     public RequestListener requests() {
         return parts.watch();
+    }
+
+    @Override
+    public boolean resumesJoinAfterRestart() {
+        return false;
     }
 
     @Override
@@ -104,8 +114,23 @@ final class HostWiring implements Subsystems {
                         store,
                         peer -> isRemote(peer, self.location()),
                         watcher)
-                .withOwned(new OwnedRanges(self.node(), settings.ring(), layer::endpoints));
+                .withOwned(new OwnedRanges(
+                        self.node(),
+                        settings.ring().partitioner(),
+                        () -> agreedKeyspaces(self.node()),
+                        layer::endpoints));
         return node.spawn(Streamer.create(links.channels().map(setup::with).orElse(setup)), "streamer");
+    }
+
+    /** Records the latest state of a running node, for its streamer. */
+    void observe(Node.State state) {
+        knowledge.put(state.node(), state.knowledge());
+    }
+
+    private List<Keyspace> agreedKeyspaces(NodeId node) {
+        return Optional.ofNullable(knowledge.get(node))
+                .map(OwnedRanges::agreedKeyspaces)
+                .orElse(List.of());
     }
 
     private boolean isRemote(NodeId peer, Location here) {
@@ -134,7 +159,7 @@ final class HostWiring implements Subsystems {
     HostMetrics metrics(HostMetrics.Streams streams) {
         var metrics = new TreeMap<NodeId, HostMetrics.Store>();
         engines.forEach((node, engine) -> metrics.put(node, HostMetrics.Store.of(engine.metrics())));
-        return new HostMetrics(metrics, streams);
+        return new HostMetrics(metrics, streams, layer.down());
     }
 
     /** Disconnects a node, then cuts the power of its disk. In this order, peers see silence instead of disk errors. */
@@ -148,5 +173,6 @@ final class HostWiring implements Subsystems {
         network.detach(node);
         stores.remove(node);
         engines.remove(node);
+        knowledge.remove(node);
     }
 }

@@ -57,6 +57,16 @@ public record HostedNode(
         return problem.map(why -> node + ": " + why);
     }
 
+    /** Returns whether the node is running, and has neither left nor been drained. */
+    boolean takesPart() {
+        return running && !mode.hasLeft();
+    }
+
+    /** Returns whether the node has not become a member since it started. */
+    boolean isOutsideRing() {
+        return mode == Mode.STARTING || mode == Mode.JOINING;
+    }
+
     /** Returns a copy with an additional problem. An empty string adds nothing. */
     HostedNode and(String text) {
         return text.isEmpty()

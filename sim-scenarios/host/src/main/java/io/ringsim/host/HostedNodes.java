@@ -31,6 +31,11 @@ final class HostedNodes {
     /** The nodes that were added and have not stopped since. The caller's request bootstraps them, not {@link HostJoin}. */
     private final SortedSet<NodeId> added = new TreeSet<>();
 
+    /** The nodes that a {@link JoinCancellation} is restarting. */
+    private final SortedSet<NodeId> cancelling = new TreeSet<>();
+    /** The running nodes that do not join until they are resumed. */
+    private final SortedSet<NodeId> cancelled = new TreeSet<>();
+
     HostedNodes(Collection<NodeId> nodes) {
         nodes.forEach(node -> known.put(node, HostedNode.of(node)));
     }
@@ -51,9 +56,19 @@ final class HostedNodes {
         return List.copyOf(actors.keySet());
     }
 
-    /** Returns the actors of the running nodes. */
+    /** Returns the actors of the running nodes, except those whose join was cancelled. */
     SortedMap<NodeId, ActorRef<Node.Command>> actors() {
-        return new TreeMap<>(actors);
+        var all = new TreeMap<>(actors);
+        cancelled.forEach(all::remove);
+        return all;
+    }
+
+    /** Returns the nodes that are stopped, drained or have left. */
+    List<NodeId> outOfService() {
+        return all().stream()
+                .filter(node -> !node.takesPart())
+                .map(HostedNode::node)
+                .toList();
     }
 
     Optional<ActorRef<Node.Command>> actor(NodeId node) {
@@ -73,9 +88,18 @@ final class HostedNodes {
         known.put(node, HostedNode.of(node).running(true));
     }
 
+    /** Returns whether a node runs, and has not yet reported the state that it loaded from disk. */
+    boolean isLoading(NodeId node) {
+        var current = known.get(node);
+        return current != null && current.running() && current.generation() == 0;
+    }
+
     void recordLoaded(NodeId node, NodeRecord record) {
         boolean isNew = record.stage() == Stage.NEEDS_BOOTSTRAP || record.stage() == Stage.IN_PROGRESS;
-        if (isNew && !added.contains(node)) {
+        if (isNew && cancelling.contains(node)) {
+            cancelled.add(node);
+            problem(node, Optional.of("its join was cancelled; run ringsim admin resume, or restart the host"));
+        } else if (isNew && !added.contains(node)) {
             newNodes.add(node);
         }
         change(node, current -> current.withGeneration(record.generation()));
@@ -83,7 +107,7 @@ final class HostedNodes {
 
     /** Returns whether all running nodes have reported the state that they loaded from disk. */
     boolean allRecordsLoaded() {
-        return known.values().stream().allMatch(node -> !node.running() || node.generation() > 0);
+        return known.keySet().stream().noneMatch(this::isLoading);
     }
 
     /** Returns, in order, the running nodes that were not members when they started. Each start is returned once. */
@@ -95,6 +119,59 @@ final class HostedNodes {
             }
         });
         return all;
+    }
+
+    /** Starts to cancel the join of a node. Returns the reason if that is not possible. */
+    Optional<String> beginCancellation(NodeId node) {
+        if (!has(node)) {
+            return Optional.of(unavailableReason(node) + ". Cancel a join on the node's own host; if that host is down,"
+                    + " the others drop the join after a minute");
+        }
+        var refusal = notJoiningReason(node);
+        if (refusal.isEmpty()) {
+            cancelling.add(node);
+        }
+        return refusal;
+    }
+
+    boolean isCancelling(NodeId node) {
+        return cancelling.contains(node);
+    }
+
+    void endCancellation(NodeId node) {
+        cancelling.remove(node);
+    }
+
+    /** Makes a node whose join was cancelled a new node again. Returns the reason if that is not possible. */
+    Optional<String> resume(NodeId node) {
+        var refusal = notJoiningReason(node);
+        if (refusal.isPresent()) {
+            return refusal;
+        } else if (!endCancelled(node)) {
+            return Optional.of("the join of " + node + " is not cancelled");
+        }
+        newNodes.add(node);
+        return Optional.empty();
+    }
+
+    private boolean endCancelled(NodeId node) {
+        boolean wasCancelled = cancelled.remove(node);
+        if (wasCancelled) {
+            problem(node, Optional.empty());
+        }
+        return wasCancelled;
+    }
+
+    private Optional<String> notJoiningReason(NodeId node) {
+        var current = known.get(node);
+        if (cancelling.contains(node)) {
+            return Optional.of("the join of " + node + " is being cancelled");
+        } else if (current == null || !current.running()) {
+            return Optional.of(unavailableReason(node));
+        }
+        return current.isOutsideRing()
+                ? Optional.empty()
+                : Optional.of(node + " is " + current.mode() + ", and is not joining");
     }
 
     void problem(NodeId node, Optional<String> what) {
@@ -116,6 +193,7 @@ final class HostedNodes {
 
     void onEvent(Node.Event event) {
         if (event instanceof Node.ModeChanged changed) {
+            endCancelled(changed.node()); // an Operate command can make the node join, too
             change(changed.node(), current -> current.with(changed.mode()));
         } else if (event instanceof Node.OperationProgressed moved) {
             operations.put(moved.node(), moved.request());
@@ -139,6 +217,7 @@ final class HostedNodes {
             operations.remove(gone);
             newNodes.remove(gone);
             added.remove(gone);
+            endCancelled(gone);
             change(gone, current -> current.running(false));
         });
         return node;

@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import io.ringsim.node.Node;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.RingView;
@@ -18,7 +19,8 @@ import org.apiguardian.api.API;
 /**
  * A snapshot of the ring as one host sees it: the state of all nodes, and which of them are up.
  *
- * @param from the state of one of the host's nodes, which supplies the liveness; empty if none is running
+ * @param from the state of the host's {@link #source} node, which supplies the schema and the liveness; empty if there is
+ *     none
  */
 @API(status = API.Status.INTERNAL)
 public record LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.State> from) {
@@ -37,6 +39,22 @@ public record LiveRing(Partitioner partitioner, RingHost.State host, Optional<No
     /** A token and the node that owns it. */
     public record OwnedToken(Token token, Line line) {}
 
+    /**
+     * Returns the node whose state describes the ring: a member if the host has one, or else a node that is starting or
+     * joining. A node that has left or was drained receives no more updates, so it is never chosen.
+     */
+    public static Optional<NodeId> source(RingHost.State host) {
+        return host.nodes().stream()
+                .filter(HostedNode::takesPart)
+                .min(Comparator.comparing(HostedNode::isOutsideRing))
+                .map(HostedNode::node);
+    }
+
+    /** Returns the keyspaces of the live schema, or an empty list if no node of the host takes part in the ring. */
+    public List<Keyspace> keyspaces() {
+        return from.map(state -> state.knowledge().keyspaces()).orElse(List.of());
+    }
+
     /** Returns all members and joining nodes, sorted by datacenter and name. */
     public List<Line> lines() {
         var owns = ring().ownership();
@@ -45,7 +63,7 @@ public record LiveRing(Partitioner partitioner, RingHost.State host, Optional<No
             if (!endpoint.status().hasLeft()) {
                 lines.add(new Line(
                         endpoint,
-                        isUp(endpoint.node()),
+                        endpoint.status().isTakingPart() && isUp(endpoint.node()),
                         state(endpoint.status()),
                         owns.getOrDefault(endpoint.node(), 0.0)));
             }
@@ -88,14 +106,14 @@ public record LiveRing(Partitioner partitioner, RingHost.State host, Optional<No
         return from.map(state -> state.knowledge().view().ring()).orElseGet(() -> TokenRing.empty(partitioner));
     }
 
-    /** Returns whether a node is up. The host's own nodes are up while they are running. */
+    /** Returns whether a node is up. The host's own nodes are up while they run and have not left or drained. */
     boolean isUp(NodeId node) {
         var own = host.nodes().stream()
                 .filter(hosted -> hosted.node().equals(node))
                 .findFirst();
-        return own.map(HostedNode::running)
-                .orElseGet(() ->
-                        from.map(state -> state.knowledge().up().contains(node)).orElse(false));
+        return own.map(HostedNode::takesPart)
+                .or(() -> from.map(state -> state.knowledge().up().contains(node)))
+                .orElseGet(() -> !host.metrics().down().contains(node));
     }
 
     /** Returns whether a node is up and, as far as this host knows, can serve requests for the keyspace. */

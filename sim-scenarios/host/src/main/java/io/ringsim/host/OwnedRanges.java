@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
@@ -7,7 +8,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,27 +21,41 @@ import java.util.function.Supplier;
  * of the ring. A peer with a different view is rejected ({@code reject_out_of_token_range_requests}). Thread-safe.
  */
 final class OwnedRanges implements Predicate<KeyspaceRanges> {
-    /** The node's ranges by keyspace, cached for one list of endpoints. */
-    private record CachedRanges(List<Endpoint> of, SortedMap<String, List<TokenRange>> ranges) {}
+    /** The node's ranges by keyspace, cached for one list of endpoints and one list of keyspaces. */
+    private record CachedRanges(
+            List<Endpoint> of, List<Keyspace> keyspaces, SortedMap<String, List<TokenRange>> ranges) {}
 
     private final NodeId node;
     private final Partitioner partitioner;
-    private final List<Keyspace> keyspaces;
+    private final Supplier<List<Keyspace>> keyspaces;
     private final Supplier<List<Endpoint>> ring;
-    private volatile CachedRanges known = new CachedRanges(List.of(), Collections.emptySortedMap());
+    private volatile CachedRanges known = new CachedRanges(List.of(), List.of(), Collections.emptySortedMap());
 
-    OwnedRanges(NodeId node, HostSettings.RingSettings settings, Supplier<List<Endpoint>> ring) {
+    /**
+     * Creates the predicate.
+     *
+     * @param keyspaces returns the keyspaces whose replication is known; ranges of any other keyspace are accepted
+     */
+    OwnedRanges(
+            NodeId node, Partitioner partitioner, Supplier<List<Keyspace>> keyspaces, Supplier<List<Endpoint>> ring) {
         this.node = node;
-        this.partitioner = settings.partitioner();
-        this.keyspaces = settings.keyspaces();
+        this.partitioner = partitioner;
+        this.keyspaces = keyspaces;
         this.ring = ring;
+    }
+
+    /** Returns a node's keyspaces, or none while a live peer has another schema, which may be the newer one. */
+    static List<Keyspace> agreedKeyspaces(RingKnowledge knowledge) {
+        return knowledge.otherSchema().keySet().stream()
+                        .anyMatch(peer -> knowledge.up().contains(peer))
+                ? List.of()
+                : knowledge.keyspaces();
     }
 
     @Override
     public boolean test(KeyspaceRanges requested) {
         var own = ranges().get(requested.keyspace());
-        if (own == null) { // The keyspace was created or may have been altered through CQL, so its replicas are unknown
-            // here.
+        if (own == null) {
             return true;
         }
         return requested.ranges().stream()
@@ -51,21 +65,19 @@ final class OwnedRanges implements Predicate<KeyspaceRanges> {
 
     private SortedMap<String, List<TokenRange>> ranges() {
         var now = ring.get();
+        var live = keyspaces.get();
         var last = known;
-        if (!last.of().equals(now)) {
-            last = new CachedRanges(now, ranges(RingView.empty(partitioner).withAll(now), isAsConfigured(now)));
+        if (!last.of().equals(now) || !last.keyspaces().equals(live)) {
+            last = new CachedRanges(
+                    now, live, ranges(RingView.empty(partitioner).withAll(now), live));
             known = last;
         }
         return last.ranges();
     }
 
-    private static boolean isAsConfigured(List<Endpoint> nodes) {
-        return nodes.stream().noneMatch(node -> Schema.isChanged(node.schema()));
-    }
-
-    private SortedMap<String, List<TokenRange>> ranges(RingView view, boolean isAsConfigured) {
+    private SortedMap<String, List<TokenRange>> ranges(RingView view, List<Keyspace> live) {
         var all = new TreeMap<String, List<TokenRange>>();
-        for (var keyspace : isAsConfigured ? keyspaces : List.<Keyspace>of()) {
+        for (var keyspace : live) {
             var strategy = keyspace.replication();
             var own = new ArrayList<>(strategy.rangesOf(view.ring(), node));
             own.addAll(view.pendingRanges(strategy).rangesOf(node));

@@ -1,10 +1,10 @@
 package io.ringsim.host;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.node.Mode;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
 
 /**
  * Decides whether a host is ready for clients. A host is ready when all of its nodes serve requests, their CQL servers
- * are listening, and every range of every keyspace has a quorum of live replicas.
+ * are listening, and every range of every keyspace of the live schema has a quorum of live replicas.
  *
  * <p>Members that have sent no state since the host started count as down. A node of this host does not count while its
  * disk rejects writes, or while a table of the keyspace is quarantined.
@@ -22,7 +22,7 @@ public final class Readiness {
     private Readiness() {}
 
     /** Returns why the host is not ready, or empty if it is ready. */
-    public static Optional<String> notReadyReason(LiveRing ring, List<Keyspace> keyspaces) {
+    public static Optional<String> notReadyReason(LiveRing ring) {
         var host = ring.host();
         if (host.phase() != RingHost.Phase.RUNNING) {
             return Optional.of("this host is " + host.phase());
@@ -33,9 +33,18 @@ public final class Readiness {
             return Optional.of(node.node() + " is " + (node.running() ? node.mode() : "off")
                     + node.problem().map(why -> ": " + why).orElse(""));
         }
+        var drained = host.nodes().stream()
+                .filter(node -> node.mode() == Mode.DRAINED && ring.members().isMember(node.node()))
+                .findFirst();
+        if (drained.isPresent()) {
+            return Optional.of(drained.get().node() + " is DRAINED");
+        }
+        if (ring.from().isEmpty()) {
+            return Optional.of("all nodes of this host have left the ring or are drained");
+        }
         var closed =
                 host.nodes().stream().flatMap(node -> node.cqlProblem().map(why -> node.node() + ": " + why).stream());
-        var lacking = keyspaces.stream().flatMap(keyspace -> withoutQuorum(ring, keyspace).stream());
+        var lacking = ring.keyspaces().stream().flatMap(keyspace -> withoutQuorum(ring, keyspace).stream());
         return Stream.concat(closed, lacking).findFirst();
     }
 

@@ -7,13 +7,16 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.schema.Schema;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Polls the host, and logs when it becomes ready or not ready for clients, with the reason. Also logs when a problem of
- * a disk or a table starts and ends.
+ * a disk or a table starts and ends, and where the configured schema differs from the live one.
  */
 final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     sealed interface Command {}
@@ -34,6 +37,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     private final HostSettings settings;
     private Optional<String> lastLogged = Optional.of("");
     private StoreProblems problems = StoreProblems.NONE;
+    private List<String> drift = List.of();
 
     static Behavior<Command> create(ActorRef<RingHost.Command> host, HostSettings settings) {
         return Behaviors.setup(
@@ -71,12 +75,12 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         var now = StoreProblems.of(state.metrics().stores(), settings);
         now.since(problems).forEach(change -> getContext().getLog().warn("{}", change));
         problems = now;
-        var running = state.nodes().stream().filter(HostedNode::running).findFirst();
-        if (running.isEmpty()) {
+        var source = LiveRing.source(state);
+        if (source.isEmpty()) {
             return onNodeState(state, Optional.empty());
         }
         var found = getContext().messageAdapter(RingHost.Found.class, node -> new Found(state, node));
-        host.tell(new RingHost.FindNode(running.get().node(), found));
+        host.tell(new RingHost.FindNode(source.get(), found));
         return this;
     }
 
@@ -90,7 +94,8 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
 
     private Behavior<Command> onNodeState(RingHost.State state, Optional<Node.State> node) {
         var ring = settings.ring();
-        var reason = Readiness.notReadyReason(new LiveRing(ring.partitioner(), state, node), ring.keyspaces());
+        var reason = Readiness.notReadyReason(new LiveRing(ring.partitioner(), state, node));
+        node.filter(member -> member.mode() == Mode.NORMAL).ifPresent(member -> logDrift(member.schema()));
         if (state.phase() == RingHost.Phase.RUNNING && !reason.equals(lastLogged)) {
             lastLogged = reason;
             reason.ifPresentOrElse(
@@ -98,5 +103,17 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
                     () -> getContext().getLog().info("ready for clients"));
         }
         return this;
+    }
+
+    private void logDrift(Schema live) {
+        var now = SchemaDrift.between(settings.ring(), live);
+        now.stream()
+                .filter(difference -> !drift.contains(difference))
+                .forEach(difference -> getContext()
+                        .getLog()
+                        .warn(
+                                "{}. The live schema applies: change it with CQL, or update the configuration",
+                                difference));
+        drift = now;
     }
 }

@@ -138,6 +138,26 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
     public record RestartNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
+     * Cancels the bootstrap or replacement of a node, whether it is running, waiting for its turn, or being retried. The
+     * other nodes forget the node's pending ranges, and the node deletes the data that it has received. It stays
+     * outside the ring until {@link ResumeJoin}, or until it or its host restarts.
+     *
+     * @param node a running node of this host
+     * @param replyTo receives {@code Completed}, or {@code Refused} if the node is not joining
+     */
+    public record CancelJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+
+    /**
+     * Starts the join of a node again after {@link CancelJoin}. The node streams all of its ranges. If the attempt fails,
+     * the host retries it, as it does for any new node.
+     *
+     * @param node a node of this host
+     * @param replyTo receives the same reply as for {@link AwaitNode}, or {@code Refused} if the node's join is not
+     *     cancelled
+     */
+    public record ResumeJoin(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+
+    /**
      * Runs an operation on the node that the request names. An operation on a dead node, such as a removal, runs on the
      * first other member of this host.
      *
@@ -230,7 +250,7 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
 
     private record NodeEvent(Node.Event event) implements Command {}
 
-    private record RecordLoaded(Node.State state) implements Command {}
+    private record NodeStateChanged(Node.State state) implements Command {}
 
     private record JoinAttempted(HostJoin.JoinResult what) implements Command {}
 
@@ -238,6 +258,8 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
 
     private record LeaveEnded(Operation.Outcome outcome, ActorRef<? super Operation.Outcome> replyTo)
             implements Command {}
+
+    private record CancellationEnded(CancelJoin command, Operation.Outcome outcome) implements Command {}
 
     private record Flushed(NodeId node, ActorRef<Node.Command> actor, Maintenance.Result maintenanceResult)
             implements Command {}
@@ -314,14 +336,18 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
     private boolean isLeaving;
 
     /**
-     * Returns the behavior of a host. The actor fails at startup if it cannot bind the port for streamed files. It
+     * Returns the behavior of a host. The actor fails at startup if it cannot bind the port for streamed files, or if its data
+     * directory has a newer format version, or is not empty and has none. It
      * opens files when it starts, so spawn it on a dispatcher for blocking I/O.
      *
      * @param settings the nodes, their data directory and the ring's settings
      * @return the behavior to spawn
      */
     public static Behavior<Command> create(HostSettings settings) {
-        return create(settings, HostParts.of(HostDisks.in(settings.directory()), RequestListener.NONE));
+        return Behaviors.setup(context -> {
+            DataFormat.claim(settings.directory());
+            return create(settings, HostParts.of(HostDisks.in(settings.directory()), RequestListener.NONE));
+        });
     }
 
     static Behavior<Command> create(HostSettings settings, HostParts parts) {
@@ -380,7 +406,7 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(Ready.INSTANCE, this::onReady)
-                .onMessage(RecordLoaded.class, loaded -> onRecordLoaded(loaded.state()))
+                .onMessage(NodeStateChanged.class, changed -> onNodeState(changed.state()))
                 .onMessage(JoinAttempted.class, attempt -> onJoinAttempted(attempt.what()))
                 .onMessage(ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
                 .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
@@ -391,6 +417,9 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
                 .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), this::flushAndStop))
                 .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), this::crash))
                 .onMessage(RestartNode.class, this::onRestartNode)
+                .onMessage(CancelJoin.class, this::onCancelJoin)
+                .onMessage(CancellationEnded.class, this::onCancellationEnded)
+                .onMessage(ResumeJoin.class, this::onResumeJoin)
                 .onMessage(Operate.class, this::onOperate)
                 .onMessage(ForceRemoval.class, this::onForceRemoval)
                 .onMessage(Leave.class, this::onLeave)
@@ -420,12 +449,16 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
         getContext().watch(actor);
         nodes.started(node, actor);
         flushFailures.remove(node);
-        actor.tell(new Node.GetState(getContext().messageAdapter(Node.State.class, RecordLoaded::new)));
+        actor.tell(new Node.Watch(getContext().messageAdapter(Node.State.class, NodeStateChanged::new)));
     }
 
-    private Behavior<Command> onRecordLoaded(Node.State state) {
-        nodes.recordLoaded(state.node(), state.record());
-        joinOnceAllLoaded();
+    private Behavior<Command> onNodeState(Node.State state) {
+        wiring.observe(state);
+        if (nodes.isLoading(state.node())) {
+            nodes.recordLoaded(state.node(), state.record());
+            joinOnceAllLoaded();
+            replyToStartWaiters();
+        }
         return this;
     }
 
@@ -461,7 +494,11 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
             var node = changed.node();
             boolean isAwaited =
                     awaitingStart.stream().anyMatch(waiter -> waiter.node().equals(node));
-            listeners.ifPresent(all -> all.changed(node, changed.mode(), nodes.actor(node), isAwaited));
+            listeners.ifPresent(
+                    all -> all.changed(node, changed.mode(), nodes.actor(node), isAwaited, this::afterPeers));
+            if (listeners.filter(all -> all.isStarting(node)).isPresent()) {
+                nodes.closed(node, Optional.of("its CQL port opens when it knows which peers are up"));
+            }
             replyToStartWaiters();
         }
         if (event instanceof Node.Streamed streamed) {
@@ -469,6 +506,11 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
         }
         watchers.forEach(watcher -> watcher.tell(event));
         return this;
+    }
+
+    private Behavior<?> afterPeers(ActorRef<Node.Command> node, Behavior<?> listener) {
+        return PeerWait.create(
+                node, nodes.outOfService(), settings.tuning().operations().ringDelay(), listener);
     }
 
     private Behavior<Command> onGetState(GetState command) {
@@ -557,6 +599,40 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
         return awaitStart(node, command.replyTo());
     }
 
+    private Behavior<Command> onCancelJoin(CancelJoin command) {
+        var refusal =
+                phase == Phase.RUNNING ? nodes.beginCancellation(command.node()) : Optional.of("this host is " + phase);
+        if (refusal.isPresent()) {
+            return refuse(command.replyTo(), refusal.get());
+        }
+        var self = getContext().getSelf();
+        var delay = settings.tuning().operations().ringDelay();
+        getContext()
+                .spawnAnonymous(JoinCancellation.create(new JoinCancellation.Setup(
+                        command.node(),
+                        self,
+                        layer,
+                        wiring,
+                        delay,
+                        outcome -> self.tell(new CancellationEnded(command, outcome)))));
+        return this;
+    }
+
+    private Behavior<Command> onCancellationEnded(CancellationEnded ended) {
+        nodes.endCancellation(ended.command().node());
+        ended.command().replyTo().tell(ended.outcome());
+        return this;
+    }
+
+    private Behavior<Command> onResumeJoin(ResumeJoin command) {
+        var refusal = phase == Phase.RUNNING ? nodes.resume(command.node()) : Optional.of("this host is " + phase);
+        if (refusal.isPresent()) {
+            return refuse(command.replyTo(), refusal.get());
+        }
+        joinOnceAllLoaded();
+        return awaitStart(command.node(), command.replyTo());
+    }
+
     private Behavior<Command> refuse(ActorRef<? super Operation.Outcome> replyTo, String reason) {
         replyTo.tell(new Operation.Refused(reason));
         return this;
@@ -564,6 +640,9 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
 
     private Behavior<Command> onOperate(Operate command) {
         var request = command.request();
+        if (nodes.isCancelling(request.node())) {
+            return refuse(command.replyTo(), "the join of " + request.node() + " is being cancelled");
+        }
         var executor = nodes.executorOf(request);
         if (executor.isEmpty()) {
             return refuse(
@@ -601,7 +680,7 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
         isLeaving = true;
         var ended = getContext()
                 .messageAdapter(Operation.Outcome.class, outcome -> new LeaveEnded(outcome, command.replyTo()));
-        var leave = HostLeave.create(nodes.actors(), settings.ring().keyspaces(), command.force(), ended);
+        var leave = HostLeave.create(nodes.actors(), command.force(), ended);
         getContext().watch(getContext().spawnAnonymous(leave));
         return this;
     }

@@ -35,6 +35,8 @@ class HostLeaveTest {
     private final TestProbe<Node.Command> b = kit.createTestProbe();
     private final TestProbe<Operation.Outcome> operator = kit.createTestProbe();
 
+    private List<Keyspace> keyspaces = List.of();
+
     @AfterEach
     void end() {
         kit.shutdownTestKit();
@@ -43,15 +45,15 @@ class HostLeaveTest {
     private ActorRef<HostLeave.Command> leave(int replicas, boolean force) {
         var options = new TreeMap<String, String>();
         options.put("replication_factor", Integer.toString(replicas));
-        var keyspaces = List.of(new Keyspace("shop", ReplicationStrategy.of("SimpleStrategy", options)));
+        keyspaces = List.of(new Keyspace("shop", ReplicationStrategy.of("SimpleStrategy", options)));
         var nodes = new TreeMap<NodeId, ActorRef<Node.Command>>();
         nodes.put(A, a.ref());
         nodes.put(B, b.ref());
-        return kit.spawn(HostLeave.create(nodes, keyspaces, force, operator.ref()));
+        return kit.spawn(HostLeave.create(nodes, force, operator.ref()));
     }
 
     /** The ring is a, b, and others on other hosts. */
-    private static void is(TestProbe<Node.Command> probe, NodeId node, Mode mode, int others) {
+    private void is(TestProbe<Node.Command> probe, NodeId node, Mode mode, int others) {
         var members = new ArrayList<TokenRing.Member>();
         for (int i = 0; i < others + 2; i++) {
             var name = i == 0 ? A : i == 1 ? B : new NodeId("other-" + i);
@@ -64,7 +66,7 @@ class HostLeaveTest {
                 .tell(new Node.State(
                         node,
                         mode,
-                        RingKnowledge.alone(view),
+                        RingKnowledge.alone(view).withKeyspaces(keyspaces),
                         NodeRecord.NEW,
                         Schema.configured("", List.of(), List.of())));
     }

@@ -2,7 +2,7 @@ package io.ringsim.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.host.HostSettings.RingSettings;
+import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
@@ -10,10 +10,11 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.schema.Schema;
+import io.ringsim.spi.Membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.Test;
 class OwnedRangesTest {
     private final List<Endpoint> ring = new ArrayList<>(
             List.of(is("a", 0, Status.NORMAL), is("b", 1_000, Status.NORMAL), is("c", 2_000, Status.NORMAL)));
+
+    private RingKnowledge knowledge =
+            RingKnowledge.alone(RingView.empty(Partitioner.MURMUR3)).withKeyspaces(replicated(1));
 
     private static Token token(long token) {
         return Partitioner.MURMUR3.parse(Long.toString(token));
@@ -37,12 +41,18 @@ class OwnedRangesTest {
         return new KeyspaceRanges("shop", List.of(new TokenRange(token(left), token(right))));
     }
 
-    private OwnedRanges of(String node) {
+    private static List<Keyspace> replicated(int replicas) {
         var options = new TreeMap<String, String>();
-        options.put("replication_factor", "1");
-        var keyspaces = List.of(new Keyspace("shop", ReplicationStrategy.of("SimpleStrategy", options)));
-        var settings = new RingSettings("Test Cluster", Partitioner.MURMUR3, keyspaces, List.of());
-        return new OwnedRanges(new NodeId(node), settings, () -> List.copyOf(ring));
+        options.put("replication_factor", Integer.toString(replicas));
+        return List.of(new Keyspace("shop", ReplicationStrategy.of("SimpleStrategy", options)));
+    }
+
+    private OwnedRanges of(String node) {
+        return new OwnedRanges(
+                new NodeId(node),
+                Partitioner.MURMUR3,
+                () -> OwnedRanges.agreedKeyspaces(knowledge),
+                () -> List.copyOf(ring));
     }
 
     @Test
@@ -51,28 +61,28 @@ class OwnedRangesTest {
     }
 
     @Test
-    void rangesOfAKeyspaceThatClientsMadeAreAccepted() {
+    void rangesOfAKeyspaceThatTheNodeDoesNotKnowYetAreAccepted() {
         assertThat(of("b")).accepts(new KeyspaceRanges("other", List.of(new TokenRange(token(0), token(1_000)))));
     }
 
     @Test
-    void rangesAreAcceptedWhenTheReplicationMayHaveBeenAltered() {
+    void anAlteredReplicationChangesTheOwnedRanges() {
         var owner = of("b");
-        assertThat(owner).rejects(shop(1_000, 2_000));
+        assertThat(owner).rejects(shop(-1, 0));
 
-        var version = Schema.uuid("altered").toString();
-        ring.set(
-                1,
-                new Endpoint(
-                        new NodeId("b"),
-                        new Location("dc1", "r1"),
-                        1,
-                        2,
-                        Status.NORMAL,
-                        List.of(token(1_000)),
-                        List.of(),
-                        version,
-                        0));
+        knowledge = knowledge.withKeyspaces(replicated(2));
+
+        assertThat(owner).accepts(shop(-1, 0)).rejects(shop(1_000, 2_000));
+    }
+
+    @Test
+    void rangesAreAcceptedWhileALivePeerHasAnotherSchema() {
+        var owner = of("b");
+        var changed = is("c", 2_000, Status.NORMAL).withSchema(2, "altered");
+
+        knowledge = knowledge.after(new Membership.EndpointsChanged(List.of(changed)), "");
+        assertThat(owner).rejects(shop(1_000, 2_000));
+        knowledge = knowledge.withUp(List.of(changed.node()));
 
         assertThat(owner).accepts(shop(1_000, 2_000));
     }

@@ -28,22 +28,51 @@ class ReadinessTest {
 
     @Test
     void aHostIsReadyWhenAQuorumOfTheMembersIsUp() {
-        assertThat(Readiness.notReadyReason(ring(5, List.of("n2", "n3", "n4", "n5")), SHOP))
+        assertThat(Readiness.notReadyReason(ring(5, List.of("n2", "n3", "n4", "n5"))))
                 .isEmpty();
-        assertThat(Readiness.notReadyReason(ring(3, List.of("n2")), SHOP)).isEmpty();
+        assertThat(Readiness.notReadyReason(ring(3, List.of("n2")))).isEmpty();
     }
 
     @Test
     void aHostThatIsAloneAfterARestartNamesTheMissingNodes() {
         var alone = ring(3, List.of());
 
-        assertThat(Readiness.notReadyReason(alone, SHOP).orElseThrow()).contains("shop", "n2", "n3");
+        assertThat(Readiness.notReadyReason(alone).orElseThrow()).contains("shop", "n2", "n3");
         assertThat(alone.lines()).extracting(LiveRing.Line::code).containsExactly("UN", "DN", "DN");
     }
 
     @Test
     void theOnlyNodeOfANewRingIsReady() {
-        assertThat(Readiness.notReadyReason(ring(1, List.of()), SHOP)).isEmpty();
+        assertThat(Readiness.notReadyReason(ring(1, List.of()))).isEmpty();
+    }
+
+    @Test
+    void theRingIsDescribedByAMemberAndNeverByANodeThatLeft() {
+        assertThat(LiveRing.source(host(Mode.DECOMMISSIONED, Mode.JOINING, Mode.LEAVING)))
+                .contains(new NodeId("n3"));
+        assertThat(LiveRing.source(host(Mode.DRAINED, Mode.JOINING))).contains(new NodeId("n2"));
+        assertThat(LiveRing.source(host(Mode.DRAINED, Mode.DECOMMISSIONED))).isEmpty();
+    }
+
+    @Test
+    void aDrainedMemberIsDownAndItsHostIsNotReady() {
+        var ring = new LiveRing(
+                Partitioner.MURMUR3,
+                host(Mode.NORMAL, Mode.DRAINED),
+                ring(3, List.of("n3")).from());
+
+        assertThat(Readiness.notReadyReason(ring)).contains("n2 is DRAINED");
+        assertThat(ring.lines()).extracting(LiveRing.Line::code).containsExactly("UN", "DN", "UN");
+    }
+
+    private static RingHost.State host(Mode... modes) {
+        var nodes = new ArrayList<HostedNode>();
+        for (var mode : modes) {
+            nodes.add(HostedNode.of(new NodeId("n" + (nodes.size() + 1)))
+                    .running(true)
+                    .with(mode));
+        }
+        return new RingHost.State(RingHost.Phase.RUNNING, nodes, List.of(), List.of(), HostMetrics.none());
     }
 
     /** Returns the view of n1, which has received no state from a peer since it started. */
@@ -56,12 +85,11 @@ class ReadinessTest {
                     List.<Token>of(Partitioner.MURMUR3.parse(i + "000"))));
         }
         var view = RingView.of(TokenRing.of(Partitioner.MURMUR3, members));
-        var knowledge =
-                RingKnowledge.alone(view).withUp(up.stream().map(NodeId::new).toList());
+        var knowledge = RingKnowledge.alone(view)
+                .withKeyspaces(SHOP)
+                .withUp(up.stream().map(NodeId::new).toList());
         var n1 = new NodeId("n1");
-        var hosted = HostedNode.of(n1).running(true).with(Mode.NORMAL);
-        var host =
-                new RingHost.State(RingHost.Phase.RUNNING, List.of(hosted), List.of(), List.of(), HostMetrics.none());
+        var host = host(Mode.NORMAL);
         return new LiveRing(
                 Partitioner.MURMUR3,
                 host,

@@ -29,15 +29,23 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.movement.Transfer;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.storage.NodeRecordFile;
+import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.engine.EngineSettings;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,8 +61,9 @@ class RingHostTest {
     private static final Operation.Outcome COMPLETED = new Operation.Completed(List.of());
 
     private final Simulation simulation = Simulation.seeded(1);
-    private final ActorSystem<RingHost.Command> host = simulation.start(
-            "host", HostParts.of(HostDisks.inMemory(), RequestListener.NONE).host(settings()));
+    private final HostDisks disks = HostDisks.inMemory();
+    private final ActorSystem<RingHost.Command> host =
+            simulation.start("host", HostParts.of(disks, RequestListener.NONE).host(settings()));
 
     private static HostSettings settings() {
         var replication = ReplicationStrategy.of("SimpleStrategy", new TreeMap<>(Map.of("replication_factor", "1")));
@@ -129,6 +138,62 @@ class RingHostTest {
         assertThat(simulation.await(bootstrap, TIMEOUT)).isEqualTo(new Operation.Failed("h-2 stopped", List.of()));
         assertThat(restart(SECOND)).isEqualTo(COMPLETED);
         assertThat(state().nodes()).hasSize(2).allMatch(HostedNode::isSettled);
+    }
+
+    @Test
+    void aCancelledJoinIsWithdrawnAndStaysCancelledUntilItIsResumed() throws IOException {
+        var names =
+                IntStream.range(0, 20).mapToObj(number -> "customer " + number).toList();
+        var bootstrap = add(SECOND);
+        simulation.runFor(Duration.ofSeconds(5));
+        names.forEach(this::write);
+        assertThat(sstablesOf(SECOND)).isNotEmpty();
+
+        assertThat(run(replyTo -> new RingHost.CancelJoin(SECOND, replyTo))).isEqualTo(COMPLETED);
+        assertThat(simulation.await(bootstrap, TIMEOUT)).isInstanceOf(Operation.Failed.class);
+        assertThat(state().endpoints()).extracting(Endpoint::node).containsExactly(FIRST);
+        assertThat(sstablesOf(SECOND)).isEmpty();
+        simulation.runFor(Duration.ofMinutes(5));
+        assertThat(run(replyTo -> new RingHost.AwaitNode(SECOND, replyTo)).reason())
+                .contains("its join was cancelled");
+
+        assertThat(run(replyTo -> new RingHost.ResumeJoin(SECOND, replyTo))).isEqualTo(COMPLETED);
+        assertThat(state().nodes())
+                .allMatch(node -> node.isSettled() && node.problem().isEmpty());
+        assertThat(sstablesOf(SECOND)).isNotEmpty();
+        assertThat(names).allMatch(this::has);
+    }
+
+    @Test
+    void aRestartResumesACancelledJoin() {
+        var unused = add(SECOND);
+        simulation.runFor(Duration.ofSeconds(5));
+        assertThat(run(replyTo -> new RingHost.ResumeJoin(SECOND, replyTo)).reason())
+                .isEqualTo("the join of h-2 is not cancelled");
+        run(replyTo -> new RingHost.CancelJoin(SECOND, replyTo));
+
+        crash(SECOND);
+
+        assertThat(restart(SECOND)).isEqualTo(COMPLETED);
+        assertThat(run(replyTo -> new RingHost.CancelJoin(SECOND, replyTo)))
+                .isEqualTo(new Operation.Refused("h-2 is NORMAL, and is not joining"));
+    }
+
+    @Test
+    void aNodeThatRestartsDuringItsJoinFetchesAllRangesAgain() throws IOException {
+        var unused = add(SECOND);
+        simulation.runFor(Duration.ofSeconds(5));
+        run(replyTo -> new RingHost.StopNode(SECOND, replyTo));
+        var file = new NodeRecordFile(disks.of(SECOND).disk(), Partitioner.MURMUR3);
+        var tokens = file.read().tokens();
+        file.write(file.read()
+                .withDone(List.of(new Transfer("shop", new TokenRange(tokens.get(0), tokens.get(1)), FIRST, SECOND))));
+
+        CompletionStage<Operation.Outcome> joined = ask(host, replyTo -> new RingHost.RestartNode(SECOND, replyTo));
+        simulation.runFor(Duration.ofSeconds(5));
+
+        assertThat(file.read().done()).isEmpty();
+        assertThat(simulation.await(joined, TIMEOUT)).isEqualTo(COMPLETED);
     }
 
     @Test
@@ -215,5 +280,23 @@ class RingHostTest {
                         .partition()
                         .rowCount()
                 > 0;
+    }
+
+    /** Flushes a node, and returns its SSTables of the keyspace {@code shop}. */
+    private List<String> sstablesOf(NodeId node) throws IOException {
+        CompletionStage<Maintenance.Result> flushed =
+                ask(host, replyTo -> new RingHost.Maintain(node, RingHost.MaintenanceTask.FLUSH, replyTo));
+        simulation.await(flushed, TIMEOUT);
+        return files(disks.of(node).disk(), "").stream()
+                .filter(file -> file.contains("shop") && file.endsWith("Data.db"))
+                .toList();
+    }
+
+    private static List<String> files(Disk disk, String directory) throws IOException {
+        var all = new ArrayList<String>();
+        for (var name : disk.list(directory.replaceFirst("/$", ""))) {
+            all.addAll(name.endsWith("/") ? files(disk, directory + name) : List.of(directory + name));
+        }
+        return all;
     }
 }

@@ -249,8 +249,8 @@ public final class SimulatedHosts implements AutoCloseable {
     public Optional<LiveRing> ring(int number) {
         var settings = host(number).config.settings();
         return state(number).map(state -> {
-            var first = node(number, settings.nodes().firstKey());
-            var seen = first.flatMap(node -> ask(number, node, Node.GetState::new));
+            var source = LiveRing.source(state).flatMap(node -> node(number, node));
+            var seen = source.flatMap(node -> ask(number, node, Node.GetState::new));
             return new LiveRing(settings.ring().partitioner(), state, seen);
         });
     }

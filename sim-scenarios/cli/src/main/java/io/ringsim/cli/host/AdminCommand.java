@@ -37,6 +37,8 @@ import picocli.CommandLine.Spec;
                     + " then the process exits. Progress is printed to standard error, and the outcome as JSON to"
                     + " standard output. The exit code is 1 if the operation failed or was rejected.",
             "",
+            "cancel stops the bootstrap or replacement of --node, or of all joining nodes of the host. resume starts the join of --node again.",
+            "",
             "Examples:",
             "  ringsim admin decommission --live 127.0.0.1:7180 --node host1-1 --token-file token",
             "  ringsim admin move --token 42 --live 127.0.0.1:7180 --node host1-1 --token-file token",
@@ -45,8 +47,8 @@ import picocli.CommandLine.Spec;
             "  ringsim admin drain --live 127.0.0.1:7180 --token-file token"
         })
 public final class AdminCommand implements Callable<Integer> {
-    private static final List<String> STORAGE_OPERATIONS = List.of("flush", "compact");
-    private static final List<String> HOST_OPERATIONS = List.of("leave", "drain", "stop");
+    private static final List<String> NODE_OPERATIONS = List.of("flush", "compact", "resume");
+    private static final List<String> HOST_OPERATIONS = List.of("leave", "drain", "stop", "cancel");
     private static final String FORCE = "force";
     private static final int FIRST_ERROR_STATUS = 400;
 
@@ -131,11 +133,11 @@ public final class AdminCommand implements Callable<Integer> {
 
     private String query() {
         var form = RequestForms.named(operation);
-        if (form.isEmpty() && !STORAGE_OPERATIONS.contains(operation) && !HOST_OPERATIONS.contains(operation)) {
+        if (form.isEmpty() && !NODE_OPERATIONS.contains(operation) && !HOST_OPERATIONS.contains(operation)) {
             throw BadInput.in(
                     "OPERATION",
                     "unknown operation " + operation,
-                    "use one of " + STORAGE_OPERATIONS + ", " + RequestForms.names() + " or " + HOST_OPERATIONS);
+                    "use one of " + NODE_OPERATIONS + ", " + RequestForms.names() + " or " + HOST_OPERATIONS);
         }
         var subject = dead.isEmpty() ? node : dead;
         boolean isHostWide = HOST_OPERATIONS.contains(operation) || (operation.equals("remove") && force);
@@ -147,6 +149,7 @@ public final class AdminCommand implements Callable<Integer> {
                             "specify the dead node to " + operation + ", for example host2-1")
                     : BadInput.in("--node", "no node was given", "specify the node to " + operation);
         }
+        rejectUnusedOptions(form.map(RequestForm::fields).orElse(List.of()), subject);
         var query = new StringBuilder("?" + FORCE + "=" + force);
         if (!subject.isEmpty()) {
             query.append("&node=").append(HostAdminClient.encoded(subject));
@@ -160,6 +163,23 @@ public final class AdminCommand implements Callable<Integer> {
             }
         }
         return query.toString();
+    }
+
+    /** An option that is ignored would widen the operation: to all keyspaces, or to the whole host. */
+    private void rejectUnusedOptions(List<RequestForm.Field> own, String subject) {
+        if (!subject.isEmpty() && (operation.equals("leave") || operation.equals("stop"))) {
+            throw BadInput.in(
+                    "--node", operation + " applies to the whole host", "omit the node, or use decommission or drain");
+        }
+        for (var form : RequestForms.ALL) {
+            for (var field : form.fields()) {
+                boolean isOwn = field.name().equals(FORCE)
+                        || own.stream().anyMatch(known -> known.name().equals(field.name()));
+                if (!isOwn && spec.commandLine().getParseResult().hasMatchedOption(field.option())) {
+                    throw BadInput.in(field.option(), operation + " does not have this option", "omit it");
+                }
+            }
+        }
     }
 
     private String token() {

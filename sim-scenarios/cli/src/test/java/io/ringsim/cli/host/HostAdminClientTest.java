@@ -2,8 +2,16 @@ package io.ringsim.cli.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.AskPattern;
 import io.ringsim.cli.CommandResult;
+import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.node.Node;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.schema.KeyspaceDefinition;
+import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.server.HostProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,10 +27,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -212,6 +222,55 @@ class HostAdminClientTest {
         assertThat(unknown.exitCode()).isEqualTo(1);
         assertThat(unknown.err()).contains("this host has no node h9-9; it has [h1-1, h1-2]");
         assertThat(admin("token", "explode").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    @Order(2)
+    void operationsKnowTheKeyspacesOfTheLiveSchema() {
+        assertThat(admin("token", "repair", "--node", "h1-1", "--keyspace", "app")
+                        .err())
+                .contains("not a known keyspace");
+        var found = HostAdminClientTest.<RingHost.Command, RingHost.Found>ask(
+                process.host(), replyTo -> new RingHost.FindNode(new NodeId("h1-1"), replyTo));
+        var node = found.node().orElseThrow();
+        var schema = HostAdminClientTest.<Node.Command, Node.State>ask(node, Node.GetState::new)
+                .schema();
+        var shop = schema.keyspace("shop").orElseThrow();
+        var app = new KeyspaceDefinition(new Keyspace("app", shop.keyspace().replication()), true, shop.replication());
+
+        SchemaOutcome created = ask(node, replyTo -> new Node.ChangeSchema(schema, schema.with(app), replyTo));
+
+        assertThat(created).isInstanceOf(SchemaOutcome.Changed.class);
+        var repair = admin("token", "repair", "--node", "h1-1", "--keyspace", "app");
+        assertThat(repair.exitCode()).as(repair.err()).isZero();
+    }
+
+    private static <C, R> R ask(ActorRef<C> actor, Function<ActorRef<R>, C> message) {
+        return AskPattern.<C, R>ask(
+                        actor,
+                        message::apply,
+                        Duration.ofMinutes(1),
+                        process.system().scheduler())
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
+    @Order(2)
+    void anOptionThatTheOperationWouldIgnoreIsRejected() {
+        var cleanup = admin("token", "cleanup", "--node", "h1-1", "--keyspace", "shop");
+
+        assertThat(cleanup.exitCode()).isEqualTo(2);
+        assertThat(cleanup.err()).contains("--keyspace", "cleanup does not have this option");
+        assertThat(admin("token", "stop", "--node", "h1-1").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    @Order(2)
+    void onlyAJoinIsCancelledOrResumed() {
+        assertThat(admin("token", "cancel").err()).contains("cancel refused: no node of this host is joining");
+        assertThat(admin("token", "cancel", "--node", "h1-1").err()).contains("h1-1 is NORMAL, and is not joining");
+        assertThat(admin("token", "resume", "--node", "h1-1").exitCode()).isEqualTo(1);
     }
 
     @Test

@@ -236,9 +236,7 @@ final class Host {
         var live = machines.ring(number);
         live.ifPresent(
                 ring -> ring.host().metrics().stores().forEach((node, store) -> loads.put(node, store.usedBytes())));
-        return live.map(ring -> Readiness.notReadyReason(
-                        ring, machines.settings(number).ring().keyspaces()))
-                .orElse(Optional.of("it does not respond"));
+        return live.map(Readiness::notReadyReason).orElse(Optional.of("it does not respond"));
     }
 
     /** Returns the bytes on a node's disk at the last readiness probe; 0 if there was none. */

@@ -1,0 +1,146 @@
+package io.ringsim.host;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.BehaviorBuilder;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.gossip.cluster.ClusterLayer;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.NodeRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Cancels the join of one node.
+ *
+ * <ol>
+ *   <li>Restart the node. That ends its operation, its streams and its retries in any step, and the state on its disk
+ *       then decides whether it has become a member. The host does not let the restarted node join.
+ *   <li>Withdraw the node's pending ranges, and wait for the peers to stop sending writes.
+ *   <li>Delete the node's data. It misses deletions from now on, so its rows could come back with a later join.
+ * </ol>
+ */
+final class JoinCancellation {
+    /** The longest wait for the peers. The withdrawal is replicated at once, unlike a change in Cassandra's gossip. */
+    private static final Duration PROPAGATION_DELAY_MAX = Duration.ofSeconds(4);
+
+    /**
+     * The node and the parts of its host.
+     *
+     * @param ended receives exactly one outcome, on the thread of this actor
+     */
+    record Setup(
+            NodeId node,
+            ActorRef<RingHost.Command> host,
+            ClusterLayer layer,
+            HostWiring wiring,
+            Duration ringDelay,
+            Consumer<Operation.Outcome> ended) {}
+
+    private enum Signal {
+        PROPAGATED,
+        NODE_STOPPED
+    }
+
+    private final ActorContext<Object> context;
+    private final Setup setup;
+    private final NodeId node;
+
+    private JoinCancellation(ActorContext<Object> context, Setup setup) {
+        this.context = context;
+        this.setup = setup;
+        this.node = setup.node();
+    }
+
+    /** Returns the actor, which accepts only the replies to its own requests. */
+    static Behavior<Object> create(Setup setup) {
+        return Behaviors.setup(context -> new JoinCancellation(context, setup).stopping());
+    }
+
+    private Behavior<Object> stopping() {
+        setup.host().tell(new RingHost.StopNode(node, context.getSelf()));
+        return awaiting()
+                .onMessage(
+                        Operation.Outcome.class, stopped -> restarting()) // a failed flush loses nothing that is needed
+                .build();
+    }
+
+    private Behavior<Object> restarting() {
+        setup.host().tell(new RingHost.RestartNode(node, context.getSelf()));
+        return awaiting()
+                .onMessage(Operation.Outcome.class, started -> finding(started.reason()))
+                .build();
+    }
+
+    private Behavior<Object> finding(String problem) {
+        setup.host().tell(new RingHost.FindNode(node, context.getSelf()));
+        return awaiting()
+                .onMessage(
+                        RingHost.Found.class,
+                        found -> found.node().map(this::inspecting).orElseGet(() -> failed(problem)))
+                .build();
+    }
+
+    private Behavior<Object> inspecting(ActorRef<Node.Command> actor) {
+        context.watchWith(actor, Signal.NODE_STOPPED);
+        actor.tell(new Node.GetState(context.getSelf()));
+        return awaiting().onMessage(Node.State.class, this::onState).build();
+    }
+
+    private Behavior<Object> onState(Node.State state) {
+        var stage = state.record().stage();
+        if (stage != NodeRecord.Stage.NEEDS_BOOTSTRAP && stage != NodeRecord.Stage.IN_PROGRESS) {
+            return ended(new Operation.Refused(node + " has already joined the ring; decommission it instead"));
+        }
+        setup.layer().withdrawJoin(node);
+        if (stage == NodeRecord.Stage.NEEDS_BOOTSTRAP) {
+            return completed(); // the node has received no data
+        }
+        var delay = setup.ringDelay().compareTo(PROPAGATION_DELAY_MAX) < 0 ? setup.ringDelay() : PROPAGATION_DELAY_MAX;
+        context.scheduleOnce(delay, context.getSelf(), Signal.PROPAGATED);
+        return awaiting()
+                .onMessageEquals(Signal.PROPAGATED, () -> deleting(state))
+                .build();
+    }
+
+    private Behavior<Object> deleting(Node.State state) {
+        var nothing = state.knowledge().keyspaces().stream()
+                .map(keyspace -> new KeyspaceRanges(keyspace.name(), List.of()))
+                .toList();
+        setup.wiring()
+                .storeOf(node)
+                .ifPresent(store -> store.tell(new Maintenance.Cleanup(nothing, context.getSelf())));
+        return awaiting()
+                .onMessage(Maintenance.Done.class, done -> completed())
+                .onMessage(
+                        Maintenance.Failed.class,
+                        failure -> failed(
+                                "the join is cancelled, but " + node + " cannot delete the data that it received: "
+                                        + failure.reason() + "; cancel it again"))
+                .build();
+    }
+
+    private BehaviorBuilder<Object> awaiting() {
+        return Behaviors.receive(Object.class).onMessageEquals(Signal.NODE_STOPPED, () -> failed(node + " stopped"));
+    }
+
+    private Behavior<Object> completed() {
+        context.getLog().info("the join of {} is cancelled", node);
+        return ended(new Operation.Completed(List.of()));
+    }
+
+    private Behavior<Object> failed(String reason) {
+        return ended(new Operation.Failed(reason, List.of()));
+    }
+
+    private Behavior<Object> ended(Operation.Outcome outcome) {
+        setup.ended().accept(outcome);
+        return Behaviors.stopped();
+    }
+}
