@@ -1,0 +1,237 @@
+package io.ringsim.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
+import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.ringsim.cli.CommandResult;
+import io.ringsim.host.DataFormat;
+import io.ringsim.host.Readiness;
+import io.ringsim.host.RingHost;
+import io.ringsim.host.config.HostConfig;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.spi.Maintenance;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Starts hosts on the data directories of all format versions so far. {@code -Dringsim.golden=write} creates the fixture
+ * of the current version if it is missing. Never replace the fixture of a released version: raise
+ * {@link DataFormat#VERSION} instead.
+ */
+class DataFormatTest {
+    private static final Path FIXTURES =
+            Path.of(System.getProperty("ringsim.root"), "sim-scenarios/cli/src/test/resources/data-formats");
+    private static final String PASSWORD = "only-for-this-test";
+
+    @TempDir
+    private Path folder;
+
+    private final int cqlPort;
+
+    DataFormatTest() throws IOException {
+        cqlPort = TestLan.freePort();
+    }
+
+    static IntStream versions() {
+        return IntStream.rangeClosed(1, DataFormat.VERSION);
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void aHostServesTheDataDirectoryOfEveryVersion(int version) throws IOException {
+        var fixture = FIXTURES.resolve("version-" + version + ".zip");
+        if (version == DataFormat.VERSION
+                && !Files.exists(fixture)
+                && System.getProperty("ringsim.golden", "").equals("write")) {
+            writeFixture(fixture);
+        }
+        unzip(fixture, folder.resolve("data"));
+        assertThat(folder.resolve("data").resolve(DataFormat.FILE)).content().isEqualTo(version + "\n");
+
+        try (var host = start("data")) {
+            var session = connect(host, "keeper");
+            try {
+                assertThat(session.execute(statement("SELECT id, text, tags FROM app.notes")))
+                        .extracting(row -> row.getInt(0) + " " + row.getString(1) + " " + row.getSet(2, String.class))
+                        .containsExactlyInAnyOrder("1 flushed [a, b]", "3 overwritten []", "4 in the commit log [c]");
+                assertThat(session.execute(statement("SELECT hits FROM app.visits")))
+                        .extracting(row -> row.getLong(0))
+                        .containsExactly(5L);
+                assertThat(session.execute(statement("SELECT key FROM shop.orders")))
+                        .hasSize(1);
+            } finally {
+                var unused = session.forceCloseAsync();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"999, 'version 999, which is newer than'", "one, does not contain a format version"})
+    void aDirectoryOfAnUnknownVersionIsRefusedAndNotChanged(String version, String message) throws IOException {
+        var data = folder.resolve("data");
+        Files.writeString(Files.createDirectories(data.resolve("h-1/table")).resolve("rs-1-big-Data.db"), "rows");
+        Files.writeString(data.resolve(DataFormat.FILE), version);
+
+        assertHostsRefuse(data, message);
+        var dump = CommandResult.with("dump", data.resolve("h-1/table").toString());
+        assertThat(dump.exitCode()).isEqualTo(5);
+        assertThat(dump.err()).contains(message);
+    }
+
+    @Test
+    void aDirectoryWithDataButNoVersionIsRefusedAndNotChanged() throws IOException {
+        var data = folder.resolve("data");
+        Files.writeString(Files.createDirectories(data.resolve("lost+found")).resolve("1"), "not ours");
+        DataFormat.check(data);
+
+        Files.writeString(Files.createDirectories(data.resolve("h-1")).resolve("node-record"), "old");
+
+        assertHostsRefuse(data, "is not empty, but has no file format-version");
+    }
+
+    private void assertHostsRefuse(Path data, String message) throws IOException {
+        var before = contents(data);
+        var config = config("data").toString();
+        for (var result : List.of(
+                CommandResult.with("node", "--config", config, "--check"),
+                CommandResult.with("node", "--config", config),
+                CommandResult.with("up", "--port", "0", "--directory", data.toString()))) {
+            assertThat(result.exitCode()).isEqualTo(5);
+            assertThat(result.err()).contains(message, "Nothing was changed").doesNotContain("delete", "disk space");
+        }
+        assertThat(contents(data)).isEqualTo(before);
+    }
+
+    private static SortedMap<Path, Integer> contents(Path directory) throws IOException {
+        var contents = new TreeMap<Path, Integer>();
+        for (var file : files(directory)) {
+            contents.put(file, Arrays.hashCode(Files.readAllBytes(file)));
+        }
+        return contents;
+    }
+
+    /** Archives the directory of a running host, as a killed process leaves it. */
+    private void writeFixture(Path fixture) throws IOException {
+        try (var host = start("original")) {
+            try (var session = connect(host, "admin")) {
+                execute(
+                        session,
+                        "CREATE ROLE keeper WITH LOGIN = true AND SUPERUSER = true AND PASSWORD = '" + PASSWORD + "'",
+                        "CREATE KEYSPACE app WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}",
+                        "CREATE TABLE app.notes (id int PRIMARY KEY, text text)",
+                        "ALTER TABLE app.notes ADD tags set<text>",
+                        "CREATE TABLE app.visits (id int PRIMARY KEY, hits counter)",
+                        "INSERT INTO shop.orders (key, column1, value) VALUES (0x01, 0x02, 0x03)",
+                        "INSERT INTO app.notes (id, text, tags) VALUES (1, 'flushed', {'a', 'b'})",
+                        "INSERT INTO app.notes (id, text) VALUES (2, 'deleted')",
+                        "INSERT INTO app.notes (id, text) VALUES (3, 'conditional') IF NOT EXISTS",
+                        "UPDATE app.visits SET hits = hits + 2 WHERE id = 1");
+                assertThat(new RingHostFacade(host.system())
+                                .maintain(new NodeId("h-1"), RingHost.MaintenanceTask.FLUSH))
+                        .isInstanceOf(Maintenance.Done.class);
+                execute(
+                        session,
+                        "DELETE FROM app.notes WHERE id = 2",
+                        "UPDATE app.notes SET text = 'overwritten' WHERE id = 3 IF EXISTS",
+                        "INSERT INTO app.notes (id, text, tags) VALUES (4, 'in the commit log', {'c'})",
+                        "UPDATE app.visits SET hits = hits + 3 WHERE id = 1");
+            }
+            zip(folder.resolve("original"), fixture);
+        }
+    }
+
+    private static void execute(CqlSession session, String... statements) {
+        Arrays.stream(statements).map(DataFormatTest::statement).forEach(session::execute);
+    }
+
+    private static SimpleStatement statement(String text) {
+        return SimpleStatement.newInstance(text).setTimeout(Duration.ofMinutes(1));
+    }
+
+    private Path config(String data) throws IOException {
+        var users = Files.writeString(folder.resolve("users"), "admin=" + PASSWORD + "\n");
+        users.toFile().setReadable(false, false);
+        users.toFile().setReadable(true, true);
+        return Files.writeString(
+                folder.resolve("h.conf"), """
+            ringsim.host {
+              name = h, port = %1$d, seeds = ["127.0.0.1:%1$d"], data-directory = "%2$s", admin.port = 0
+              cql-port = %3$d, cql-users = "%4$s", nodes = 1, num-tokens = 2, commitlog-sync = batch
+              keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
+            }
+            akka.cluster.seed-node-timeout = 100ms
+            """.formatted(TestLan.freePort(), folder.resolve(data), cqlPort, users));
+    }
+
+    private HostProcess start(String data) throws IOException {
+        return HostProcess.start(HostConfig.read(config(data)));
+    }
+
+    private CqlSession connect(HostProcess host, String user) {
+        var facade = new RingHostFacade(host.system());
+        TestHost.await(
+                "the host is ready",
+                () -> Readiness.notReadyReason(facade.ring(Partitioner.MURMUR3)).isEmpty());
+        var config = DriverConfigLoader.programmaticBuilder()
+                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofMinutes(1))
+                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofMinutes(1))
+                .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
+                .build();
+        return CqlSession.builder()
+                .withConfigLoader(config)
+                .addContactPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), cqlPort))
+                .withLocalDatacenter("dc1")
+                .withAuthCredentials(user, PASSWORD)
+                .build();
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        try (var all = Files.walk(directory)) {
+            return all.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    private static void zip(Path directory, Path archive) throws IOException {
+        Files.createDirectories(FIXTURES);
+        try (var out = new ZipOutputStream(Files.newOutputStream(archive))) {
+            for (var file : files(directory)) {
+                if (!file.endsWith("lock")) {
+                    out.putNextEntry(
+                            new ZipEntry(directory.relativize(file).toString().replace('\\', '/')));
+                    Files.copy(file, out);
+                }
+            }
+        }
+    }
+
+    private static void unzip(Path archive, Path directory) throws IOException {
+        try (var in = new ZipInputStream(Files.newInputStream(archive))) {
+            for (var entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                var file = directory.resolve(entry.getName());
+                Files.createDirectories(file.getParent());
+                Files.copy(in, file);
+            }
+        }
+    }
+}
