@@ -1,5 +1,6 @@
 package io.ringsim.network.wire;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.data.Bytes;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
 /** Generates sample values of any type by reflection, with distinct field values, for serialization tests. */
 public final class SampleValues {
     private final Map<Class<?>, Supplier<?>> given = new LinkedHashMap<>();
+    private final Map<Type, Type> typeArguments = new LinkedHashMap<>();
     private final int elements;
     private int next;
 
@@ -68,7 +70,9 @@ public final class SampleValues {
         if (type instanceof ParameterizedType generic) {
             return makeContainer((Class<?>) generic.getRawType(), generic.getActualTypeArguments());
         }
-        var raw = (Class<?>) type;
+        if (!(type instanceof Class<?> raw)) {
+            return make(requireNonNull(typeArguments.get(type)));
+        }
         var made = given.get(raw);
         if (made != null) {
             return made.get();
@@ -98,6 +102,12 @@ public final class SampleValues {
     }
 
     private Object makeContainer(Class<?> raw, Type[] of) {
+        if (raw.isRecord()) {
+            for (int i = 0; i < of.length; i++) {
+                typeArguments.put(raw.getTypeParameters()[i], typeArguments.getOrDefault(of[i], of[i]));
+            }
+            return makeShape(raw);
+        }
         if (raw == Optional.class) {
             return elements == 0 ? Optional.empty() : Optional.of(make(of[0]));
         }
