@@ -17,14 +17,20 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * A {@link Disk} backed by a directory of the local file system. Thread-safe.
  *
- * <p>When this class creates a directory, it fsyncs the parent at once.
+ * <p>When this class creates a directory, it fsyncs the parent at once. Where the file system has POSIX permissions,
+ * only the owner can access the files and directories that this class creates.
  *
  * <p>Do not interrupt threads that use the disk. An interrupt closes the file that the thread is reading or writing,
  * for all threads that share it. The interrupted write may be partly applied, and every later operation on that open
@@ -33,6 +39,8 @@ import java.util.Locale;
 @RealWorld("accesses the real file system")
 public final class RealDisk implements Disk {
     private static final String LOCK = "lock";
+    private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> PRIVATE_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
     private final Path root;
 
@@ -78,7 +86,37 @@ public final class RealDisk implements Disk {
     }
 
     private static FileChannel newChannel(Path file) throws IOException {
-        return FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        return openPrivate(file, StandardOpenOption.CREATE_NEW);
+    }
+
+    private static FileChannel openPrivate(Path file, StandardOpenOption creation) throws IOException {
+        var options = EnumSet.of(creation, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        return FileChannel.open(file, options, attributes(file, PRIVATE_FILE));
+    }
+
+    private static FileAttribute<?>[] attributes(Path path, Set<PosixFilePermission> permissions) {
+        return isPosix(path)
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(permissions)}
+                : new FileAttribute<?>[0];
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /**
+     * Closes the root directory to other users, which also protects any older files in it. A directory that everyone
+     * may write to, such as {@code /tmp}, is shared on purpose and is left unchanged.
+     *
+     * @throws IOException if the permissions cannot be changed, for example because another user owns the directory
+     */
+    public void makePrivate() throws IOException {
+        if (isPosix(root)) {
+            var permissions = Files.getPosixFilePermissions(root);
+            if (!permissions.contains(PosixFilePermission.OTHERS_WRITE) && permissions.retainAll(PRIVATE_DIRECTORY)) {
+                Files.setPosixFilePermissions(root, permissions);
+            }
+        }
     }
 
     @Override
@@ -168,8 +206,7 @@ public final class RealDisk implements Disk {
         var file = root.resolve(LOCK);
         FileChannel channel;
         try {
-            channel = FileChannel.open(
-                    file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            channel = openPrivate(file, StandardOpenOption.CREATE);
         } catch (IOException failed) {
             throw failure(file.toString(), failed);
         }
@@ -213,7 +250,7 @@ public final class RealDisk implements Disk {
         var above = parent(directory);
         makeDirectory(above);
         try {
-            Files.createDirectory(directory);
+            Files.createDirectory(directory, attributes(directory, PRIVATE_DIRECTORY));
         } catch (FileAlreadyExistsException made) {
             // Another thread created the directory, but may not have fsynced the parent yet.
             if (!Files.isDirectory(directory)) {

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RealDiskTest {
@@ -63,6 +68,26 @@ class RealDiskTest {
                     .containsExactly(1, 2, 3, 4);
             assertThat(file.view(boundary + 1, 1).get(0)).isEqualTo((byte) 4);
             assertThat(file.view(boundary - 1, 1).get(0)).isEqualTo((byte) 2);
+        }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
+    void onlyTheOwnerCanAccessWhatTheDiskCreates() throws IOException {
+        var disk = RealDisk.at(directory.resolve("data"));
+        disk.create("table/file").close();
+        disk.lock().close();
+
+        assertThat(Stream.of("data", "data/table").map(this::permissions)).containsOnly("rwx------");
+        assertThat(Stream.of("data/table/file", "data/lock").map(this::permissions))
+                .containsOnly("rw-------");
+    }
+
+    private String permissions(String path) {
+        try {
+            return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(path)));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 }

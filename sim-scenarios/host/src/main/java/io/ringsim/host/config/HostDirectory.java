@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /**
  * The lock on a host's data directory. Only one process can hold it, and the directory belongs to one ring permanently.
@@ -35,10 +36,23 @@ public final class HostDirectory implements Closeable {
         var lock = disk.lock();
         try {
             check(disk, directory, List.of(ring.cluster(), ring.partitioner().name()));
+            makePrivate(disk, directory);
             return new HostDirectory(lock);
         } catch (IOException refused) {
             lock.close();
             throw refused;
+        }
+    }
+
+    private static void makePrivate(RealDisk disk, Path directory) {
+        try {
+            disk.makePrivate();
+        } catch (IOException notOwner) {
+            LoggerFactory.getLogger(HostDirectory.class)
+                    .info(
+                            "Cannot close {} to other users ({}); the files that the host creates in it are private",
+                            directory,
+                            notOwner.getMessage());
         }
     }
 
