@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.ringsim.cli.host.AdminCommand;
 import io.ringsim.cli.host.CqlCommand;
 import io.ringsim.cli.host.DumpCommand;
+import io.ringsim.cli.host.HashPasswordCommand;
 import io.ringsim.cli.host.LiveCommand;
 import io.ringsim.cli.host.NodeCommand;
 import io.ringsim.cli.host.ServeCommand;
@@ -85,6 +86,7 @@ public final class Commands {
             UpCommand.class,
             CqlCommand.class,
             NodeCommand.class,
+            HashPasswordCommand.class,
             AdminCommand.class,
             LiveCommand.Status.class,
             LiveCommand.Netstats.class,

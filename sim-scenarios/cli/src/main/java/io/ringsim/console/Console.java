@@ -5,6 +5,7 @@ import io.ringsim.console.Target.Reply;
 import io.ringsim.console.Target.Settings;
 import io.ringsim.console.Target.Trace;
 import io.ringsim.cql.syntax.CqlScript;
+import io.ringsim.cql.syntax.CqlSecrets;
 import io.ringsim.input.Suggestion;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -83,6 +84,11 @@ public final class Console {
     /** Discards a partially entered statement. */
     public void discardPending() {
         pending.setLength(0);
+    }
+
+    /** Returns true if the next line of input may contain a password, given the partially entered statement. */
+    boolean isSecret(String line) {
+        return CqlSecrets.occurIn(pending + line);
     }
 
     /** Returns the prompt for the next line. */

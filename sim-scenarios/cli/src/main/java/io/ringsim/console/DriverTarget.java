@@ -81,7 +81,13 @@ public final class DriverTarget implements Target {
     }
 
     /** The credentials for password authentication. */
-    public record Login(String user, String password) {}
+    public record Login(String user, String password) {
+        /** Returns only the user name, to keep the password out of logs. */
+        @Override
+        public String toString() {
+            return "login of " + user;
+        }
+    }
 
     private static String banner(CqlSession session) {
         var local = session.execute("SELECT cluster_name, release_version FROM system.local")

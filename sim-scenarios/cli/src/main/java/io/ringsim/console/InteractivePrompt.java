@@ -59,6 +59,7 @@ public final class InteractivePrompt {
     /** Passes each input line to the console until the user exits. Ctrl-C discards a partially entered statement. */
     public void run(Console console, Target target) {
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
+            PrivateHistory.restrict(history);
             var parser = new DefaultParser();
             parser.setEscapeChars(new char[0]);
             parser.setQuoteChars(new char[0]);
@@ -66,6 +67,7 @@ public final class InteractivePrompt {
                     .terminal(terminal)
                     .parser(parser)
                     .variable(LineReader.HISTORY_FILE, history)
+                    .history(new PrivateHistory(console))
                     .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                     .option(LineReader.Option.CASE_INSENSITIVE, true)
                     .completer((line, word, candidates) ->

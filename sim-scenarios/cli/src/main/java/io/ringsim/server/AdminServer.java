@@ -48,7 +48,7 @@ final class AdminServer implements Closeable {
         this.page = new RingPage(config);
         this.recorder = new Thread(() -> page.watch(host.host(), this::ring), "ringsim-admin");
         recorder.setDaemon(true);
-        this.server = HttpListener.start(address, Optional.empty(), this::handle);
+        this.server = HttpListener.start(address, config.admin().tls().map(tls -> tls::engine), this::handle);
         recorder.start();
     }
 

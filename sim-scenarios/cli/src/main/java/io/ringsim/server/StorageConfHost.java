@@ -10,6 +10,7 @@ import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.config.OpenPorts;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
@@ -69,6 +70,7 @@ public final class StorageConfHost {
             }
         });
         var host = new StorageConfHost(file, parsed).config();
+        OpenPorts.warning(file, host.settings(), host.akka()).ifPresent(warnings::add);
         return new HostConfig(host.name(), host.settings(), host.admin(), host.akka(), warnings);
     }
 

@@ -156,7 +156,7 @@ class StorageConfHostTest {
 
         assertThatThrownBy(() -> read(text))
                 .isInstanceOf(BadInput.class)
-                .hasMessageContaining("passwd.properties:2:1: user jsmith has no password")
+                .hasMessageContaining("passwd.properties:2:1: the line has no password")
                 .hasMessageContaining("access.properties: cannot be read");
 
         Files.writeString(folder.resolve("passwd.properties"), "jsmith=havebadpass\n");

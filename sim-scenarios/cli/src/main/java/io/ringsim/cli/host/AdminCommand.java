@@ -6,6 +6,7 @@ import io.ringsim.cli.plan.PlanFormCommand;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.HostAdminClient;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.input.BadInput;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -86,13 +88,16 @@ public final class AdminCommand implements Callable<Integer> {
             description = "The file that contains the host's admin token.")
     private Path tokenFile = Path.of("");
 
+    @Mixin
+    private TrustOption trust = new TrustOption();
+
     AdminCommand(Shell shell) {
         this.shell = shell;
     }
 
     @Override
     public Integer call() {
-        var response = new HostAdminClient(live).operate(operation, query(), token());
+        var response = trust.client(live).operate(operation, query(), token());
         var lines = new ArrayList<String>();
         for (Iterator<String> each = response.body().iterator(); each.hasNext(); ) {
             var line = each.next();

@@ -1,8 +1,8 @@
 package io.ringsim.cli.host;
 
-import io.ringsim.cli.terminal.HostAdminClient;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TrustOption;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +23,9 @@ public abstract class LiveCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
+    @Mixin
+    private TrustOption trust = new TrustOption();
+
     private LiveCommand(Shell shell, String page) {
         this.shell = shell;
         this.page = page;
@@ -30,7 +33,7 @@ public abstract class LiveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new HostAdminClient(live).show(page, output.format(), shell);
+        return trust.client(live).show(page, output.format(), shell);
     }
 
     @Command(

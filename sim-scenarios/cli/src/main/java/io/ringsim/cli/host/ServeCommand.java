@@ -2,9 +2,9 @@ package io.ringsim.cli.host;
 
 import io.ringsim.cli.run.ScenarioFiles;
 import io.ringsim.cli.terminal.ExitCode;
-import io.ringsim.cli.terminal.HostAdminClient;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.input.Problems;
 import io.ringsim.live.LiveRun;
 import io.ringsim.live.LiveServer;
@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -73,17 +74,21 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
             description = "Overrides a scenario value, for example model.ring_delay=10s.")
     private List<String> settings = new ArrayList<>();
 
+    @Mixin
+    private TrustOption trust = new TrustOption();
+
     ServeCommand(Shell shell) {
         this.shell = shell;
     }
 
     @Override
     public Integer call() {
-        if (name.matches("[^/]+:\\d+")) {
-            shell.printErr("Open " + new HostAdminClient(name).page()
+        if (name.matches("(https://)?[^/]+:\\d+")) {
+            shell.printErr("Open " + trust.client(name).page()
                     + " in a browser. The host serves this page, which is read-only.");
             return ExitCode.OK;
         }
+        trust.checkAbsent();
         if (Files.isDirectory(Path.of(name)) || Path.of(name).endsWith("latest")) {
             String page = Report.render(RunFolder.read(Path.of(name)), "html");
             serve(() -> page, Optional.empty(), () -> "");

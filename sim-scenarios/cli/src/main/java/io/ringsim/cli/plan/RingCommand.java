@@ -6,10 +6,10 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.ringsim.cli.terminal.ExitCode;
-import io.ringsim.cli.terminal.HostAdminClient;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.nodetool.ImportedNode;
@@ -68,6 +68,9 @@ public final class RingCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
+    @Mixin
+    private TrustOption trust = new TrustOption();
+
     RingCommand(Shell shell) {
         this.shell = shell;
     }
@@ -94,8 +97,9 @@ public final class RingCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!live.isEmpty()) {
-            return new HostAdminClient(live).show("ring", output.format(), shell);
+            return trust.client(live).show("ring", output.format(), shell);
         }
+        trust.checkAbsent();
         if (file.isEmpty()) {
             throw BadInput.in("FILE", "no file was given", "specify a file, - for standard input, or --live HOST:PORT");
         }

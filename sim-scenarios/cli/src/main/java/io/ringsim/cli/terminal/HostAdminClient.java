@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -15,7 +16,11 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 
 /**
  * An HTTP client for the admin server of a running host. Queries use {@link HttpURLConnection}, which starts much
@@ -29,13 +34,25 @@ public final class HostAdminClient {
 
     private static final int MAX_PORT = 65_535;
 
-    private final String address;
+    static final String HTTPS = "https://";
 
-    public HostAdminClient(String address) {
+    private final String address;
+    private final boolean isTls;
+    private final Optional<SSLContext> trust;
+
+    /**
+     * Creates a client.
+     *
+     * @param given {@code HOST:PORT}, or {@code https://HOST:PORT} for TLS
+     * @param trust the context for TLS; if empty, the JDK's default context is used
+     */
+    HostAdminClient(String given, Optional<SSLContext> trust) {
+        this.isTls = given.startsWith(HTTPS);
+        this.address = isTls ? given.substring(HTTPS.length()) : given;
+        this.trust = trust;
         if (!address.matches("[^\\s/:]+:\\d{1,5}") || port(address) > MAX_PORT) {
             throw BadInput.in("--live", "'" + address + "' is not a valid HOST:PORT", "use for example 127.0.0.1:7180");
         }
-        this.address = address;
     }
 
     private static int port(String address) {
@@ -76,15 +93,18 @@ public final class HostAdminClient {
 
     /** Starts an admin operation on the host. The response body streams each line as it arrives. */
     public HttpResponse<Stream<String>> operate(String operation, String query, String token) {
+        if (!token.matches("[ -~]*")) { // the JDK's error for an invalid header would quote the token
+            throw BadInput.in(
+                    "--token-file", "the token is not one line of ASCII text", "specify the host's admin token file");
+        }
+        var client = HttpClient.newBuilder().connectTimeout(TIMEOUT);
+        trust.ifPresent(client::sslContext);
         var request = HttpRequest.newBuilder(uri("/admin/" + operation + query))
                 .header("Authorization", "Bearer " + token)
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
         try {
-            return HttpClient.newBuilder()
-                    .connectTimeout(TIMEOUT)
-                    .build()
-                    .send(request, HttpResponse.BodyHandlers.ofLines());
+            return client.build().send(request, HttpResponse.BodyHandlers.ofLines());
         } catch (IOException failed) {
             throw noResponse(failed);
         } catch (InterruptedException stopped) {
@@ -93,12 +113,15 @@ public final class HostAdminClient {
     }
 
     private URI uri(String path) {
-        return URI.create("http://" + address + path);
+        return URI.create((isTls ? HTTPS : "http://") + address + path);
     }
 
     private HttpURLConnection connect(String path) {
         try {
             var connection = (HttpURLConnection) uri(path).toURL().openConnection();
+            if (connection instanceof HttpsURLConnection https) {
+                trust.ifPresent(context -> https.setSSLSocketFactory(context.getSocketFactory()));
+            }
             connection.setConnectTimeout((int) TIMEOUT.toMillis());
             return connection;
         } catch (IOException failed) {
@@ -114,8 +137,12 @@ public final class HostAdminClient {
 
     private UncheckedIOException noResponse(IOException failed) {
         var reason = failed.getMessage() == null ? "connection refused" : failed.getMessage();
-        return new UncheckedIOException(
-                "no response from " + address + " (" + reason + "); check that the host is running", failed);
+        var remedy = failed instanceof SSLException
+                ? "check that the host has admin.tls, with a certificate for this address that --trust covers"
+                : isTls || failed instanceof ConnectException
+                        ? "check that the host is running"
+                        : "check that the host is running, and use --trust if it has admin.tls";
+        return new UncheckedIOException("no response from " + address + " (" + reason + "); " + remedy, failed);
     }
 
     public static String encoded(String text) {

@@ -3,11 +3,11 @@ package io.ringsim.host.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
+import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.HostSettings;
 import io.ringsim.input.BadInput;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * The configuration of a host, read from a HOCON file with {@code ringsim.host} and any Akka settings. This module's
@@ -33,11 +32,10 @@ import java.util.regex.Pattern;
  * @param name the name of the host
  * @param settings the settings of its nodes
  * @param akka the resolved configuration of its actor system
- * @param warnings one warning for each unknown key in the file
+ * @param warnings warnings about unknown keys and unsafe settings
  */
 public record HostConfig(String name, HostSettings settings, Admin admin, Config akka, List<Problem> warnings) {
     private static final String ROOT = "ringsim.host";
-    private static final Pattern SECRET = Pattern.compile("(password|passphrase|secret)$", Pattern.CASE_INSENSITIVE);
 
     /** All valid keys, with their defaults. */
     private static final Config KNOWN = ConfigFactory.parseResources(
@@ -51,8 +49,10 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     /**
      * The address of the admin HTTP server, and the file with the token for operations. Without a token, operations are
      * disabled.
+     *
+     * @param tls the TLS settings; if empty, the server speaks plain HTTP
      */
-    public record Admin(String address, int port, Optional<Path> tokenFile) {}
+    public record Admin(String address, int port, Optional<Path> tokenFile, Optional<CqlAccessSettings.Tls> tls) {}
 
     public HostConfig {
         warnings = List.copyOf(warnings);
@@ -97,7 +97,12 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         var keys = new HostKeys(file, whole.getConfig(ROOT), problems);
         var settings = keys.settings();
         var akka = akka(keys, whole);
-        var admin = new Admin(keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"));
+        var admin = new Admin(
+                keys.text("admin.address"),
+                keys.port("admin.port"),
+                keys.file("admin.token-file"),
+                new TlsKeys(keys, "admin.tls").ofClients());
+        OpenPorts.warning(file, settings, akka).ifPresent(problems::add);
         problems.throwIfAny();
         return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
     }
@@ -135,7 +140,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
                 warn(file, value.origin().lineNumber(), ROOT + "." + name, Suggestion.remedy(name, names), problems);
             }
         });
-        for (var section : List.of("admin", "disk-warnings", "stream-tls", "cql-tls")) {
+        for (var section : List.of("admin", "admin.tls", "disk-warnings", "stream-tls", "cql-tls")) {
             var inside = new ArrayList<>(KNOWN.getConfig(section).root().keySet());
             Collections.sort(inside);
             var path = ROOT + "." + section;
@@ -170,26 +175,20 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     }
 
     private static String plain(ConfigException invalid) {
-        return String.valueOf(invalid.getMessage()).replaceFirst("^[^:]*: \\d+: ", "");
+        return ConfigSecrets.withoutQuotedText(
+                invalid, String.valueOf(invalid.getMessage()).replaceFirst("^[^:]*: \\d+: ", ""));
     }
 
     /** Returns the effective settings as JSON, with passwords masked. */
     public String rendered() {
-        return masked(akka.getConfig(ROOT).root())
+        return ConfigSecrets.masked(akka.getConfig(ROOT).root(), KNOWN.root())
                 .render(ConfigRenderOptions.concise().setFormatted(true));
     }
 
-    private static ConfigObject masked(ConfigObject section) {
-        var shown = section;
-        for (var entry : section.entrySet()) {
-            if (entry.getValue() instanceof ConfigObject deeper) {
-                shown = shown.withValue(entry.getKey(), masked(deeper));
-            } else if (SECRET.matcher(entry.getKey()).find()
-                    && !entry.getValue().unwrapped().equals("")) {
-                shown = shown.withValue(entry.getKey(), ConfigValueFactory.fromAnyRef("***"));
-            }
-        }
-        return shown;
+    /** Returns only the host's name, because the configuration contains passwords. */
+    @Override
+    public String toString() {
+        return "the configuration of " + name;
     }
 
     public static String quoted(String key) {

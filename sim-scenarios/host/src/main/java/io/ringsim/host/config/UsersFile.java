@@ -1,5 +1,6 @@
 package io.ringsim.host.config;
 
+import io.ringsim.cql.ddl.PasswordHashes;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
@@ -11,15 +12,19 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the users who may log in. The format is that of Cassandra 0.6's {@code passwd.properties}: one
- * {@code user=password} per line.
+ * {@code user=password} per line. A password may be given as its bcrypt hash.
  */
 public final class UsersFile {
     private static final Pattern DIGEST = Pattern.compile("[0-9A-Fa-f]{32}");
 
+    /** Matches the start of a hash in the modular crypt format, which must never be taken for the password itself. */
+    private static final Pattern HASH_PREFIX =
+            Pattern.compile("\\$([1567y]|2[a-z]?|apr1|argon2\\w*|scrypt|pbkdf2[\\w-]*)\\$");
+
     private UsersFile() {}
 
     /**
-     * Reads a file with plain-text passwords.
+     * Reads a file with plain-text passwords or bcrypt hashes.
      *
      * @throws BadInput with all errors in the file
      */
@@ -38,7 +43,15 @@ public final class UsersFile {
             if (user.isEmpty()) {
                 error(file, entry.line(), "the user name is missing", "use the form user=password", problems);
             } else if (entry.value().isEmpty()) {
-                error(file, entry.line(), "user " + user + " has no password", "use " + user + "=PASSWORD", problems);
+                // The only word on the line may be a password.
+                error(file, entry.line(), "the line has no password", "use the form user=password", problems);
+            } else if (HASH_PREFIX.matcher(entry.value()).lookingAt() && !PasswordHashes.isHash(entry.value())) {
+                error(
+                        file,
+                        entry.line(),
+                        "the password hash of " + user + " is not a bcrypt hash with a cost of 4 to 14",
+                        "create one with ringsim hash-password",
+                        problems);
             } else if (form == Passwords.Form.MD5
                     && !DIGEST.matcher(entry.value()).matches()) {
                 error(

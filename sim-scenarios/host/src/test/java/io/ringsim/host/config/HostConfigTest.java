@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,8 @@ class HostConfigTest {
               name = h1
               seeds = ["127.0.0.1:25520"]
               stream-tls.key-store-password = "s3cret"
+              admin.token = s3cret
+              cql-tls.key-store-pasword = s3cret
               ldap { bind-password = s3cret, hosts = [ldap] }
             }
             """).rendered();
@@ -150,6 +153,31 @@ class HostConfigTest {
                 .contains("\"key-store-password\" : \"***\"")
                 .contains("\"trust-store-password\" : \"\"")
                 .contains("ldap");
+    }
+
+    @Test
+    void errorsAndDescriptionsQuoteNoPassword() throws IOException {
+        var host = "ringsim.host { name = h1, seeds = [\"127.0.0.1:1\"], cql-tls.key-store-password%s\n}";
+        for (var malformed : List.of(" s3cret", " = a:s3cret", " = s3cret@b", " = s3cret[1]", " = s3cret{a:b}")) {
+            assertThatExceptionOfType(BadInput.class)
+                    .isThrownBy(() -> read(host.formatted(malformed)))
+                    .withMessageContaining("host.conf:")
+                    .withMessageNotContaining("s3cret");
+        }
+        assertThat(read(host.formatted(" = s3cret")).toString()).doesNotContain("s3cret");
+    }
+
+    @Test
+    void authenticationWithoutMutualTlsBetweenHostsIsWarnedOf() throws IOException {
+        var users = Files.writeString(folder.resolve("users"), "alice=tea\n");
+        var host = "ringsim.host { name = h1, seeds = [\"127.0.0.1:1\"], cql-port = 9042, cql-users = \"" + users
+                + "\" }\n";
+        var tls = host + "akka.remote.artery.transport = tls-tcp\n";
+        var oneWay = tls + "akka.remote.artery.ssl.config-ssl-engine.require-mutual-authentication = off";
+
+        assertThat(read(host).warnings().toString()).contains("(port 25520 has no TLS, stream-port has no TLS)");
+        assertThat(read(tls).warnings().toString()).contains("(stream-port has no TLS)");
+        assertThat(read(oneWay).warnings().toString()).contains("port 25520 requires no certificate");
     }
 
     @Test
@@ -182,10 +210,11 @@ class HostConfigTest {
         assertThatExceptionOfType(BadInput.class)
                 .isThrownBy(() -> read(text))
                 .withMessageContaining("users: has no users");
-        Files.writeString(users, "alice = first \\\n  second\nbob\nalice=third\ncarol=\\u12\n");
+        Files.writeString(users, "alice = first \\\n  second\nbob\nalice=third\ncarol=\\u12\ndan=$6$salt$hash\n");
         assertThatExceptionOfType(BadInput.class)
                 .isThrownBy(() -> read(text))
-                .withMessageContaining("users:3:1: user bob has no password")
+                .withMessageContaining("users:3:1: the line has no password")
+                .withMessageContaining("users:6:1: the password hash of dan is not a bcrypt hash")
                 .withMessageContaining("users:4:1: user alice is listed twice")
                 .withMessageContaining("users:5:1: \\u must be followed by four hexadecimal digits")
                 .satisfies(bad -> assertThat(bad).message().doesNotContain("third"));

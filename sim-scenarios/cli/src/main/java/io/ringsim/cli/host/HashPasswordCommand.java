@@ -1,0 +1,55 @@
+package io.ringsim.cli.host;
+
+import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cql.ddl.PasswordHashes;
+import io.ringsim.input.BadInput;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+/** The {@code hash-password} command. It takes no argument, because other users can see the arguments of a process. */
+@Command(
+        name = "hash-password",
+        description = "Prints the bcrypt hash of a password, for the file of cql-users or for HASHED PASSWORD.",
+        footer = {
+            "",
+            "The password is read from the environment variable RINGSIM_PASSWORD if it is set. Otherwise it is asked for on"
+                    + " the terminal, or read from standard input.",
+            "",
+            "Example:",
+            "  ringsim hash-password"
+        })
+public final class HashPasswordCommand implements Callable<Integer> {
+    private final Shell shell;
+
+    HashPasswordCommand(Shell shell) {
+        this.shell = shell;
+    }
+
+    @Override
+    public Integer call() {
+        var password = password();
+        if (password.isEmpty() || password.lines().count() > 1 || !PasswordHashes.isWithinMaxLength(password)) {
+            throw BadInput.in(
+                    "the password",
+                    "is empty, too long, or has several lines",
+                    "use one line of 1 to " + PasswordHashes.PASSWORD_MAX + " bytes");
+        }
+        shell.out().println(PasswordHashes.of(password));
+        return ExitCode.OK;
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // before Java 22, there is no console if standard input is a pipe
+    private String password() {
+        var given = System.getenv("RINGSIM_PASSWORD");
+        if (given != null) {
+            return given;
+        }
+        var console = shell.terminal().outIsTerminal() ? System.console() : null;
+        if (console != null) {
+            var typed = console.readPassword("Password: ");
+            return typed == null ? "" : new String(typed);
+        }
+        return shell.read("-").text().replaceFirst("\\r?\\n\\z", "");
+    }
+}

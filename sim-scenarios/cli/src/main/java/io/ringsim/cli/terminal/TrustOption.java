@@ -1,0 +1,57 @@
+package io.ringsim.cli.terminal;
+
+import io.ringsim.input.BadInput;
+import io.ringsim.streaming.channel.Tls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The {@code --trust} option of the commands that connect to the admin port of a host. */
+public final class TrustOption {
+    private static final String VARIABLE = "RINGSIM_TRUST";
+
+    @Option(
+            names = "--trust",
+            paramLabel = "FILE",
+            description =
+                    "Connects to the admin port with TLS, and trusts the certificates in this PEM file. For an address"
+                            + " that starts with https://, the default is the file in " + VARIABLE
+                            + ", or else the JDK's trust store.")
+    private @Nullable Path trusted;
+
+    /** Returns a client for an admin address. */
+    public HostAdminClient client(String address) {
+        boolean isHttps = address.startsWith(HostAdminClient.HTTPS);
+        if (trusted != null) {
+            return new HostAdminClient(
+                    isHttps ? address : HostAdminClient.HTTPS + address, Optional.of(trusting("--trust", trusted)));
+        }
+        return new HostAdminClient(
+                address,
+                Optional.ofNullable(System.getenv(VARIABLE))
+                        .filter(file -> isHttps && !file.isEmpty())
+                        .map(file -> trusting(VARIABLE, Path.of(file))));
+    }
+
+    /**
+     * Checks that the option was not given to a command that connects to no host.
+     *
+     * @throws BadInput if it was
+     */
+    public void checkAbsent() {
+        if (trusted != null) {
+            throw BadInput.in("--trust", "this option applies only to the admin address of a host", "omit it");
+        }
+    }
+
+    private static SSLContext trusting(String source, Path file) {
+        try {
+            return Tls.trusting(file);
+        } catch (IOException unreadable) {
+            throw BadInput.in(source, String.valueOf(unreadable.getMessage()), "specify a PEM file of certificates");
+        }
+    }
+}
