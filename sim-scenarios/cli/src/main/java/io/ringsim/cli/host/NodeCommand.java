@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ringsim node --config host1.conf",
             "  ringsim node --storage-conf conf/storage-conf.xml",
-            "  ringsim node --worker 10.0.0.1:25600 --jobs 8"
+            "  ringsim node --worker 10.0.0.1:25600 --secret-file secret --jobs 8"
         })
 public final class NodeCommand implements Callable<Integer> {
     private static final String LOG = "ringsim.log";
@@ -84,6 +84,9 @@ public final class NodeCommand implements Callable<Integer> {
                 description = "The worker's own address (default: a free port).")
         private String self = "";
 
+        @Option(names = "--secret-file", paramLabel = "FILE", description = SweepWorkers.SECRET_FILE)
+        private String secretFile = "";
+
         @Option(
                 names = "--jobs",
                 paramLabel = "N",
@@ -115,7 +118,7 @@ public final class NodeCommand implements Callable<Integer> {
             throw BadInput.in("--check", "a worker has no configuration", "omit the option");
         }
         System.getProperties().putIfAbsent(LOG, "OFF"); // simulated nodes would log the faults of every seed
-        SweepWorkers.work(shell, worker.sweep, worker.self, worker.jobs);
+        SweepWorkers.work(shell, worker.sweep, worker.self, worker.secretFile, worker.jobs);
         return ExitCode.OK;
     }
 
@@ -157,7 +160,8 @@ public final class NodeCommand implements Callable<Integer> {
     private HostProcess.TerminationReason run(HostConfig read, Interrupt interrupt) throws IOException {
         try (var host = HostProcess.start(read)) {
             interrupt.onInterrupt(host::stop);
-            shell.printErr(read.name() + " is running; status at http://"
+            shell.printErr(read.name() + " is running; status at "
+                    + (read.admin().tls().isPresent() ? "https://" : "http://")
                     + host.admin().getHostString() + ":" + host.admin().getPort() + "/status");
             return host.awaitTermination();
         }

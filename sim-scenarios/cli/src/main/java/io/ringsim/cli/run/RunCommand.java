@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
             "  ringsim run cassandra-pitfalls",
             "  ringsim run scenario.yaml --seed 7 --set model.ring_delay=10s",
             "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first",
-            "  ringsim run chaos --seeds 1..10000 --listen 10.0.0.1:25600",
+            "  ringsim run chaos --seeds 1..10000 --listen 10.0.0.1:25600 --secret-file secret",
             "  ringsim run scenario.yaml --dry-run"
         })
 public final class RunCommand implements Callable<Integer> {
@@ -90,8 +90,11 @@ public final class RunCommand implements Callable<Integer> {
             names = "--listen",
             paramLabel = "HOST:PORT",
             description =
-                    "Accepts workers for the sweep at this address (ringsim node --worker HOST:PORT). Use it on trusted networks only.")
+                    "Accepts workers for the sweep at this address (ringsim node --worker HOST:PORT). Requires a shared secret.")
     private String listen = "";
+
+    @Option(names = "--secret-file", paramLabel = "FILE", description = SweepWorkers.SECRET_FILE)
+    private String secretFile = "";
 
     @Option(names = "--stop-at-first", description = "Stops the sweep at the first failing seed.")
     private boolean stopsAtFirst;
@@ -164,6 +167,9 @@ public final class RunCommand implements Callable<Integer> {
         if (!listen.isEmpty() && range.isEmpty()) {
             throw BadInput.in(
                     "--listen", "this option requires --seeds", "use for example --seeds 1..10000 --listen " + listen);
+        }
+        if (!secretFile.isEmpty() && listen.isEmpty()) {
+            throw BadInput.in("--secret-file", "this option requires --listen", "add --listen HOST:PORT, or omit it");
         }
         if (dryRun) {
             scenarios.forEach(
@@ -259,7 +265,7 @@ public final class RunCommand implements Callable<Integer> {
         if (listen.isEmpty()) {
             return sweeps(scenarios, range, style, worlds);
         }
-        try (var host = SweepWorkers.listen(shell, listen)) {
+        try (var host = SweepWorkers.listen(shell, listen, secretFile)) {
             var sweeps = sweeps(scenarios, range, style, worlds.sharedWith(host::share));
             shell.printErr("workers ran " + Amounts.count(host.resultsOfWorkers(), "seed"));
             return sweeps;

@@ -7,7 +7,9 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
+import io.ringsim.input.Source;
 import io.ringsim.sweep.cluster.SweepHost;
+import io.ringsim.sweep.cluster.SweepSecret;
 import io.ringsim.sweep.cluster.SweepWorker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,15 +25,23 @@ import java.util.zip.CRC32;
 public final class SweepWorkers {
     private static final Pattern ADDRESS = Pattern.compile("(.+):(\\d{1,5})");
     private static final int PORT_MAX = 65_535;
+    private static final String SECRET = "RINGSIM_SWEEP_SECRET";
+
+    /** The description of the {@code --secret-file} option. */
+    public static final String SECRET_FILE = "The file with the secret that the sweep and its workers share, at least "
+            + SweepSecret.MIN_LENGTH + " characters (default: the environment variable " + SECRET + ").";
 
     private SweepWorkers() {}
 
     /** Starts the host of a distributed sweep and prints the command with which workers join it. */
-    static SweepHost listen(Shell shell, String address) {
+    static SweepHost listen(Shell shell, String address, String secretFile) {
         try {
-            var host =
-                    new SweepHost(Arguments.read("--listen", address, SweepWorkers::address), build(), shell::printErr);
-            shell.printErr("add workers on other machines with: ringsim node --worker " + address);
+            var host = new SweepHost(
+                    Arguments.read("--listen", address, SweepWorkers::address),
+                    secret(secretFile),
+                    build(),
+                    shell::printErr);
+            shell.printErr("add workers on other machines, with the same secret: ringsim node --worker " + address);
             return host;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed.getMessage(), failed);
@@ -43,7 +53,7 @@ public final class SweepWorkers {
      *
      * @param workerAddress the worker's address, or empty for a free port on the interface that reaches the sweep
      */
-    public static void work(Shell shell, String address, String workerAddress, int jobs) {
+    public static void work(Shell shell, String address, String workerAddress, String secretFile, int jobs) {
         var sweep = Arguments.read("--worker", address, SweepWorkers::address);
         if (jobs < 1) {
             throw BadInput.in(
@@ -51,6 +61,7 @@ public final class SweepWorkers {
                     "'" + jobs + "' is not a valid number of jobs",
                     "use a positive number, for example --jobs 4");
         }
+        var secret = secret(secretFile);
         LauncherAgent.install(); // Akka starts before the worker learns which scenarios it will run.
         try (var interrupt = Interrupt.watch()) {
             var self = workerAddress.isEmpty()
@@ -61,11 +72,26 @@ public final class SweepWorkers {
                 shell.printErr("waiting for a sweep at " + address + ", with " + Amounts.count(jobs, "job"));
                 var worker = new SweepWorker(shell.runner().get(), build, shell::printErr);
                 interrupt.onInterrupt(worker::stop);
-                shell.printErr("ran " + Amounts.count(worker.work(self, sweep, jobs), "seed"));
+                shell.printErr("ran " + Amounts.count(worker.work(self, sweep, secret, jobs), "seed"));
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed.getMessage(), failed);
         }
+    }
+
+    /** Reads the shared secret. No option takes the secret itself, because other users can see a process's arguments. */
+    private static SweepSecret secret(String file) {
+        var secret = file.isEmpty()
+                ? System.getenv().getOrDefault(SECRET, "")
+                : Source.read(Path.of(file)).text();
+        if (secret.strip().length() < SweepSecret.MIN_LENGTH) {
+            throw BadInput.in(
+                    "--secret-file",
+                    "a sweep and its workers need a shared secret of at least " + SweepSecret.MIN_LENGTH
+                            + " characters",
+                    "create one with head -c 24 /dev/urandom | base64, and pass it in this file or in " + SECRET);
+        }
+        return new SweepSecret(secret.strip());
     }
 
     private static InetSocketAddress address(String text) {

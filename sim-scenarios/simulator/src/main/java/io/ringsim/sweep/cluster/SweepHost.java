@@ -18,12 +18,15 @@ public final class SweepHost implements AutoCloseable {
     /**
      * Starts listening for workers.
      *
+     * @param secret the secret that workers must know
      * @param build the identifier of this RingSim build; workers with a different build reject trials
      * @param log receives a message when a worker joins or leaves; may be called on any thread
      * @throws IOException if the address cannot be bound
      */
-    public SweepHost(InetSocketAddress address, String build, Consumer<String> log) throws IOException {
-        this.system = SweepSystem.start(TrialProducer.create(build, log, results::incrementAndGet), address, address);
+    public SweepHost(InetSocketAddress address, SweepSecret secret, String build, Consumer<String> log)
+            throws IOException {
+        this.system =
+                SweepSystem.start(TrialProducer.create(build, log, results::incrementAndGet), address, address, secret);
     }
 
     /** Offers the trials of this queue to the workers, replacing any earlier queue. */
@@ -38,7 +41,6 @@ public final class SweepHost implements AutoCloseable {
 
     @Override
     public void close() {
-        system.terminate();
-        system.getWhenTerminated().toCompletableFuture().join();
+        SweepSystem.stop(system);
     }
 }

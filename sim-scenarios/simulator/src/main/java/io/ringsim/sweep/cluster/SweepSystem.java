@@ -1,19 +1,24 @@
 package io.ringsim.sweep.cluster;
 
 import akka.actor.Address;
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.delivery.ConsumerController;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.remote.RemoteTransportException;
+import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.cluster.GuardedClusterProvider;
 import io.ringsim.network.remote.HostNetwork;
+import io.ringsim.runtime.RealWorld;
 import io.ringsim.sweep.cluster.SweepMessage.Assignment;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** Starts the actor systems of a sweep's host and workers, with the settings that they must share. */
 final class SweepSystem {
@@ -26,6 +31,7 @@ final class SweepSystem {
             "sweep-workers");
 
     private static final String NAME = "ringsim-sweep";
+    private static final long TERMINATION_SECONDS = 5;
 
     private SweepSystem() {}
 
@@ -49,22 +55,41 @@ final class SweepSystem {
      *
      * @throws IOException if the address cannot be bound
      */
-    static <T> ActorSystem<T> start(Behavior<T> guardian, InetSocketAddress self, InetSocketAddress sweep)
+    static <T> ActorSystem<T> start(
+            Behavior<T> guardian, InetSocketAddress self, InetSocketAddress sweep, SweepSecret secret)
             throws IOException {
         var own = new TreeMap<String, Object>();
         own.put("akka.remote.artery.canonical.hostname", name(self));
         own.put("akka.remote.artery.canonical.port", self.getPort());
+        own.put("akka.remote.artery.transport", "tls-tcp");
         own.put("akka.cluster.seed-nodes", List.of(address(sweep).toString()));
         var config = ConfigFactory.parseMap(own)
                 .withFallback(ConfigFactory.parseResources(SweepSystem.class, "sweep.conf"))
                 .withFallback(HostNetwork.recommended())
                 .withFallback(ConfigFactory.load());
         try {
-            return ActorSystem.create(guardian, NAME, GuardedClusterProvider.in(config));
+            var setup = ActorSystemSetup.create(
+                    BootstrapSetup.create(GuardedClusterProvider.in(config)),
+                    SSLEngineProviderSetup.create(system -> secret.engines()));
+            return ActorSystem.create(guardian, NAME, setup);
         } catch (RemoteTransportException refused) {
             throw new IOException(
                     "cannot listen on " + text(address(self)) + "; specify an address of this machine and a free port",
                     refused);
         }
+    }
+
+    /**
+     * Terminates an actor system and waits for it, for a limited time: with TLS, Akka remoting (2.6.21) sometimes waits
+     * until a peer terminates too.
+     */
+    @RealWorld("waits for real connections to close")
+    static void stop(ActorSystem<?> system) {
+        system.terminate();
+        system.getWhenTerminated()
+                .toCompletableFuture()
+                .thenApply(done -> true)
+                .completeOnTimeout(false, TERMINATION_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -32,6 +33,8 @@ import java.util.function.Consumer;
  */
 @RealWorld("simulations run in parallel, each on its own real thread")
 public final class SweepWorker {
+    private static final long PROBE_INTERVAL_MILLIS = 250;
+
     private final ScenarioRunner runner;
     private final String build;
     private final Consumer<String> log;
@@ -58,20 +61,33 @@ public final class SweepWorker {
      *
      * @param jobs the number of parallel trials
      * @return the number of trials run
-     * @throws IOException if the address cannot be bound, or the host runs a different RingSim build
+     * @throws IOException if the address cannot be bound, or the host has a different secret or RingSim build
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback's result is not needed
-    public long work(InetSocketAddress self, InetSocketAddress sweep, int jobs) throws IOException {
-        var system = SweepSystem.start(guardian(SweepSystem.address(sweep), jobs), self, sweep);
+    public long work(InetSocketAddress self, InetSocketAddress sweep, SweepSecret secret, int jobs) throws IOException {
+        var system = SweepSystem.start(guardian(SweepSystem.address(sweep), jobs), self, sweep, secret);
         system.getWhenTerminated().thenRun(this::stop);
+        awaitSweep(sweep, secret);
         var problem = end.join();
-        system.terminate();
-        system.getWhenTerminated().toCompletableFuture().join();
+        SweepSystem.stop(system);
         threads.shutdown();
         if (problem.isPresent()) {
             throw new IOException(problem.get());
         }
         return trials.get();
+    }
+
+    /** Blocks until the sweep host listens or the worker stops. Stops the worker if the host has another secret. */
+    private void awaitSweep(InetSocketAddress sweep, SweepSecret secret) {
+        try {
+            while (!end.isDone() && !secret.isKnownAt(sweep)) {
+                new CompletableFuture<Boolean>()
+                        .completeOnTimeout(true, PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
+                        .join();
+            }
+        } catch (IOException otherSecret) {
+            end.complete(Optional.of(String.valueOf(otherSecret.getMessage())));
+        }
     }
 
     /** Stops the worker and cancels its running trials. Thread-safe. */

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 
 /** Tests distributed sweeps over real Akka clusters on the loopback interface. */
@@ -42,6 +47,8 @@ class SweepHostTest {
     faults: { mix: [delay], until: 10s }
     """), Path.of("."), List.of(), new Problems());
 
+    private static final SweepSecret SECRET = new SweepSecret("only-for-this-test");
+
     private final InetSocketAddress address = freeAddress();
     private final List<String> messages = new CopyOnWriteArrayList<>();
 
@@ -54,7 +61,8 @@ class SweepHostTest {
     }
 
     private FutureTask<Long> start(SweepWorker worker) {
-        var work = new FutureTask<>(() -> worker.work(new InetSocketAddress(address.getAddress(), 0), address, 1));
+        var work = new FutureTask<>(() -> worker.work(
+                new InetSocketAddress(address.getAddress(), 0), address, new SweepSecret("only-for-this-test"), 1));
         new Thread(work).start();
         return work;
     }
@@ -98,7 +106,7 @@ class SweepHostTest {
         new Thread(second).start();
         var done = new AtomicLong();
 
-        try (var host = new SweepHost(address, "a", messages::add)) {
+        try (var host = new SweepHost(address, SECRET, "a", messages::add)) {
             var results = sweep(after(allButOne).sharedWith(host::share), any -> {
                 if (done.incrementAndGet() == SEEDS - 1) {
                     allButOne.complete(true);
@@ -122,9 +130,42 @@ class SweepHostTest {
         var refused = CompletableFuture.runAsync(
                 () -> assertThatThrownBy(work::get).hasMessageContaining("copy the sweep host's ringsim.jar"));
 
-        try (var host = new SweepHost(address, "a", messages::add)) {
+        try (var host = new SweepHost(address, SECRET, "a", messages::add)) {
             assertThat(sweep(after(refused).sharedWith(host::share), any -> {})).hasSize(SEEDS);
             assertThat(host.resultsOfWorkers()).isZero();
+        }
+    }
+
+    @Test
+    void aPeerWithoutTheSecretIsRefusedAndAWorkerSaysWhy() throws Exception {
+        var other = new SweepSecret("the-secret-of-another-sweep");
+        try (var host = new SweepHost(address, SECRET, "a", messages::add)) {
+            var worker = new SweepWorker(new RingRunner(), "a", messages::add);
+            assertThatThrownBy(() -> worker.work(new InetSocketAddress(address.getAddress(), 0), address, other, 1))
+                    .hasMessageContaining("has a different secret");
+
+            // An intruder accepts the host's certificate, but has none of its own.
+            var intruder = SSLContext.getInstance("TLSv1.3");
+            intruder.init(null, new TrustManager[] {new TrustingEveryone()}, null);
+            try (var socket = intruder.getSocketFactory().createSocket(address.getAddress(), address.getPort())) {
+                socket.setSoTimeout(60_000);
+                assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SSLHandshakeException.class);
+            }
+            assertThat(messages).isEmpty();
+            assertThat(host.resultsOfWorkers()).isZero();
+        }
+    }
+
+    private static final class TrustingEveryone implements X509TrustManager {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
         }
     }
 }
