@@ -38,7 +38,7 @@ public final class NodeRecordFile {
     private static final int HEAD_BYTES = 2 * Integer.BYTES;
     private static final int MAX_BYTES = 256 << 20;
     private static final String REMEDY =
-            "restore the file from a backup, or delete it so that the node joins as a new node";
+            "restore the node's directory from a backup, or move it aside and replace the node from its replicas";
 
     private static final WireCodec CODEC = new WireCodec(MAX_BYTES);
 

@@ -48,8 +48,12 @@ final class BootstrapSteps {
     }
 
     private Behavior<Command> checkForCollision(RingKnowledge now) {
-        return steps.checkForCollision(
-                now, free -> steps.awaitRing(free, request.tokens().isEmpty() ? this::awaitLoads : this::announce));
+        return steps.checkForCollision(now, free -> steps.awaitRing(free, this::checkAgain));
+    }
+
+    /** Repeats the check, because the ring may have been unknown until a peer came up. */
+    private Behavior<Command> checkAgain(RingKnowledge now) {
+        return steps.checkForCollision(now, request.tokens().isEmpty() ? this::awaitLoads : this::announce);
     }
 
     /** Waits for the members to gossip their load, then requests a token from the most loaded member. */

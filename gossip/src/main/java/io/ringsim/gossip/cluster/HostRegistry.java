@@ -259,7 +259,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     private void shareSavedPeers() {
         for (var peer : savedPeers.values()) {
-            if (!entries.containsKey(peer.node()) && !locals.containsKey(peer.node())) {
+            // Also for a local node: if that node has lost its disk, it must learn that it was a member.
+            if (!entries.containsKey(peer.node())) {
                 var entry = new Present(peer, replication.localHost(), false, Entry.NEVER);
                 put(entry);
                 replicate(entry);

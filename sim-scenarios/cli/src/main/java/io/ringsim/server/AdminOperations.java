@@ -77,6 +77,7 @@ final class AdminOperations {
             return;
         }
         switch (operationName) {
+            case "init" -> runAndStream(response, any -> false, host::init, outcome -> {});
             case "leave" -> runAndStream(response, any -> true, () -> host.leave(force), this::stopIfCompleted);
             case "cancel" -> {
                 var nodes = arguments.containsKey("node") ? List.of(node) : host.joiningNodes();
@@ -101,7 +102,8 @@ final class AdminOperations {
         if (form.isEmpty()) {
             response.sendText(
                     404,
-                    "unknown operation " + operationName + "; use one of leave, cancel, resume, flush, compact, stop, "
+                    "unknown operation " + operationName
+                            + "; use one of init, leave, cancel, resume, flush, compact, stop, "
                             + String.join(", ", RequestForms.names()));
             return;
         }

@@ -86,6 +86,10 @@ record RingHostFacade(ActorSystem<RingHost.Command> host) {
                 OPERATION_TIMEOUT);
     }
 
+    CompletableFuture<Operation.Outcome> init() {
+        return ask(host, RingHost.Init::new, OPERATION_TIMEOUT);
+    }
+
     CompletableFuture<Operation.Outcome> forceRemoval() {
         return ask(host, RingHost.ForceRemoval::new, TIMEOUT);
     }

@@ -98,6 +98,7 @@ class InterruptTest {
     @ValueSource(strings = {"TERM", "INT"})
     void aSignalledHostDrainsAndExitsGracefully(String signal) throws Exception {
         Files.writeString(folder.resolve("host.conf"), """
+            akka.cluster.seed-node-timeout = 200ms
             ringsim.host {
               name = alone, port = %1$d, seeds = ["127.0.0.1:%1$d"], data-directory = data, admin.port = 0
             }

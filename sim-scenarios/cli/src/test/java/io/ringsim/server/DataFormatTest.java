@@ -175,6 +175,7 @@ class DataFormatTest {
         users.toFile().setReadable(true, true);
         return Files.writeString(
                 folder.resolve("h.conf"), """
+            akka.cluster.seed-node-timeout = 200ms
             ringsim.host {
               name = h, port = %1$d, seeds = ["127.0.0.1:%1$d"], data-directory = "%2$s", admin.port = 0
               cql-port = %3$d, cql-users = "%4$s", nodes = 1, num-tokens = 2, commitlog-sync = batch

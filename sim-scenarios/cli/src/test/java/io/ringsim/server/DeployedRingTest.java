@@ -102,7 +102,7 @@ class DeployedRingTest {
             host.start();
         }
         awaitUp(hosts, 3 * NODES);
-        for (var host : hosts) { // not earlier: with a partial ring view, a host picks the wrong replicas
+        for (var host : hosts) {
             write(host);
         }
     }

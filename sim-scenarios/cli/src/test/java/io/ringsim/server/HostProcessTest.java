@@ -28,6 +28,7 @@ class HostProcessTest {
     void aHostTerminatesAfterItsNodesEvenIfTheActorSystemHangs() throws Exception {
         var file = Files.writeString(
                 folder.resolve("alone.conf"), """
+                akka.cluster.seed-node-timeout = 200ms
                 ringsim.host {
                   name = alone, port = %1$d, seeds = ["127.0.0.1:%1$d"], data-directory = "%2$s", admin.port = 0
                 }

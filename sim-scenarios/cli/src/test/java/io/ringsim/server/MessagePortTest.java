@@ -161,6 +161,7 @@ class MessagePortTest {
     private HostProcess start(String name, int port, int seed, String more) throws IOException {
         var file = folder.resolve(name + ".conf");
         Files.writeString(file, """
+                akka.cluster.seed-node-timeout = 200ms
                 ringsim.host {
                   name = %s, port = %d, seeds = ["127.0.0.1:%d"], data-directory = "%s"
                   auto-bootstrap = off, ring-delay = 100ms, admin.port = 0

@@ -98,6 +98,7 @@ class ReplaceHostTest {
     private void start(String name, int port, String more) throws IOException {
         var file = folder.resolve(name + ".conf");
         Files.writeString(file, """
+            akka.cluster.seed-node-timeout = 200ms
             ringsim.host {
               name = %s
               port = %d

@@ -83,7 +83,7 @@ class StorageConfHostTest {
         var settings = host.settings();
 
         assertThat(settings.ring().cluster()).isEqualTo("Old Ring");
-        assertThat(settings.joining().bootstraps()).isTrue();
+        assertThat(settings.joining().bootstrap()).isTrue();
         assertThat(settings.tuning().requests().hints().window()).isEqualTo(HintSettings.NO_WINDOW);
         assertThat(settings.tuning().requests().readRepair()).isEqualTo(ReadRepair.ALWAYS);
         assertThat(settings.ring().schema())
@@ -100,8 +100,7 @@ class StorageConfHostTest {
         assertThat(settings.ring().partitioner()).isEqualTo(Partitioner.RANDOM);
         assertThat(settings.nodes()).containsEntry(new NodeId("127.8.9.2-1"), List.of(Partitioner.RANDOM.parse("42")));
         assertThat(settings.directory()).isEqualTo(Path.of("/var/lib/cassandra/data"));
-        assertThat(host.akka().getStringList("akka.cluster.seed-nodes"))
-                .containsExactly("akka://ringsim@127.8.9.1:7001");
+        assertThat(host.akka().getStringList("ringsim.host.seeds")).containsExactly("127.8.9.1:7001");
         assertThat(settings.tuning().requests().writeRequestTimeout()).isEqualTo(Duration.ofSeconds(3));
         assertThat(settings.tuning().engine().commitLog().segmentSize()).isEqualTo(64 << 20);
         assertThat(host.akka().getString("akka.remote.artery.canonical.hostname"))
@@ -124,14 +123,14 @@ class StorageConfHostTest {
                 .containsExactly("CommitLogDirectory has no effect", "DiskAccessMode has no effect");
     }
 
-    /** Covers the three cases of AutoBootstrap: false, true on a seed node, and true on a non-seed node. */
+    /** Unlike in Cassandra 0.6, a seed that joins an existing ring bootstraps too. */
     @ParameterizedTest
-    @CsvSource({"false,127.8.9.1,false", "true,127.8.9.2,false", "true,127.8.9.1,true"})
+    @CsvSource({"false,127.8.9.1,false", "true,127.8.9.2,true", "true,127.8.9.1,true"})
     void bootstrapsByTheRulesOfAutoBootstrap(String auto, String seed, boolean bootstraps) throws IOException {
         var text = FILE.replace("<AutoBootstrap>true", "<AutoBootstrap>" + auto)
                 .replace("<Seed>127.8.9.1", "<Seed>" + seed);
 
-        assertThat(read(text).settings().joining().bootstraps()).isEqualTo(bootstraps);
+        assertThat(read(text).settings().joining().bootstrap()).isEqualTo(bootstraps);
     }
 
     @Test

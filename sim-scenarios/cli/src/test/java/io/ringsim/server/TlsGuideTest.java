@@ -23,16 +23,15 @@ class TlsGuideTest {
      * Starts the third host without TLS and then with an untrusted key, each time until it reports that it cannot join.
      */
     private static final String INTRUDERS = """
-        export RINGSIM_JAVA_OPTS="$RINGSIM_JAVA_OPTS -Dakka.cluster.seed-node-timeout=1s"
         ringsim node --config host3.conf 2> plain.log & echo $! > plain.pid
-        until grep -q "Couldn't join seed nodes" plain.log; do sleep 1; done
+        until grep -q "1 of 3 hosts have met" plain.log; do sleep 1; done
+        until grep -q "outbound connection to" plain.log; do sleep 1; done
         kill -9 "$(cat plain.pid)"
         keytool -genkeypair -alias host -keystore foreign.p12 -storetype PKCS12 -storepass:env RINGSIM_KEY_PASSWORD \\
           -dname "CN=foreign" -keyalg EC -groupname secp256r1 -validity 2 -ext san=ip:127.0.0.3
         mv foreign.p12 host3.p12
         printf 'include "host3.conf"\\ninclude "tls.conf"\\n' > foreign.conf
         ringsim node --config foreign.conf 2> foreign.log & echo $! > foreign.pid
-        until grep -q "Couldn't join seed nodes" foreign.log; do sleep 1; done
         until grep -q "bad_certificate" foreign.log; do sleep 1; done
         ringsim status --live 127.0.0.1:7180
         """;
@@ -55,6 +54,6 @@ class TlsGuideTest {
                 .hasSize(4)
                 .noneMatch(line -> line.contains("host3"));
         assertThat(folder.resolve("foreign.log")).content().contains("SSLHandshakeException", "bad_certificate");
-        assertThat(guide.page()).contains("Couldn't join seed nodes", "SSLHandshakeException", "bad_certificate");
+        assertThat(guide.page()).contains("1 of 3 hosts have met", "SSLHandshakeException", "bad_certificate");
     }
 }

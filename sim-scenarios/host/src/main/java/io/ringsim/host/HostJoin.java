@@ -100,6 +100,14 @@ final class HostJoin {
                 .build();
     }
 
+    /** Adds the host's setting to Cassandra's message about a name that is taken. */
+    private static String withRemedy(String reason, NodeId node) {
+        return reason.startsWith("A node with address " + node + " already exists")
+                ? reason + " If " + node + " has lost its directory, restart this host with ringsim.host.replace { "
+                        + node + " = " + node + " }"
+                : reason;
+    }
+
     private Behavior<Command> onEnded(Operation.Outcome outcome, Candidate candidate, List<Candidate> rest) {
         if (outcome instanceof Operation.Completed completed) {
             completed.missing().forEach(data -> context.getLog().warn("{}", data));
@@ -107,14 +115,11 @@ final class HostJoin {
             context.unwatch(candidate.actor());
             return next(rest);
         }
-        owner.tell(new JoinResult(candidate.node(), Optional.of(outcome.reason())));
+        var reason = withRemedy(outcome.reason(), candidate.node());
+        owner.tell(new JoinResult(candidate.node(), Optional.of(reason)));
         var retry = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : retryAfter;
         context.getLog()
-                .warn(
-                        "{} could not join: {}; retrying in {}",
-                        candidate.node(),
-                        outcome.reason(),
-                        Amounts.duration(retry));
+                .warn("{} could not join: {}; retrying in {}", candidate.node(), reason, Amounts.duration(retry));
         timers.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, retry);
         return Behaviors.same();
     }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
@@ -75,42 +76,74 @@ public record HostSettings(
     /**
      * The settings for nodes that have never been members of the ring. Immutable.
      *
+     * <p>The nodes of the hosts that found a ring are members from the start. All other nodes join later. In an
+     * application's cluster, the seeds are {@code akka.cluster.seed-nodes}. If there are none, or if they run no hosts,
+     * set {@code initialHosts} and mark the founders with {@link #asSeed}. A host without a cluster founds its ring alone.
+     *
      * @param bootstrap whether the nodes stream their data from other nodes ({@code auto_bootstrap})
-     * @param seed whether this host is a seed, whose nodes never bootstrap
+     * @param seed whether this host is a seed, and so one of the founders of a new ring, even if no seed list names it
      * @param tokens the number of random tokens of each node, at least 1 ({@code num_tokens})
      * @param retry the delay before a failed bootstrap is retried
      * @param replaced for each replacing node of this host, the dead node that it replaces, which is the node itself if
      *     its directory was lost. Ignored once the node is a member ({@code cassandra.replace_address_first_boot})
+     * @param initialHosts how many hosts without a ring must meet to found one, or 0 if only {@link RingHost.Init} founds
+     *     it. If empty (the default), all seeds must meet
      */
     public record Joining(
-            boolean bootstrap, boolean seed, int tokens, Duration retry, SortedMap<NodeId, NodeId> replaced) {
+            boolean bootstrap,
+            boolean seed,
+            int tokens,
+            Duration retry,
+            SortedMap<NodeId, NodeId> replaced,
+            OptionalInt initialHosts) {
         /**
          * Copies the map into an unmodifiable one.
          *
          * @param bootstrap whether the nodes stream their data from other nodes ({@code auto_bootstrap})
-         * @param seed whether this host is a seed, whose nodes never bootstrap
+         * @param seed whether this host is a seed, and so one of the founders of a new ring, even if no seed list names it
          * @param tokens the number of random tokens of each node, at least 1 ({@code num_tokens})
          * @param retry the delay before a failed bootstrap is retried
          * @param replaced for each replacing node of this host, the dead node that it replaces, which is the node itself if
          *     its directory was lost. Ignored once the node is a member ({@code cassandra.replace_address_first_boot})
-         * @throws IllegalArgumentException if {@code tokens} is less than 1
+         * @param initialHosts how many hosts without a ring must meet to found one, or 0 if only {@link RingHost.Init} founds
+         *     it. If empty (the default), all seeds must meet
+         * @throws IllegalArgumentException if {@code tokens} is less than 1, or {@code initialHosts} is negative
          */
         public Joining {
             replaced = Collections.unmodifiableSortedMap(new TreeMap<>(replaced));
             if (tokens < 1) {
                 throw new IllegalArgumentException("a node needs at least one token, not " + tokens);
             }
+            if (initialHosts.orElse(0) < 0) {
+                throw new IllegalArgumentException("initialHosts must not be negative: " + initialHosts.getAsInt());
+            }
         }
 
         /** {@return the defaults: bootstrap with 16 tokens, as in Cassandra, and a retry after 30 seconds} */
         public static Joining defaults() {
             return new Joining(
-                    true, false, Profile.RINGSIM.numTokens(), Duration.ofSeconds(30), Collections.emptySortedMap());
+                    true,
+                    false,
+                    Profile.RINGSIM.numTokens(),
+                    Duration.ofSeconds(30),
+                    Collections.emptySortedMap(),
+                    OptionalInt.empty());
         }
 
-        /** {@return a copy for a seed host, whose nodes join without streaming} */
+        /** {@return a copy for a seed host, which takes part in founding a new ring} */
         public Joining asSeed() {
-            return new Joining(bootstrap, true, tokens, retry, replaced);
+            return new Joining(bootstrap, true, tokens, retry, replaced, initialHosts);
+        }
+
+        /**
+         * Returns a copy with the number of hosts that found the ring. Use the same number on all hosts.
+         *
+         * @param hosts more than half of the hosts that start without data, or 0 if only {@link RingHost.Init} founds the ring
+         * @return the copy
+         * @throws IllegalArgumentException if {@code hosts} is negative
+         */
+        public Joining withInitialHosts(int hosts) {
+            return new Joining(bootstrap, seed, tokens, retry, replaced, OptionalInt.of(hosts));
         }
 
         /**
@@ -120,7 +153,7 @@ public record HostSettings(
          * @return the copy
          */
         public Joining replacing(SortedMap<NodeId, NodeId> dead) {
-            return new Joining(bootstrap, seed, tokens, retry, dead);
+            return new Joining(bootstrap, seed, tokens, retry, dead, initialHosts);
         }
 
         /**
@@ -131,13 +164,6 @@ public record HostSettings(
          */
         public Optional<NodeId> replaced(NodeId node) {
             return Optional.ofNullable(replaced.get(node));
-        }
-
-        /**
-         * {@return whether a new node streams its data before it becomes a member} As in Cassandra, a seed does not.
-         */
-        public boolean bootstraps() {
-            return bootstrap && !seed;
         }
     }
 

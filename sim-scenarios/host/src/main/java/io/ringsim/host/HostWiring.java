@@ -16,7 +16,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
-import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.Storage;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.SSTableWriter;
@@ -137,18 +136,6 @@ final class HostWiring implements Subsystems {
         return layer.locationOf(peer)
                 .filter(there -> !there.datacenter().equals(here.datacenter()))
                 .isPresent();
-    }
-
-    /** Returns whether a node of this host has been a member of the ring before. Reads the nodes' disks. */
-    boolean hasBeenMember() throws IOException {
-        for (var node : settings.nodes().keySet()) {
-            var records = new NodeRecordFile(
-                    parts.disks().of(node).disk(), settings.ring().partitioner());
-            if (records.read().isMember()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Returns the store of a node, or empty if the node is not running. */

@@ -94,6 +94,10 @@ final class HostedNodes {
         return current != null && current.running() && current.generation() == 0;
     }
 
+    void failedToStart(NodeId node, String reason) {
+        known.put(node, HostedNode.of(node).with(Optional.of(reason)));
+    }
+
     void recordLoaded(NodeId node, NodeRecord record) {
         boolean isNew = record.stage() == Stage.NEEDS_BOOTSTRAP || record.stage() == Stage.IN_PROGRESS;
         if (isNew && cancelling.contains(node)) {

@@ -35,7 +35,14 @@ final class NodeStartup {
         added.put(node, new Bootstrap(node, location, tokens.isEmpty() ? random() : tokens));
     }
 
-    private Location locationOf(NodeId node) {
+    /** Returns the name of the host: the name of its first node, without a suffix such as {@code -1}. */
+    String hostName() {
+        return settings.nodes().isEmpty()
+                ? ""
+                : settings.nodes().firstKey().value().replaceFirst("-\\d+$", "");
+    }
+
+    Location locationOf(NodeId node) {
         var addedNode = added.get(node);
         return addedNode != null ? addedNode.location() : settings.locations().getOrDefault(node, settings.location());
     }
@@ -61,16 +68,16 @@ final class NodeStartup {
         }
         boolean isByLoad = settings.tuning().operations().legacyDelays().isPresent()
                 && settings.nodes().getOrDefault(node, List.of()).isEmpty();
-        if (joining.bootstraps() && isByLoad) {
+        if (joining.bootstrap() && isByLoad) {
             return new Bootstrap(node, locationOf(node), List.of());
         }
-        return joining.bootstraps()
+        return joining.bootstrap()
                 ? new Bootstrap(node, locationOf(node), tokensOf(node))
                 : new Join(node, locationOf(node), tokensOf(node));
     }
 
     /** Returns the configured tokens of a node, or random ones. Repeated calls return the same tokens. */
-    private List<Token> tokensOf(NodeId node) {
+    List<Token> tokensOf(NodeId node) {
         var given = settings.nodes().getOrDefault(node, List.of());
         return given.isEmpty() ? chosen.computeIfAbsent(node, any -> random()) : given;
     }

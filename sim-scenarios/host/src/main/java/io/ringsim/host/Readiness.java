@@ -25,7 +25,12 @@ public final class Readiness {
     public static Optional<String> notReadyReason(LiveRing ring) {
         var host = ring.host();
         if (host.phase() != RingHost.Phase.RUNNING) {
-            return Optional.of("this host is " + host.phase());
+            var reason = host.nodes().stream()
+                    .filter(any -> host.phase() == RingHost.Phase.WAITING)
+                    .flatMap(node -> node.problem().stream())
+                    .findFirst();
+            return Optional.of("this host is " + host.phase()
+                    + reason.map(why -> ": " + why).orElse(""));
         }
         var unsettled = host.nodes().stream().filter(node -> !node.isSettled()).findFirst();
         if (unsettled.isPresent()) {

@@ -18,12 +18,14 @@ import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.node.Node;
+import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.Maintenance;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,10 +48,11 @@ import org.jspecify.annotations.Nullable;
  * node} runs it as the guardian of a process. All nodes stop when this actor stops. Its commands and replies are
  * immutable, and can be sent from any thread.
  *
- * <p>In an Akka cluster, the nodes of all hosts form one ring, and the host waits until its actor system is a cluster
- * member. With {@code akka.actor.provider = local}, the nodes of this host are the whole ring.
+ * <p>In an Akka cluster, the nodes of all hosts form one ring, and the host waits until the ring is founded (see
+ * {@link HostSettings.Joining}) and its actor system is a cluster member. With {@code akka.actor.provider = local}, the
+ * nodes of this host are the whole ring.
  *
- * <p>All nodes start at once. Previous members resume their place in the ring. New nodes join one at a time, because
+ * <p>All nodes start at once. Founding nodes and previous members take their place in the ring. New nodes join one at a time, because
  * only one range movement may be in progress ({@code cassandra.consistent.rangemovement}).
  *
  * <p>Single nodes can be added, stopped, crashed and restarted while the host runs. These commands are rejected unless
@@ -184,6 +187,14 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
     public record Leave(boolean force, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
+     * Founds the ring now, with this host and all hosts without a ring that it has met ({@code ringsim admin init}).
+     *
+     * @param replyTo receives {@code Completed} once the ring is founded; {@code Refused} if this host knows of an
+     *     existing ring; or {@code Failed} if a founder did not respond
+     */
+    public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+
+    /**
      * Flushes or compacts the store of a node.
      *
      * @param node a running node of this host
@@ -244,9 +255,7 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
      */
     public record Found(Optional<ActorRef<Node.Command>> node, Optional<InetSocketAddress> address) {}
 
-    private enum Ready implements Command {
-        INSTANCE
-    }
+    private record FormationProgressed(ClusterFormation.Progress progress) implements Command {}
 
     private record NodeEvent(Node.Event event) implements Command {}
 
@@ -269,7 +278,7 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
 
     /** The lifecycle phases of a host, in order. */
     public enum Phase {
-        /** The host has not joined the Akka cluster yet, and has started no node. */
+        /** The host has not joined its ring yet, and has started no node. Each node reports the reason as its problem. */
         WAITING,
         /** The host has started its nodes. */
         RUNNING,
@@ -321,6 +330,8 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
     private final HostLinks links;
     private final HostWiring wiring;
     private final NodeStartup starts;
+    private final FoundingNodes founders;
+    private final Optional<ActorRef<ClusterFormation.Command>> formation;
     private final HostedNodes nodes;
     private final Optional<CqlListeners> listeners;
     private final HostStreams streams = new HostStreams();
@@ -390,22 +401,28 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
         this.listeners = settings.clients()
                 .map(ports -> new CqlListeners(
                         context, settings.ring().cluster(), ports, layer.hosts(), parts.interceptor(), opened));
-        if (HostLinks.hasArtery(system)) {
-            ClusterFormation.start(
+        boolean isWholeRing = !HostLinks.hasArtery(system);
+        this.founders =
+                new FoundingNodes(settings, parts.disks(), starts, Randomness.of(system, "founding"), isWholeRing);
+        var progress = context.messageAdapter(ClusterFormation.Progress.class, FormationProgressed::new);
+        if (isWholeRing) {
+            this.formation = Optional.empty();
+            context.getSelf().tell(new FormationProgressed(ClusterFormation.Joined.INSTANCE));
+        } else {
+            this.formation = Optional.of(ClusterFormation.start(
                     system,
                     parts.disks().ofHost(),
-                    wiring.hasBeenMember(),
-                    context.messageAdapter(ClusterFormation.Joined.class, any -> Ready.INSTANCE),
-                    watcher -> context.getSelf().tell(new Watch(watcher)));
-        } else {
-            context.getSelf().tell(Ready.INSTANCE);
+                    founders.formation(),
+                    progress,
+                    watcher -> context.getSelf().tell(new Watch(watcher))));
         }
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessageEquals(Ready.INSTANCE, this::onReady)
+                .onMessage(FormationProgressed.class, wrapped -> onFormation(wrapped.progress()))
+                .onMessage(Init.class, this::onInit)
                 .onMessage(NodeStateChanged.class, changed -> onNodeState(changed.state()))
                 .onMessage(JoinAttempted.class, attempt -> onJoinAttempted(attempt.what()))
                 .onMessage(ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
@@ -434,8 +451,21 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
                 .build();
     }
 
-    private Behavior<Command> onReady() {
-        if (phase == Phase.WAITING) {
+    private Behavior<Command> onInit(Init command) {
+        if (phase != Phase.WAITING || formation.isEmpty()) {
+            return refuse(
+                    command.replyTo(), "this host is " + phase + "; only a host that waits for its ring can found it");
+        }
+        formation.get().tell(new ClusterFormation.Init(command.replyTo()));
+        return this;
+    }
+
+    private Behavior<Command> onFormation(ClusterFormation.Progress progress) {
+        if (phase != Phase.WAITING) {
+            return this;
+        } else if (progress instanceof ClusterFormation.Waiting waiting) {
+            settings.nodes().keySet().forEach(node -> nodes.problem(node, Optional.of(waiting.reason())));
+        } else {
             phase = Phase.RUNNING;
             settings.nodes().keySet().forEach(this::start);
             replyToStartWaiters();
@@ -444,8 +474,18 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
     }
 
     private void start(NodeId node) {
+        try {
+            var own = starts.settingsOf(node);
+            spawn(node, founders.beforeStartOf(node).map(own::withFounding).orElse(own));
+        } catch (IOException failed) {
+            getContext().getLog().error("{} cannot start: {}", node, failed.getMessage());
+            nodes.failedToStart(node, String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private void spawn(NodeId node, NodeSettings own) {
         var watcher = getContext().messageAdapter(Node.Event.class, NodeEvent::new);
-        var actor = getContext().spawn(Node.create(starts.settingsOf(node), wiring, watcher), node.value());
+        var actor = getContext().spawn(Node.create(own, wiring, watcher), node.value());
         getContext().watch(actor);
         nodes.started(node, actor);
         flushFailures.remove(node);

@@ -197,6 +197,25 @@ class RingHostTest {
     }
 
     @Test
+    void aFounderThatLostItsDirectoryIsNotAMemberAgain() throws IOException {
+        var two = HostSettings.of(settings().ring(), "h", EAST, 2, Path.of("unused"))
+                .with(EngineSettings.simulated());
+        var own = HostDisks.inMemory();
+        var before = simulation.start(
+                "before", HostParts.of(own, RequestListener.NONE).host(two));
+        CompletionStage<Operation.Outcome> founded = ask(before, replyTo -> new RingHost.AwaitNode(SECOND, replyTo));
+        assertThat(simulation.await(founded, TIMEOUT)).isEqualTo(COMPLETED);
+        simulation.stop(before);
+
+        own.of(SECOND).disk().delete("node-record");
+        var after = simulation.start(
+                "after", HostParts.of(own, RequestListener.NONE).host(two));
+        CompletionStage<Operation.Outcome> restarted = ask(after, replyTo -> new RingHost.AwaitNode(SECOND, replyTo));
+
+        assertThat(simulation.await(restarted, TIMEOUT).reason()).contains("replace { h-2 = h-2 }");
+    }
+
+    @Test
     void aNodeThatLeftDoesNotServe() {
         simulation.await(add(SECOND), TIMEOUT);
         run(replyTo -> new RingHost.Operate(new Decommission(SECOND, false), replyTo));

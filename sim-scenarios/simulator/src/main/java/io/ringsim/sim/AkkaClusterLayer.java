@@ -21,9 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -42,7 +40,6 @@ final class AkkaClusterLayer implements SimulatedMembershipLayer {
     private final HostAddresses addresses;
     private final List<NodeId> seeds;
     private final Consumer<NodeId> ended;
-    private final SortedSet<NodeId> members = new TreeSet<>();
 
     private final SortedMap<NodeId, ActorSystem<?>> hosts = new TreeMap<>();
     /** The disk of each host, which survives restarts. */
@@ -65,7 +62,7 @@ final class AkkaClusterLayer implements SimulatedMembershipLayer {
 
     @Override
     public void preload(Collection<Endpoint> endpoints) {
-        endpoints.forEach(endpoint -> members.add(endpoint.node()));
+        // Each node announces itself once its host has joined the cluster.
     }
 
     @Override
@@ -81,8 +78,7 @@ final class AkkaClusterLayer implements SimulatedMembershipLayer {
                     HostMembership.create(
                             node,
                             layer -> layer.member(node, location, generation, schema),
-                            disks.computeIfAbsent(node, any -> SimulatedDisk.empty()),
-                            members.contains(node)),
+                            disks.computeIfAbsent(node, any -> SimulatedDisk.empty())),
                     configuration(node));
             hosts.put(node, host);
             boolean[] isOver = {false};

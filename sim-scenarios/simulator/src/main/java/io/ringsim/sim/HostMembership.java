@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.StashBuffer;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
 import io.ringsim.host.cluster.ClusterFormation;
+import io.ringsim.host.cluster.FormationSettings;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
@@ -29,9 +30,7 @@ final class HostMembership {
     /** Registers the subscriber to the node's events. */
     private record Watch(ActorRef<Node.Event> watcher) implements Command {}
 
-    private enum Joined implements Command {
-        INSTANCE
-    }
+    private record Progressed(ClusterFormation.Progress progress) implements Command {}
 
     private static final int STASH_CAPACITY = 1_000;
 
@@ -50,17 +49,16 @@ final class HostMembership {
      *
      * @param member creates the node's membership behavior
      * @param disk the host's disk, which survives restarts
-     * @param knowsRing whether the node has been a member of the ring before
      */
     static Behavior<Command> create(
-            NodeId node, Function<ClusterLayer, Behavior<Membership.Command>> member, Disk disk, boolean knowsRing) {
+            NodeId node, Function<ClusterLayer, Behavior<Membership.Command>> member, Disk disk) {
         return Behaviors.setup(context -> {
             var layer = ClusterLayer.create(context, ClusterLayerSettings.defaults());
             ClusterFormation.start(
                     context.getSystem(),
                     disk,
-                    knowsRing,
-                    context.messageAdapter(ClusterFormation.Joined.class, any -> Joined.INSTANCE),
+                    FormationSettings.ofMember(),
+                    context.messageAdapter(ClusterFormation.Progress.class, Progressed::new),
                     watcher -> context.getSelf().tell(new Watch(watcher)));
             return Behaviors.withStash(
                     STASH_CAPACITY,
@@ -80,7 +78,9 @@ final class HostMembership {
     private Behavior<Command> joining(Behavior<Membership.Command> member, ActorRef<Node.Event> watcher) {
         return Behaviors.receive(Command.class)
                 .onMessageEquals(
-                        Joined.INSTANCE, () -> waiting.unstashAll(joined(context.spawn(member, "membership"), watcher)))
+                        new Progressed(ClusterFormation.Joined.INSTANCE),
+                        () -> waiting.unstashAll(joined(context.spawn(member, "membership"), watcher)))
+                .onMessage(Progressed.class, notYet -> Behaviors.same())
                 .onAnyMessage(this::wait)
                 .build();
     }

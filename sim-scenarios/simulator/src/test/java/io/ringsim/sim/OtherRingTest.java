@@ -3,6 +3,7 @@ package io.ringsim.sim;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.ring.NodeId;
@@ -20,25 +21,67 @@ import org.junit.jupiter.api.Test;
 class OtherRingTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
 
-    /** Creates hosts that initially list only themselves as seed. */
-    private static SimulatedHosts alone(long seed, int count) {
+    /** Creates hosts whose only seed is host 1. */
+    private static SimulatedHosts withOneSeed(long seed, int count) {
         return SimulatedHosts.of(
                 SimulationSettings.defaults().seed(seed).strict(true), count, number -> """
                 ringsim.host {
-                  name = host%1$d, listen-address = "10.0.0.%1$d", rack = r%1$d, nodes = 2
-                  seeds = ["10.0.0.%1$d:25520", "10.0.0.1:25520"]
-                  keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
+                  name = host%1$d, listen-address = "10.0.0.%1$d", rack = r%1$d, nodes = 2, num-tokens = 4
+                  seeds = ["10.0.0.1:25520"]
+                  keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
                   commitlog-sync = batch
                   ring-delay = 2s
                 }
                 """.formatted(number));
     }
 
+    /** Starts a host, and has it found a ring without its seed. */
+    private static void foundAlone(SimulatedHosts hosts, int number) {
+        hosts.start(number);
+        hosts.system(number).tell(new RingHost.Init(hosts.system(number).ignoreRef()));
+        assertThat(hosts.awaitServing(List.of(number), MINUTES)).isTrue();
+    }
+
+    private static String problem(SimulatedHosts hosts, int number) {
+        return hosts.state(number).orElseThrow().nodes().get(0).problem().orElse("");
+    }
+
+    @Test
+    void aSoleSeedThatLostItsDiskNeverPrevailsOverTheHostsWithData() {
+        try (var hosts = withOneSeed(4, 3)) {
+            List.of(1, 2, 3).forEach(hosts::start);
+            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            var identity = hosts.ringIdentity(2);
+            var writes = new AcknowledgedWrites(hosts);
+            assertThat(writes.write(20, 2)).isEqualTo(20);
+
+            hosts.kill(1);
+            hosts.wipe(1);
+            hosts.start(1);
+            hosts.runFor(Duration.ofSeconds(30));
+
+            assertThat(hosts.ringIdentity(1)).isEqualTo(identity);
+            assertThat(problem(hosts, 1)).contains("ringsim.host.replace { host1-1 = host1-1 }");
+
+            List.of(1, 2, 3).forEach(hosts::kill);
+            hosts.wipe(1);
+            hosts.start(1);
+            assertThat(hosts.awaitServing(List.of(1), MINUTES)).isTrue();
+            List.of(2, 3).forEach(hosts::start);
+            assertThat(hosts.awaitServing(List.of(2, 3), MINUTES)).isTrue();
+            hosts.runFor(Duration.ofSeconds(10));
+
+            assertThat(hosts.refusal(1).orElseThrow()).contains("ringsim.host.replace");
+            assertThat(writes.missing(3)).isEmpty();
+        }
+    }
+
     @Test
     void independentlyFormedRingsDoNotMerge() {
-        try (var hosts = alone(1, 2)) {
+        try (var hosts = withOneSeed(1, 2)) {
             hosts.simulation().network().partition(List.of(hosts.address(1)), List.of(hosts.address(2)));
-            List.of(1, 2).forEach(hosts::start);
+            hosts.start(1);
+            foundAlone(hosts, 2);
             assertThat(hosts.awaitServing(List.of(1, 2), MINUTES)).isTrue();
             var writes = new AcknowledgedWrites(hosts);
             writes.write(10, 1);
@@ -54,9 +97,8 @@ class OtherRingTest {
 
     @Test
     void aHostOfAnotherRingIsRejectedWithAdvice() {
-        try (var hosts = alone(2, 2)) {
-            hosts.start(2);
-            assertThat(hosts.awaitServing(List.of(2), MINUTES)).isTrue();
+        try (var hosts = withOneSeed(2, 2)) {
+            foundAlone(hosts, 2);
             hosts.stop(2);
             hosts.start(1);
             assertThat(hosts.awaitServing(List.of(1), MINUTES)).isTrue();
@@ -65,8 +107,7 @@ class OtherRingTest {
             hosts.runFor(MINUTES);
 
             assertThat(hosts.isRunning(2)).isFalse();
-            assertThat(hosts.refusal(2).orElseThrow())
-                    .contains("10.0.0.1", "same cluster-name", "empty data-directory");
+            assertThat(hosts.refusal(2).orElseThrow()).contains("10.0.0.1", "same cluster-name", "keep this one");
             assertThat(hosts.state(1).orElseThrow().endpoints()).hasSize(2);
         }
     }
@@ -89,7 +130,7 @@ class OtherRingTest {
             hosts.simulation().network().heal();
 
             assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
-            hosts.runFor(Duration.ofSeconds(5));
+            hosts.runFor(Duration.ofSeconds(10));
             var identities = new TreeSet<String>();
             for (int number = 1; number <= 3; number++) {
                 identities.addAll(new LinesFile(ownDisk(hosts, number), ClusterFormation.IDENTITY).read());

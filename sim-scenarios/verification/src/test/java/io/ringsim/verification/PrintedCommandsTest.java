@@ -57,6 +57,7 @@ class PrintedCommandsTest {
     /** Starts and operates a host as the deployment guide does, but from the packaged jar. */
     private static final String HOST = """
         cat > host1.conf << END
+        akka.cluster.seed-node-timeout = 200ms
         ringsim.host {
           name = host1, port = 25520, seeds = ["127.0.0.1:25520"], data-directory = data, rack = r1, nodes = 4
           keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 3 }, tables = [orders] }

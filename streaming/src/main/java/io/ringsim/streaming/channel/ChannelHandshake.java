@@ -130,7 +130,8 @@ final class ChannelHandshake {
         int version = request.getInt() >>> 24;
         if (version != VERSION) {
             reply(out, VERSION_UNKNOWN);
-            throw new IOException("unsupported data channel version " + version + ", expected " + VERSION);
+            throw new IOException("unsupported data channel version " + version + ", expected " + VERSION
+                    + "; upgrade RingSim on " + (version > VERSION ? "this host" : "the sender"));
         }
         return Bytes.read(request, KEY_BYTES);
     }

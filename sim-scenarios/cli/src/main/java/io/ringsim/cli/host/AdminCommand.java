@@ -34,8 +34,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Operations on one node, selected with --node: flush, compact, decommission, move, rebuild, cleanup and drain. Operations on a dead NODE, which a node of the host coordinates: remove and"
-                    + " assassinate. Operations on the whole host: leave, drain and"
-                    + " stop. leave decommissions all nodes of the host one at a time, and"
+                    + " assassinate. Operations on the whole host: init, leave, drain and"
+                    + " stop. init founds a new ring with the hosts that have met. leave decommissions all nodes of the host one at a time, and"
                     + " then the process exits. Progress is printed to standard error, and the outcome as JSON to"
                     + " standard output. The exit code is 1 if the operation failed or was rejected.",
             "",
@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
         })
 public final class AdminCommand implements Callable<Integer> {
     private static final List<String> NODE_OPERATIONS = List.of("flush", "compact", "resume");
-    private static final List<String> HOST_OPERATIONS = List.of("leave", "drain", "stop", "cancel");
+    private static final List<String> HOST_OPERATIONS = List.of("init", "leave", "drain", "stop", "cancel");
     private static final String FORCE = "force";
     private static final int FIRST_ERROR_STATUS = 400;
 

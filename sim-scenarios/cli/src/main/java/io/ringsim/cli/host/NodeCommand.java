@@ -12,6 +12,7 @@ import io.ringsim.server.StorageConfHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
         })
 public final class NodeCommand implements Callable<Integer> {
     private static final String LOG = "ringsim.log";
+    private static final String DNS_TTL = "networkaddress.cache.ttl";
 
     /**
      * The shutdown timeout. It is longer than the time that a host waits for its nodes and its actor system to stop.
@@ -128,6 +130,9 @@ public final class NodeCommand implements Callable<Integer> {
             System.setProperty(LOG, "WARN");
             System.setProperty(LOG + ".own", "INFO");
             System.setProperty(LOG + ".time", "%date{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ");
+        }
+        if (Security.getProperty(DNS_TTL) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty(DNS_TTL, "5"); // the default of 30s would delay the contact with a seed that has moved
         }
         var read = configuration.read();
         shell.warn(read.warnings());

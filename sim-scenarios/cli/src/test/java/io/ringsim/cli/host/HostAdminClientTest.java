@@ -58,6 +58,7 @@ class HostAdminClientTest {
         token("token", "0123456789abcdef");
         token("other", "fedcba9876543210");
         Files.writeString(config(), """
+                akka.cluster.seed-node-timeout = 200ms
                 ringsim.host {
                   name = h1
                   port = %d

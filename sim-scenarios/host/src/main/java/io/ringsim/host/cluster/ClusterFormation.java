@@ -1,9 +1,12 @@
 package io.ringsim.host.cluster;
 
+import akka.actor.Address;
+import akka.actor.AddressFromURIString;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -12,44 +15,67 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.ClusterEvent.MemberRemoved;
-import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
+import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
+import io.ringsim.host.cluster.GreetingSerializer.OtherVersion;
+import io.ringsim.host.cluster.HandshakeSerializer.Contacted;
+import io.ringsim.host.cluster.HandshakeSerializer.Misaddressed;
+import io.ringsim.host.cluster.HostGreeting.Standing;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Brings the hosts of a ring into one Akka cluster, regardless of their start order.
+ * Brings the hosts of a ring into one Akka cluster, regardless of their start order. Hosts find each other with {@link
+ * HostGreeting}s, which go to every seed that is not in the sender's cluster.
  *
- * <p>Akka lets the first seed start a new cluster if no other seed responds in time, which can happen while the others
- * are running. The ring then has two clusters. That is no worse than a partition, because nodes persist the ring's
- * members, and this actor resolves it.
+ * <ol>
+ *   <li>A host without a ring takes part in a {@link FoundingRound}, or adopts the ring of a host that serves.
+ *   <li>It joins the cluster of a host of its ring. If there is none, a host with members starts one. A host without
+ *       members never does. If the application forms the cluster, the host waits for that instead.
+ *   <li>Once the host is up in the cluster, its nodes start.
+ * </ol>
  *
- * <p>The actor keeps sending a {@link HostGreeting} to each seed that is not in its cluster. When two clusters meet,
- * the hosts of the smaller one terminate their actor systems, to restart and join the larger one. A seed that was a
- * member before, and reaches no other host for a while, starts a cluster itself, so the first seed need not be up.
- *
- * <p>Two rings with the same name stay separate, because each has a {@link RingIdentity}. The oldest host of a cluster
- * loads or generates it. The other hosts request it before their nodes start, and terminate if their directory belongs
- * to another ring.
+ * <p>A partition can leave a ring with two clusters. That is no worse than the partition, because nodes persist the
+ * ring's members. When the clusters meet, the hosts of the smaller one terminate their actor systems, to restart and
+ * join the larger one. Hosts of different rings, or of different format versions, never join each other.
  */
 public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Command> {
-    sealed interface Command permits HostGreeting, Tick, NodeEvent, Removed {}
+    /** The messages that the actor accepts. */
+    public sealed interface Command
+            permits Init,
+                    HostGreeting,
+                    OtherVersion,
+                    Contacted,
+                    Misaddressed,
+                    SeedList.Lookup,
+                    Tick,
+                    NodeEvent,
+                    Removed {}
+
+    /** Founds a ring with all hosts without one that have met, whatever their number. */
+    public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     private enum Tick implements Command {
         INSTANCE
@@ -57,10 +83,16 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     private record NodeEvent(Node.Event event) implements Command {}
 
-    private record Removed(Member member) implements Command {}
+    private record Removed(MemberRemoved event) implements Command {}
 
-    /** Notifies the host that it has joined the cluster of its ring, so its nodes can start. */
-    public enum Joined {
+    /** What the actor reports to its host. */
+    public sealed interface Progress {}
+
+    /** The host's nodes cannot start yet, for a reason that differs from the last one. */
+    public record Waiting(String reason) implements Progress {}
+
+    /** The host has joined the cluster of its ring, so its nodes can start. */
+    public enum Joined implements Progress {
         INSTANCE
     }
 
@@ -69,7 +101,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         INSTANCE
     }
 
-    /** The shutdown reason of a host that joined the cluster of another ring, and must not restart. */
+    /** The shutdown reason of a host whose directory belongs to the wrong ring, and that must not restart. */
     public record OtherRing(String message) implements CoordinatedShutdown.Reason {}
 
     /** Returns the error message if the system terminated because its host belongs to another ring. */
@@ -85,10 +117,13 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     private static final String NAME = "ring-formation";
 
-    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final String NO_GUIDE =
+            "no host that has the ring's data serves yet; start those hosts, or correct the seeds";
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * How long no message is sent to a removed host, so that Akka closes the connections to it, which takes 3 idle
+     * How long no message is sent to a downed host, so that Akka closes the connections to it, which takes 3 idle
      * seconds. Otherwise TCP would keep retransmitting to a machine without power at growing intervals, and the host
      * would receive nothing for a minute after its restart.
      */
@@ -100,79 +135,131 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
      */
     private static final Duration CERTAIN_AFTER = Duration.ofSeconds(8);
 
-    /**
-     * How long the first seed of an existing ring looks for other hosts before it starts a cluster. The n-th seed waits
-     * n times as long.
-     */
+    /** The silence after which a second cluster no longer counts as observed. */
+    private static final Duration OTHER_EXPIRY = Duration.ofSeconds(6);
+
+    /** How long a host with members that reaches no other such host waits before it starts a cluster. */
     private static final Duration ALONE_AFTER = Duration.ofSeconds(15);
 
+    /** How long a host waits for further greetings before it acts on those that it has. */
+    private static final Duration GREETINGS_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The first attempt of a restarted host only removes its previous incarnation from the cluster. */
+    private static final Duration JOIN_RETRY = Duration.ofSeconds(3);
+
+    /** Limits the log and the memory that greetings of invented rings can use. */
+    private static final int OTHER_RINGS_MAX = 16;
+
+    private final TimerScheduler<Command> timers;
     private final Clock clock;
     private final Cluster cluster;
-    private final UniqueAddress self;
-    private final List<String> seeds;
-    private final LinesFile file;
-    private final boolean hasBeenMember;
-    private final ActorRef<Joined> host;
-    private final Duration startedAt;
+    private final UniqueAddress process;
+    private final String self;
+    private final FormationSettings settings;
+    private final ActorRef<Progress> host;
+    private final RingFounder founder;
+    private final KnownHosts known;
+    private final HeardHosts heard = new HeardHosts();
+    private final FoundingRound round;
+    private final SeedList seeds;
+
+    /** Whether an application forms the cluster, with Akka's seed nodes or otherwise. */
+    private final boolean isApplication;
+
     private final Map<String, Duration> lastSeen = new TreeMap<>();
-    private final TreeSet<String> otherRings = new TreeSet<>();
-    private RingIdentity ring;
-    private boolean isIdentityPersisted;
+    private final SortedSet<String> otherRings = new TreeSet<>();
+    private String lastReason = "";
+    private boolean hasStartedCluster;
     private boolean hasJoined;
-    private boolean hasMember;
+    private boolean isServing;
+    private Duration aloneSince;
+    private Duration nextJoin = Duration.ZERO;
+    private Optional<Duration> upSince = Optional.empty();
     private Optional<Duration> otherSince = Optional.empty();
     private Duration otherLast = Duration.ZERO;
 
     /**
-     * Starts the actor as a system actor of a clustered actor system.
+     * Starts the actor as a system actor of a clustered actor system. Its seeds are {@code akka.cluster.seed-nodes}, or
+     * else {@code ringsim.host.seeds}.
      *
      * @param disk the host's disk, which stores the identity of its ring
-     * @param hasBeenMember whether a node of the host has been a member of the ring before
-     * @param host is notified when its nodes may start
      * @param nodes subscribes the given actor to the events of the host's nodes
      */
-    public static void start(
+    public static ActorRef<Command> start(
             ActorSystem<?> system,
             Disk disk,
-            boolean hasBeenMember,
-            ActorRef<Joined> host,
+            FormationSettings settings,
+            ActorRef<Progress> host,
             Consumer<ActorRef<Node.Event>> nodes)
             throws IOException {
-        var file = new LinesFile(disk, IDENTITY);
-        var persisted = file.read();
+        // The process is part of the name, because hosts may share a fixed random seed.
+        var process = akka.cluster.Cluster.get(system).selfUniqueAddress();
+        var founder = new RingFounder(disk, settings, Randomness.of(system, "ring identity of " + process));
+        var known = new KnownHosts(disk);
         Behavior<Command> formation = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             nodes.accept(context.messageAdapter(Node.Event.class, NodeEvent::new));
-            return new ClusterFormation(context, timers, file, persisted, hasBeenMember, host);
+            return new ClusterFormation(context, timers, settings, founder, known, host);
         }));
-        system.systemActorOf(formation, NAME, Props.empty());
+        return system.systemActorOf(formation, NAME, Props.empty());
     }
 
     private ClusterFormation(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            LinesFile file,
-            List<String> persisted,
-            boolean hasBeenMember,
-            ActorRef<Joined> host) {
+            FormationSettings settings,
+            RingFounder founder,
+            KnownHosts known,
+            ActorRef<Progress> host) {
         super(context);
+        context.setLoggerName(ClusterFormation.class);
         var system = context.getSystem();
+        var config = system.settings().config();
+        this.timers = timers;
         this.clock = Clock.of(system);
         this.cluster = Cluster.get(system);
-        this.self = akka.cluster.Cluster.get(system).selfUniqueAddress();
-        this.seeds = system.settings().config().getStringList("akka.cluster.seed-nodes");
-        this.file = file;
-        this.isIdentityPersisted = !persisted.isEmpty();
-        this.ring = isIdentityPersisted ? new RingIdentity(persisted.get(0), true) : RingIdentity.UNKNOWN;
-        this.hasBeenMember = hasBeenMember;
+        this.process = akka.cluster.Cluster.get(system).selfUniqueAddress();
+        this.self = SeedList.addressOf(process.address());
+        this.settings = settings;
+        this.founder = founder;
+        this.known = known;
         this.host = host;
-        this.startedAt = clock.now();
+        this.aloneSince = clock.now();
+        this.round = new FoundingRound(
+                founder, heard, self, clock.now(), config.getDuration("akka.cluster.seed-node-timeout"));
+        var akkaSeeds = config.getStringList("akka.cluster.seed-nodes").stream()
+                .map(seed -> SeedList.addressOf(AddressFromURIString.parse(seed)))
+                .toList();
+        var ownSeeds = config.getStringList("ringsim.host.seeds");
+        this.isApplication = !akkaSeeds.isEmpty() || ownSeeds.isEmpty();
+        this.seeds = new SeedList(isApplication ? akkaSeeds : ownSeeds, self);
+        if (seeds.needsLookups()) {
+            context.spawn(lookingUp(seeds, context.getSelf()), "dns", DispatcherSelector.blocking());
+        }
+        subscribe();
         timers.startTimerWithFixedDelay(Tick.INSTANCE, INTERVAL);
+        context.getSelf().tell(Tick.INSTANCE);
+    }
+
+    private static Behavior<Tick> lookingUp(SeedList seeds, ActorRef<Command> formation) {
+        return Behaviors.withTimers(timers -> {
+            timers.startSingleTimer(Tick.INSTANCE, Duration.ZERO);
+            return Behaviors.receiveMessage(tick -> {
+                formation.tell(seeds.lookUp());
+                timers.startSingleTimer(Tick.INSTANCE, INTERVAL);
+                return Behaviors.same();
+            });
+        });
+    }
+
+    private void subscribe() {
+        var context = getContext();
         cluster.subscriptions()
                 .tell(Subscribe.create(context.messageAdapter(SelfUp.class, up -> Tick.INSTANCE), SelfUp.class));
         cluster.subscriptions()
-                .tell(Subscribe.create(
-                        context.messageAdapter(MemberRemoved.class, removed -> new Removed(removed.member())),
-                        MemberRemoved.class));
+                .tell(Subscribe.create(context.messageAdapter(MemberRemoved.class, Removed::new), MemberRemoved.class));
+        var events = Adapter.toClassic(context.getSystem()).getEventStream();
+        events.subscribe(Adapter.toClassic(context.getSelf()), Contacted.class);
+        events.subscribe(Adapter.toClassic(context.getSelf()), Misaddressed.class);
     }
 
     @Override
@@ -180,89 +267,336 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         return newReceiveBuilder()
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
                 .onMessage(HostGreeting.class, this::onGreeting)
+                .onMessage(OtherVersion.class, this::onOtherVersion)
+                .onMessage(Contacted.class, this::onContacted)
+                .onMessage(Misaddressed.class, this::onMisaddressed)
+                .onMessage(SeedList.Lookup.class, this::onLookup)
+                .onMessage(Init.class, this::onInit)
                 .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
-                .onMessage(Removed.class, removed -> onRemoved(removed.member()))
+                .onMessage(Removed.class, removed -> onRemoved(removed.event()))
                 .build();
     }
 
     private Behavior<Command> onTick() {
-        if (isMember()) {
-            var here = new TreeSet<String>();
-            cluster.state()
-                    .getMembers()
-                    .forEach(member -> here.add(member.address().toString()));
-            here.forEach(host -> lastSeen.put(host, clock.now()));
-            seeds.stream().filter(this::isMissing).forEach(seed -> greet(seed, false));
-            if ((!hasJoined || !isIdentityPersisted)
-                    && cluster.selfMember().status().equals(MemberStatus.up())) {
-                here.remove(cluster.selfMember().address().toString());
-                here.forEach(other -> greet(other, false));
-                resolveIdentity();
-            }
-        } else if (hasBeenMember && isTimeToStartCluster()) {
-            getContext()
-                    .getLog()
-                    .warn(
-                            "no other host of the ring responds: starting a new cluster, and continuing to look for them");
-            cluster.manager().tell(Join.create(cluster.selfMember().address()));
+        var members = otherMembers();
+        members.forEach(member -> lastSeen.put(member, clock.now()));
+        lastSeen.values().removeIf(last -> clock.now().minus(last).compareTo(QUIET_AFTER_REMOVAL) >= 0);
+        heard.expire(clock.now());
+        seeds.retainAliases(other -> members.contains(other) || heard.contains(other));
+        advance();
+        var recipients = contacts();
+        recipients.removeAll(lastSeen.keySet());
+        recipients.removeAll(seeds.isResolved() ? seeds.unresolved() : seeds.entries());
+        if (!hasJoined || founder.ring().isEmpty()) {
+            recipients.addAll(members);
+            heard.greetings().forEach(theirs -> recipients.add(theirs.from()));
         }
+        recipients.forEach(other -> greet(other, false, ""));
         return this;
     }
 
-    /** Returns whether a host is outside the cluster, and was not removed from it just now. */
-    private boolean isMissing(String host) {
-        var last = lastSeen.get(host);
-        return last == null || clock.now().minus(last).compareTo(QUIET_AFTER_REMOVAL) >= 0;
+    /** Returns the other hosts that this one looks for. The known hosts find a cluster that has a seed by themselves. */
+    private SortedSet<String> contacts() {
+        var contacts = seeds.hosts();
+        boolean hasSeed = isMember() && (contacts.contains(self) || !Collections.disjoint(contacts, otherMembers()));
+        if (!hasSeed && !isApplication) {
+            contacts.addAll(known.addresses());
+        }
+        contacts.remove(self);
+        return contacts;
+    }
+
+    private SortedSet<String> otherMembers() {
+        var members = new TreeSet<String>();
+        cluster.state().getMembers().forEach(member -> members.add(SeedList.addressOf(member.address())));
+        members.remove(self);
+        return members;
     }
 
     private boolean isMember() {
         return !cluster.selfMember().status().equals(MemberStatus.removed());
     }
 
-    private boolean isTimeToStartCluster() {
-        int place = seeds.indexOf(cluster.selfMember().address().toString());
-        return place >= 0 && clock.now().minus(startedAt).compareTo(ALONE_AFTER.multipliedBy(place + 1L)) >= 0;
+    /** Takes the steps that are possible now. A step whose write fails is repeated at the next tick. */
+    private void advance() {
+        var before = founder.offer();
+        try {
+            if (!hasJoined) {
+                enter().ifPresent(this::report);
+            }
+            if (hasJoined && isMember()) {
+                known.remember(otherMembers());
+                recoverIdentity();
+            }
+        } catch (IOException failed) {
+            report("cannot write to the data directory: " + failed.getMessage());
+        }
+        if (!founder.offer().equals(before)) {
+            greetHeard();
+        }
+    }
+
+    private void greetHeard() {
+        heard.greetings().forEach(theirs -> greet(theirs.from(), false, ""));
+    }
+
+    private void report(String reason) {
+        if (!reason.equals(lastReason)) {
+            lastReason = reason;
+            getContext().getLog().info("waiting: {}", reason);
+            host.tell(new Waiting(reason));
+        }
+    }
+
+    /** Takes the steps that precede the start of the nodes. Returns why they cannot start, or empty if they start. */
+    private Optional<String> enter() throws IOException {
+        var notFounder = founder.offer().isPresent() ? found() : Optional.<String>empty();
+        var guide = guide();
+        if (!founder.hasMembers()) {
+            if (guide.isEmpty()) {
+                var reason = notFounder.or(heard::refusal).orElse(NO_GUIDE);
+                return Optional.of(reason + unresolved());
+            } else if (founder.ring().isEmpty()) {
+                founder.settle(guide.get().ring());
+            }
+        }
+        if (isMember()) {
+            return startNodes();
+        } else if (guide.isPresent() && !isApplication && !hasStartedCluster) {
+            joinClusterOf(guide.get());
+        } else if (founder.hasMembers() && !hasStartedCluster && isTimeToStartCluster()) {
+            if (!refusesForeignSeed()) {
+                startCluster();
+            }
+        }
+        return Optional.of(heard.refusal().orElse("joining the other hosts of the ring") + unresolved());
+    }
+
+    private String unresolved() {
+        var names = seeds.unresolved();
+        return names.isEmpty() ? "" : ". These seeds do not resolve: " + String.join(", ", names);
+    }
+
+    private Optional<String> found() throws IOException {
+        if (!seeds.isResolved()) {
+            return Optional.of("looking up the seeds");
+        }
+        var reason = round.advance(FoundingRound.rule(settings.initialHosts(), seeds, isApplication), clock.now());
+        if (reason.isEmpty()) {
+            onFounded();
+        }
+        return reason;
+    }
+
+    /** The proposer, which is the first host with members, starts the cluster. */
+    private void onFounded() {
+        getContext().getLog().info("founded the ring {}", founder.ring());
+        aloneSince = clock.now();
+        if (!isApplication && ofThisRing().noneMatch(HostGreeting::hasMembers)) {
+            startCluster();
+        }
+    }
+
+    private Stream<HostGreeting> ofThisRing() {
+        return heard.greetings().filter(theirs -> !theirs.excludes(founder.ring()));
     }
 
     /**
-     * Joins the ring if this is the oldest host, which waits for no other. Persists the identity once a node is a
-     * member.
+     * Returns a host of the largest cluster of this ring. A host without members needs one that serves, because its nodes
+     * would otherwise take an empty view for the whole ring.
      */
-    private void resolveIdentity() {
-        if (!hasJoined && isOldest()) {
-            if (!ring.isKnown()) {
-                ring = RingIdentity.generate(Randomness.of(getContext().getSystem(), "ring identity"));
-            }
-            join();
-        } else if (hasMember
-                && !isIdentityPersisted
-                && (!hasBeenMember || ring.isSettled() || greeting(false).reachable() > 1)) {
-            persistIdentity();
+    private Optional<HostGreeting> guide() {
+        return ofThisRing()
+                .filter(theirs -> !theirs.members().isEmpty())
+                .filter(theirs -> founder.hasMembers()
+                        || (theirs.standing() == Standing.SERVING
+                                && !theirs.ring().isEmpty()))
+                .filter(theirs -> !isMember() || theirs.counts(process))
+                .max(Comparator.comparingInt(HostGreeting::reachable));
+    }
+
+    private void joinClusterOf(HostGreeting guide) {
+        aloneSince = clock.now();
+        if (clock.now().compareTo(nextJoin) >= 0) {
+            nextJoin = clock.now().plus(JOIN_RETRY);
+            var hosts = ofThisRing()
+                    .filter(theirs -> guide.counts(theirs.from()) && theirs.counts(guide.from()))
+                    .map(theirs -> akkaAddress(theirs.from()))
+                    .toList();
+            cluster.manager().tell(new JoinSeedNodes(hosts));
+        }
+    }
+
+    /**
+     * Returns whether this host must start the cluster. Of the hosts with members that have met, the one with the lowest
+     * address does. In an application's cluster, the n-th seed does so only after Akka's first seed has failed to.
+     */
+    private boolean isTimeToStartCluster() {
+        var waited = clock.now().minus(aloneSince);
+        if (isApplication) {
+            int place = seeds.entries().indexOf(self);
+            return place >= 0 && waited.compareTo(ALONE_AFTER.multipliedBy(place + 1L)) >= 0;
+        }
+        var first = ofThisRing().filter(HostGreeting::hasMembers).findFirst();
+        if (first.filter(theirs -> theirs.from().compareTo(self) < 0).isPresent()) {
+            return false;
+        }
+        // The last greeting of a founder that still shows its proposal is out of date: it may have a cluster by now.
+        boolean hasHeardAll = seeds.isResolved()
+                && contacts().stream().allMatch(heard::contains)
+                && heard.offers().values().stream()
+                        .allMatch(offer -> offer.accepted().isEmpty());
+        return hasHeardAll || waited.compareTo(first.isPresent() ? GREETINGS_TIMEOUT : ALONE_AFTER) >= 0;
+    }
+
+    private void startCluster() {
+        hasStartedCluster = true;
+        getContext().getLog().info("starting the cluster, and continuing to look for other hosts");
+        cluster.manager().tell(Join.create(process.address()));
+    }
+
+    /**
+     * Terminates the host if it was given the seeds of another ring. A seed that has been in this host's ring is no such
+     * evidence: that seed has lost its directory.
+     */
+    private boolean refusesForeignSeed() {
+        var foreign = heard.greetings()
+                .filter(theirs ->
+                        theirs.excludes(founder.ring()) && !known.addresses().contains(theirs.from()))
+                .filter(theirs -> seeds.hosts().contains(theirs.from()) || theirs.counts(process))
+                .findFirst()
+                .filter(any -> ofThisRing().noneMatch(HostGreeting::hasMembers));
+        foreign.ifPresent(
+                theirs -> refuse(differentRings(theirs) + "; give this host the seeds of its own ring. To join"
+                        + " the other ring instead, use another data-directory, and keep this one"));
+        return foreign.isPresent();
+    }
+
+    private String differentRings(HostGreeting theirs) {
+        return "the directory of this host belongs to the ring " + founder.ring() + ", but " + theirs.from()
+                + " belongs to the ring " + theirs.ring() + ", which has the same cluster-name";
+    }
+
+    private void refuse(String message) {
+        getContext().getLog().error("{}", message);
+        CoordinatedShutdown.get(getContext().getSystem()).runAll(new OtherRing(message));
+    }
+
+    /** Starts the nodes once this host is up, and has had the time to notice a member that belongs to another ring. */
+    private Optional<String> startNodes() {
+        var joining = Optional.of("joining the other hosts of the ring");
+        if (!cluster.selfMember().status().equals(MemberStatus.up())) {
+            return joining;
+        }
+        upSince = upSince.or(() -> Optional.of(clock.now()));
+        var foreign = heard.greetings()
+                .filter(theirs -> theirs.excludes(founder.ring()) && theirs.counts(process))
+                .findFirst();
+        if (foreign.isPresent()) {
+            refusesForeignSeed();
+            return foreign.map(this::differentRings);
+        } else if (isApplication && !otherMembers().isEmpty() && guide().isEmpty() && !hasHadTimeToHear()) {
+            return joining;
+        }
+        hasJoined = true;
+        Adapter.toClassic(getContext().getSystem())
+                .getEventStream()
+                .unsubscribe(Adapter.toClassic(getContext().getSelf()), Contacted.class);
+        getContext().getLog().info("joined the ring {}", founder.ring());
+        host.tell(Joined.INSTANCE);
+        return Optional.empty();
+    }
+
+    private boolean hasHadTimeToHear() {
+        return upSince.filter(since -> clock.now().minus(since).compareTo(GREETINGS_TIMEOUT) >= 0)
+                .isPresent();
+    }
+
+    /**
+     * Restores the identity of a host that has members but has lost the file. If no host has it, the cluster with most
+     * seeds generates another, so there is only one.
+     */
+    private void recoverIdentity() throws IOException {
+        if (!founder.ring().isEmpty()) {
+            return;
+        }
+        var named = heard.greetings()
+                .filter(theirs -> theirs.counts(process) && !theirs.ring().isEmpty())
+                .findFirst();
+        var absent = seeds.hosts();
+        int all = absent.size();
+        absent.removeAll(otherMembers());
+        absent.remove(self);
+        if (named.isPresent()) {
+            founder.settle(named.get().ring());
+        } else if (isOldest() && hasHadTimeToHear() && absent.size() * 2 < Math.max(1, all)) {
+            founder.rename();
         }
     }
 
     private boolean isOldest() {
-        var self = cluster.selfMember();
+        var own = cluster.selfMember();
         for (var member : cluster.state().getMembers()) {
-            if (!member.equals(self) && member.isOlderThan(self)) {
+            if (!member.equals(own) && member.isOlderThan(own)) {
                 return false;
             }
         }
         return true;
     }
 
-    private void join() {
-        if (!hasJoined) {
-            hasJoined = true;
-            getContext().getLog().info("joined the ring {}", ring.name());
-            host.tell(Joined.INSTANCE);
+    private Behavior<Command> onInit(Init init) {
+        var listening = round.listensFor(clock.now());
+        if (founder.offer().isEmpty()) {
+            init.replyTo()
+                    .tell(new Operation.Refused(
+                            founder.ring().isEmpty() && !founder.hasMembers()
+                                    ? "this host is set to replace nodes of an existing ring"
+                                    : "this host already belongs to a ring"));
+        } else if (listening.compareTo(Duration.ZERO) > 0) {
+            timers.startSingleTimer(init, listening);
+        } else {
+            try {
+                round.init(init.replyTo(), clock.now());
+            } catch (IOException failed) {
+                init.replyTo()
+                        .tell(new Operation.Failed(
+                                "cannot write to the data directory: " + failed.getMessage(), List.of()));
+            }
+            if (!founder.ring().isEmpty()) {
+                onFounded();
+            }
+            greetHeard();
         }
+        return this;
+    }
+
+    private Behavior<Command> onLookup(SeedList.Lookup lookup) {
+        boolean isFirst = !seeds.isResolved();
+        seeds.update(lookup);
+        return isFirst ? onTick() : this;
+    }
+
+    /** Greets a host that connects to this one. It may belong to a ring that still counts this address as a member. */
+    private Behavior<Command> onContacted(Contacted contacted) {
+        if (founder.offer().isPresent() && !heard.contains(contacted.from())) {
+            greet(contacted.from(), false, "");
+        }
+        return this;
+    }
+
+    private Behavior<Command> onMisaddressed(Misaddressed request) {
+        if (request.from().equals(self)) {
+            seeds.alias(request.to(), self);
+        } else {
+            greet(request.from(), false, request.to());
+        }
+        return this;
     }
 
     private Behavior<Command> onNodeEvent(Node.Event event) {
-        if (!hasMember && event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
-            hasMember = true;
-            resolveIdentity();
+        if (!isServing && event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
+            isServing = true;
+            greetHeard();
         }
         return this;
     }
@@ -272,100 +606,92 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
      * can be members. Akka compares only addresses, so it treats this process as removed too: its cluster state stays
      * empty, and Distributed Data stops.
      */
-    private Behavior<Command> onRemoved(Member member) {
-        if (member.address().equals(self.address()) && member.uniqueAddress().longUid() != self.longUid()) {
+    private Behavior<Command> onRemoved(MemberRemoved removed) {
+        var member = removed.member();
+        if (member.address().equals(process.address()) && member.uniqueAddress().longUid() != process.longUid()) {
             getContext()
                     .getLog()
                     .warn("the cluster removed the previous incarnation of this host: restarting to rejoin");
             CoordinatedShutdown.get(getContext().getSystem()).runAll(Rejoin.INSTANCE);
+        } else if (removed.previousStatus().equals(MemberStatus.exiting())) {
+            lastSeen.remove(SeedList.addressOf(member.address())); // it has closed its connections
         }
         return this;
     }
 
-    /**
-     * Persists the ring's identity, which is final once a node is a member. Hosts whose directories predate identities
-     * could each generate one when they start alone, so they wait for a second host.
-     */
-    private void persistIdentity() {
-        ring = ring.settled();
-        try {
-            file.write(List.of(ring.name()));
-            isIdentityPersisted = true;
-        } catch (IOException failed) {
-            getContext().getLog().warn("cannot write the ring identity, retrying: {}", failed.getMessage());
+    private Behavior<Command> onOtherVersion(OtherVersion theirs) {
+        refuseHost(theirs.from(), theirs.description());
+        if (!theirs.isAnswer()) {
+            greet(theirs.from(), true, "");
+        }
+        return this;
+    }
+
+    private void refuseHost(String other, String reason) {
+        if (heard.refuse(other, reason, clock.now())) {
+            getContext().getLog().error("refusing a host: {}", reason);
         }
     }
 
     private Behavior<Command> onGreeting(HostGreeting theirs) {
-        var own = greeting(true);
-        // A host that started a cluster while another cluster admitted it is listed by both, but is a member of only
-        // one.
-        boolean isSameCluster = theirs.counts(self) && own.counts(theirs.from());
-        if (isSameCluster) {
-            meet(theirs);
-        }
-        if (!theirs.isAnswer()) {
-            greet(theirs.from(), true);
-        }
-        if (isSameCluster || own.members().isEmpty() || theirs.members().isEmpty()) {
+        if (!SeedList.isAddress(theirs.from()) || theirs.from().equals(self)) {
             return this;
         }
-        if (ring.excludes(theirs.ring())) {
-            logOtherRing(theirs);
-        } else if (own.yieldsTo(theirs)) {
-            yieldOnceCertain(theirs);
+        seeds.alias(theirs.alias(), theirs.from());
+        boolean isSameRing = !theirs.ring().isEmpty() && theirs.ring().equals(founder.ring());
+        if (isSameRing || theirs.cluster().equals(settings.cluster())) {
+            heard.add(theirs, clock.now());
+            compareWith(theirs);
+            advance();
+        } else {
+            refuseHost(
+                    theirs.from(),
+                    theirs.from() + " has the cluster-name and partitioner " + theirs.cluster() + ", and this host has "
+                            + settings.cluster() + "; correct those settings, or the seeds");
+        }
+        if (!theirs.isAnswer()) {
+            greet(theirs.from(), true, "");
         }
         return this;
     }
 
-    /**
-     * Handles the greeting of a host of the same cluster. If the two belong to different rings, the younger host
-     * terminates.
-     */
-    private void meet(HostGreeting theirs) {
-        if (!ring.excludes(theirs.ring())) {
-            ring = ring.agreedWith(theirs.ring());
-            if (theirs.ring().isKnown()) {
-                join();
-            }
-        } else if (isYoungerThan(theirs.from())) {
-            var message = "the directory of this host belongs to the ring " + ring.name() + ", but " + theirs.from()
-                    + " belongs to the ring " + theirs.ring().name()
-                    + ", which has the same cluster-name; give this host the"
-                    + " seeds of its own ring, or an empty data-directory to join the other one";
-            getContext().getLog().error("{}", message);
-            CoordinatedShutdown.get(getContext().getSystem()).runAll(new OtherRing(message));
+    private void compareWith(HostGreeting theirs) {
+        if (theirs.excludes(founder.ring())) {
+            onOtherRing(theirs);
+            return;
+        }
+        var own = greeting(theirs.from(), true, "");
+        // A host that started a cluster while another cluster admitted it is listed by both, but is a member of only
+        // one.
+        boolean isSameCluster = theirs.counts(process) && own.counts(theirs.from());
+        if (!isSameCluster && !own.members().isEmpty() && !theirs.members().isEmpty() && own.yieldsTo(theirs)) {
+            yieldOnceCertain(theirs);
         }
     }
 
-    private boolean isYoungerThan(String host) {
-        var self = cluster.selfMember();
-        for (var member : cluster.state().getMembers()) {
-            if (member.address().toString().equals(host)) {
-                return member.isOlderThan(self);
-            }
-        }
-        return false;
-    }
-
-    private void logOtherRing(HostGreeting theirs) {
-        if (otherRings.add(theirs.ring().name())) {
+    /** A sole seed that has lost its directory founds a ring if no other host runs. It gives way when one returns. */
+    private void onOtherRing(HostGreeting theirs) {
+        if (theirs.remembersRecipient() && theirs.hasMembers() && hasAlwaysBeenAloneExcept(theirs.from())) {
+            refuse(differentRings(theirs) + ", and had a host at this address. If this host lost its data directory,"
+                    + " start it with a new data-directory and with ringsim.host.replace; the current directory has"
+                    + " only what clients wrote since. Otherwise remove this address from the seeds of that ring");
+        } else if (otherRings.size() < OTHER_RINGS_MAX && otherRings.add(theirs.ring())) {
             getContext()
                     .getLog()
                     .error(
-                            "{} belongs to the ring {}, and this host to the ring {}, which has the same cluster-name: the rings"
-                                    + " stay separate. Stop the hosts of the ring to discard, empty their"
-                                    + " data-directories, and start them again to join the other one; or give each ring"
-                                    + " its own seeds",
-                            theirs.from(),
-                            theirs.ring().name(),
-                            ring.name());
+                            "{}: the rings stay separate. Give each ring its own seeds. To move a host to the other"
+                                    + " ring, give it a new data-directory, and keep the old one",
+                            differentRings(theirs));
         }
+    }
+
+    private boolean hasAlwaysBeenAloneExcept(String other) {
+        return known.addresses().stream().allMatch(address -> isApplication && address.equals(other));
     }
 
     private void yieldOnceCertain(HostGreeting theirs) {
         var now = clock.now();
-        if (now.minus(otherLast).compareTo(INTERVAL.multipliedBy(3)) > 0) {
+        if (now.minus(otherLast).compareTo(OTHER_EXPIRY) > 0) {
             otherSince = Optional.empty();
         }
         otherLast = now;
@@ -382,13 +708,45 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         }
     }
 
-    private void greet(String host, boolean isAnswer) {
-        Adapter.toClassic(getContext().getSystem())
-                .actorSelection(host + "/system/" + NAME)
-                .tell(greeting(isAnswer), akka.actor.ActorRef.noSender());
+    /** Sends a greeting, unless it would hide that this host has just started a cluster. */
+    private void greet(String other, boolean isAnswer, String alias) {
+        if (SeedList.isAddress(other) && (!hasStartedCluster || isMember())) {
+            Adapter.toClassic(getContext().getSystem())
+                    .actorSelection(akkaAddress(other) + "/system/" + NAME)
+                    .tell(greeting(other, isAnswer, alias), akka.actor.ActorRef.noSender());
+        }
     }
 
-    private HostGreeting greeting(boolean isAnswer) {
-        return HostGreeting.of(cluster, ring, isAnswer);
+    private Address akkaAddress(String other) {
+        int colon = other.lastIndexOf(':');
+        return new Address(
+                process.address().protocol(),
+                process.address().system(),
+                other.substring(0, colon),
+                Integer.parseInt(other.substring(colon + 1)));
+    }
+
+    private HostGreeting greeting(String recipient, boolean isAnswer, String alias) {
+        var members = new ArrayList<String>();
+        int reachable = 0;
+        if (isMember()) {
+            var state = cluster.state();
+            for (var member : state.getMembers()) {
+                members.add(HostGreeting.nameOf(member.uniqueAddress()));
+                reachable += state.getUnreachable().contains(member) ? 0 : 1;
+            }
+        }
+        members.sort(null);
+        return new HostGreeting(
+                self,
+                isAnswer,
+                alias,
+                members,
+                reachable,
+                settings.cluster(),
+                founder.ring(),
+                isServing ? Standing.SERVING : founder.hasMembers() ? Standing.MEMBER : Standing.NEW,
+                known.addresses().contains(recipient),
+                founder.offer());
     }
 }

@@ -1,36 +1,68 @@
 package io.ringsim.host.cluster;
 
-import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
-import akka.cluster.typed.Cluster;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The message by which hosts compare their cluster membership and their ring.
+ * The message by which hosts find each other, found a ring, and compare their clusters and rings. It needs no Akka
+ * cluster. Addresses have the form {@code HOST:PORT}.
  *
  * @param from the address of the sender
+ * @param isAnswer whether this message replies to another greeting
+ * @param alias another address by which the recipient has tried to reach the sender, or an empty string
  * @param members the members of the sender's cluster as {@code address#uid}, sorted; empty if it is in no cluster
  * @param reachable the number of members that the sender can reach, including itself
- * @param ring the identity of the sender's ring, as far as the sender knows it
- * @param isAnswer whether this message replies to another greeting
+ * @param cluster see {@link FormationSettings#cluster()}
+ * @param ring the identity of the sender's ring, or an empty string if it has none
+ * @param remembersRecipient whether a host at the recipient's address has been in the sender's cluster
+ * @param offer present if the sender may found a ring
  */
-record HostGreeting(String from, List<String> members, int reachable, RingIdentity ring, boolean isAnswer)
+record HostGreeting(
+        String from,
+        boolean isAnswer,
+        String alias,
+        List<String> members,
+        int reachable,
+        String cluster,
+        String ring,
+        Standing standing,
+        boolean remembersRecipient,
+        Optional<FoundingOffer> offer)
         implements ClusterFormation.Command {
     /** Separates a member's address from its UID. */
     private static final String UID_MARK = "#";
+
+    /** What the nodes of a host are to its ring. */
+    enum Standing {
+        /** No node is a member. */
+        NEW,
+        /** A node is a member, but has not announced itself since the host started. */
+        MEMBER,
+        /** A node has announced itself, and with it the members that it knows. */
+        SERVING
+    }
 
     HostGreeting {
         members = List.copyOf(members);
     }
 
+    boolean hasMembers() {
+        return standing != Standing.NEW;
+    }
+
+    /** Returns whether the sender and a host of the given ring are known to belong to different rings. */
+    boolean excludes(String other) {
+        return !ring.isEmpty() && !other.isEmpty() && !ring.equals(other);
+    }
+
     /**
-     * Returns whether this cluster must dissolve in favour of the other. The one without a settled ring yields, then
-     * the smaller one; the member lists break a tie.
+     * Returns whether this cluster must dissolve in favour of the other. The host without members yields, then the
+     * smaller cluster; the member lists break a tie.
      */
     boolean yieldsTo(HostGreeting other) {
-        if (ring.isSettled() != other.ring.isSettled()) {
-            return other.ring.isSettled();
+        if (hasMembers() != other.hasMembers()) {
+            return other.hasMembers();
         }
         return reachable != other.reachable
                 ? reachable < other.reachable
@@ -45,22 +77,7 @@ record HostGreeting(String from, List<String> members, int reachable, RingIdenti
         return members.contains(nameOf(process));
     }
 
-    /** Returns the greeting of the local host. */
-    static HostGreeting of(Cluster cluster, RingIdentity ring, boolean isAnswer) {
-        var members = new ArrayList<String>();
-        int reachable = 0;
-        if (!cluster.selfMember().status().equals(MemberStatus.removed())) {
-            var state = cluster.state();
-            for (var member : state.getMembers()) {
-                members.add(nameOf(member.uniqueAddress()));
-                reachable += state.getUnreachable().contains(member) ? 0 : 1;
-            }
-        }
-        members.sort(null);
-        return new HostGreeting(cluster.selfMember().address().toString(), members, reachable, ring, isAnswer);
-    }
-
-    private static String nameOf(UniqueAddress process) {
-        return process.address() + UID_MARK + process.longUid();
+    static String nameOf(UniqueAddress process) {
+        return SeedList.addressOf(process.address()) + UID_MARK + process.longUid();
     }
 }

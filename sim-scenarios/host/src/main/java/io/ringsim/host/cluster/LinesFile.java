@@ -8,7 +8,7 @@ import java.util.List;
 
 /** A small text file that is replaced atomically. */
 public record LinesFile(Disk disk, String name) {
-    private static final int LONGEST = 4 << 10;
+    private static final int LONGEST = 16 << 20;
 
     /** Returns the lines, or an empty list if the file does not exist. */
     public List<String> read() throws IOException {

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.host.HostSettings;
+import io.ringsim.host.cluster.HandshakeSerializer;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
@@ -115,9 +116,8 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         own.put("akka.remote.artery.bind.hostname", keys.bindAddress());
         own.put(
                 "akka.cluster.seed-nodes",
-                keys.seeds().stream()
-                        .map(seed -> "akka://" + SYSTEM + "@" + seed)
-                        .toList());
+                List.of()); // ClusterFormation joins, because an empty seed must not start a cluster
+        own.put(HandshakeSerializer.SETTING, HandshakeSerializer.class.getName());
         own.put("akka.coordinated-shutdown.phases.before-service-unbind.timeout", "100s");
         var config = ConfigFactory.empty();
         for (var entry : own.entrySet()) {

@@ -11,6 +11,7 @@ import io.ringsim.host.HostSettings.DiskWarnings;
 import io.ringsim.host.HostSettings.Joining;
 import io.ringsim.host.HostSettings.RingSettings;
 import io.ringsim.host.Profile;
+import io.ringsim.host.cluster.SeedList;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.operation.OperationSettings;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -117,7 +119,7 @@ final class HostKeys {
             invalid(
                     "seeds",
                     "the list is empty",
-                    "list the hosts that others contact to join; the first founds the ring");
+                    "list the hosts that found the ring, and that others contact to join");
         }
         return seeds;
     }
@@ -232,16 +234,46 @@ final class HostKeys {
 
     private Joining joining() {
         var own = text("listen-address") + ":" + port("port");
+        var seeds = seeds();
         return new Joining(
                 read("auto-bootstrap", true, config -> config.getBoolean("auto-bootstrap"), "use on or off"),
-                seeds().contains(own),
+                seeds.contains(own),
                 count("num-tokens"),
                 read(
                         "bootstrap-retry",
                         Joining.defaults().retry(),
                         config -> config.getDuration("bootstrap-retry"),
                         "use a duration such as 30s"),
-                replaced());
+                replaced(),
+                initialHosts(seeds));
+    }
+
+    private OptionalInt initialHosts(List<String> seeds) {
+        var key = "initial-hosts";
+        var remedy = "use the number of hosts that found the ring, or manual to found it with ringsim admin init";
+        var text = read(key, "manual", config -> config.getString(key), remedy);
+        if (text.equals("manual")) {
+            return OptionalInt.of(0);
+        } else if (text.equals("all-seeds")) {
+            seeds.stream()
+                    .filter(seed -> !seed.equals(text("listen-address") + ":" + port("port")))
+                    .filter(SeedList::hasSeveralHosts)
+                    .findFirst()
+                    .ifPresent(seed ->
+                            invalid(key, "is required, because the seed " + seed + " has several addresses", remedy));
+            return OptionalInt.empty();
+        }
+        long half = seeds.stream().distinct().count() / 2;
+        if (!text.matches("[1-9]\\d{0,3}")) {
+            invalid(key, "'" + text + "' is not a number from 1 to 9999, all-seeds or manual", remedy);
+            return OptionalInt.empty();
+        } else if (Integer.parseInt(text) <= half) {
+            invalid(
+                    key,
+                    text + " is not more than half of the seeds, so two groups of them could each found a ring",
+                    "use " + (half + 1) + " or more, or manual");
+        }
+        return OptionalInt.of(Integer.parseInt(text));
     }
 
     private SortedMap<NodeId, NodeId> replaced() {

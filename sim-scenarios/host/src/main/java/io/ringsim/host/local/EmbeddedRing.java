@@ -129,7 +129,7 @@ public final class EmbeddedRing implements AutoCloseable {
                 locations,
                 directory,
                 tokens,
-                HostSettings.Joining.defaults().asSeed(),
+                HostSettings.Joining.defaults(),
                 tuning(),
                 Optional.empty(),
                 HostSettings.DiskWarnings.defaults(),

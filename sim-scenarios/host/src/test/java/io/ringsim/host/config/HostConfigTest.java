@@ -2,6 +2,7 @@ package io.ringsim.host.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
@@ -44,8 +45,20 @@ class HostConfigTest {
         assertThat(config.settings().tuning().operations().ringDelay()).isEqualTo(Duration.ofSeconds(30));
         assertThat(config.settings().tuning().engine().sync()).isEqualTo(SyncMode.periodic());
         assertThat(config.settings().ring().schema()).hasSize(2);
-        assertThat(config.akka().getStringList("akka.cluster.seed-nodes"))
-                .containsExactly("akka://ringsim@127.0.0.1:25520");
+        assertThat(config.settings().joining().initialHosts()).isEmpty();
+        assertThat(config.akka().getStringList("akka.cluster.seed-nodes")).isEmpty();
+    }
+
+    @Test
+    void initialHostsIsManualOrAMajorityOfTheSeeds() throws IOException {
+        var text = "ringsim.host { name = h1, seeds = [\"10.0.0.1:1\", \"10.0.0.2:1\"], initial-hosts = %s }";
+
+        assertThat(read(text.formatted("3")).settings().joining().initialHosts())
+                .hasValue(3);
+        assertThat(read(text.formatted("manual")).settings().joining().initialHosts())
+                .hasValue(0);
+        assertThatThrownBy(() -> read(text.formatted("1"))).hasMessageContaining("use 2 or more");
+        assertThatThrownBy(() -> read(text.formatted("0"))).hasMessageContaining("initial-hosts: '0' is not");
     }
 
     @Test

@@ -53,9 +53,7 @@ class HostsSuiteTest {
     @CsvSource(delimiter = '|', textBlock = """
             alter-on-the-minority-side | SCHEMA_CHANGES_SURVIVE     | shop.t is back after it was dropped .*
             concurrent-alters          | SCHEMA_CHANGES_SURVIVE     | shop.t lacks the column added_.*ALTER.*was acknowledged.*
-            ready-before-formed        | NO_WRITE_IS_LOST           | a read of shop.t through host3-1 .*INSERT .* through host1-1 .*no row.*
             removal-is-forgotten       | REMOVED_NODES_STAY_REMOVED | host4-1 was removed, but is a member .*
-            first-seed-loses-its-disk  | HOSTS_FORM_ONE_RING        | host1 belongs to a second ring .*
             """)
     void aKnownDefectStillFailsItsCheck(String name, Check check, String violation) {
         var run = run(suite("host-defects/" + name), 42);
@@ -69,6 +67,8 @@ class HostsSuiteTest {
     @CsvSource(delimiter = '|', textBlock = """
             hints-of-a-dropped-table   | NO_DELETED_ROW_RETURNS
             undeliverable-hint         | HINTS_ARE_DELIVERED
+            ready-before-formed        | NO_WRITE_IS_LOST
+            first-seed-loses-its-disk  | HOSTS_FORM_ONE_RING
             """)
     void aFixedDefectPassesItsCheck(String name, Check check) {
         var run = run(suite("host-regressions/" + name), 42);

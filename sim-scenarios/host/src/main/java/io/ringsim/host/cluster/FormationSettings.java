@@ -1,0 +1,31 @@
+package io.ringsim.host.cluster;
+
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * What {@link ClusterFormation} needs to know about its host.
+ *
+ * @param cluster the name and the partitioner of the ring, on which all hosts must agree
+ * @param schema a digest of the configured keyspaces and tables, on which the founders must agree
+ * @param hasMembers whether a node of the host was a member of the ring when it last ran
+ * @param nodes the nodes with which the host would found a ring; empty if the host replaces nodes of an existing ring
+ * @param isSeed whether the host is a seed even if no seed list names it
+ * @param initialHosts the number of hosts that found a ring; 0 if only an operator does, and empty for all seeds
+ */
+public record FormationSettings(
+        String cluster,
+        String schema,
+        boolean hasMembers,
+        List<FoundingNode> nodes,
+        boolean isSeed,
+        OptionalInt initialHosts) {
+    public FormationSettings {
+        nodes = List.copyOf(nodes);
+    }
+
+    /** Returns the settings of a host of a ring that exists already. */
+    public static FormationSettings ofMember() {
+        return new FormationSettings("", "", true, List.of(), false, OptionalInt.empty());
+    }
+}

@@ -1,0 +1,75 @@
+package io.ringsim.host.cluster;
+
+import akka.actor.Address;
+import akka.actor.ExtendedActorSystem;
+import akka.remote.artery.OutboundHandshake;
+import akka.remote.serialization.ArteryMessageSerializer;
+import akka.serialization.SerializerWithStringManifest;
+import java.io.NotSerializableException;
+
+/**
+ * Akka's serializer of Artery's control messages, which also publishes the handshake requests that arrive.
+ *
+ * <p>Artery only connects to a host under exactly its {@code listen-address}. A host that knows a seed by another name,
+ * or by its IP address, therefore reaches it with nothing but a handshake request. That request has the sender's
+ * address, so {@link ClusterFormation} can greet the sender and tell it the right address. Akka has no other hook for it.
+ */
+public final class HandshakeSerializer extends SerializerWithStringManifest {
+    /** The Akka setting that installs this class. */
+    public static final String SETTING = "akka.actor.serializers.artery";
+
+    /** Another host has an Artery connection to this host. Repeats while the connection is in use. */
+    record Contacted(String from) implements ClusterFormation.Command {}
+
+    /** A host, possibly this one, has tried to reach this host under another address. */
+    record Misaddressed(String from, String to) implements ClusterFormation.Command {}
+
+    private final ExtendedActorSystem system;
+    private final ArteryMessageSerializer artery;
+
+    /** Instantiated by Akka through reflection. */
+    HandshakeSerializer(ExtendedActorSystem system) {
+        this.system = system;
+        this.artery = new ArteryMessageSerializer(system);
+    }
+
+    @Override
+    public int identifier() {
+        return artery.identifier();
+    }
+
+    @Override
+    public String manifest(Object message) {
+        return artery.manifest(message);
+    }
+
+    @Override
+    public byte[] toBinary(Object message) {
+        return artery.toBinary(message);
+    }
+
+    @Override
+    public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
+        var message = artery.fromBinary(bytes, manifest);
+        return message instanceof OutboundHandshake.HandshakeReq request ? onRequest(request) : message;
+    }
+
+    private OutboundHandshake.HandshakeReq onRequest(OutboundHandshake.HandshakeReq request) {
+        var self = system.provider().getDefaultAddress();
+        var from = request.from().address();
+        if (request.to().equals(self)) {
+            system.eventStream().publish(new Contacted(SeedList.addressOf(from)));
+        } else if (differsOnlyInHost(request.to(), self)) {
+            system.eventStream().publish(new Misaddressed(SeedList.addressOf(from), SeedList.addressOf(request.to())));
+            if (!from.equals(self)) {
+                // Artery would log a warning for each retry. Its reply does not complete the misaddressed handshake.
+                return new OutboundHandshake.HandshakeReq(request.from(), self);
+            }
+        }
+        return request;
+    }
+
+    private static boolean differsOnlyInHost(Address to, Address self) {
+        return to.system().equals(self.system()) && to.getPort().equals(self.getPort());
+    }
+}

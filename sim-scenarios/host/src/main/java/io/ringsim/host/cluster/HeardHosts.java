@@ -1,0 +1,67 @@
+package io.ringsim.host.cluster;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The hosts that have greeted this one recently: the latest greeting of each, or the reason for refusing it. */
+final class HeardHosts {
+    /** Several greeting intervals, so that one late greeting does not make a host absent. */
+    private static final Duration EXPIRY = Duration.ofSeconds(4);
+
+    /** Limits the memory that greetings with invented addresses can use. */
+    private static final int HOSTS_MAX = 1_024;
+
+    private final SortedMap<String, Duration> times = new TreeMap<>();
+    private final SortedMap<String, HostGreeting> greetings = new TreeMap<>();
+    private final SortedMap<String, String> refusals = new TreeMap<>();
+
+    void add(HostGreeting greeting, Duration now) {
+        if (touch(greeting.from(), now)) {
+            refusals.remove(greeting.from());
+            greetings.put(greeting.from(), greeting);
+        }
+    }
+
+    /** Records that a host cannot be in one ring with this one. Returns whether it is the only such host, and new. */
+    boolean refuse(String host, String reason, Duration now) {
+        greetings.remove(host);
+        return touch(host, now) && refusals.put(host, reason) == null && refusals.size() == 1;
+    }
+
+    private boolean touch(String host, Duration now) {
+        if (times.size() < HOSTS_MAX || times.containsKey(host)) {
+            times.put(host, now);
+        }
+        return times.containsKey(host);
+    }
+
+    void expire(Duration now) {
+        times.values().removeIf(time -> now.minus(time).compareTo(EXPIRY) > 0);
+        greetings.keySet().retainAll(times.keySet());
+        refusals.keySet().retainAll(times.keySet());
+    }
+
+    boolean contains(String host) {
+        return times.containsKey(host);
+    }
+
+    /** Returns the greetings of the hosts that were not refused, in the order of their addresses. */
+    Stream<HostGreeting> greetings() {
+        return greetings.values().stream();
+    }
+
+    Optional<String> refusal() {
+        return refusals.entrySet().stream().map(Map.Entry::getValue).findFirst();
+    }
+
+    /** Returns a new map of the offers to found a ring, by address. */
+    SortedMap<String, FoundingOffer> offers() {
+        var offers = new TreeMap<String, FoundingOffer>();
+        greetings.forEach((host, greeting) -> greeting.offer().ifPresent(offer -> offers.put(host, offer)));
+        return offers;
+    }
+}

@@ -1,0 +1,149 @@
+package io.ringsim.host.cluster;
+
+import io.ringsim.host.cluster.FoundingProposal.FoundingHost;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.disk.Disk;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One host's part in the agreement that founds a ring: a two-phase commit over {@link FoundingOffer}s, which may be
+ * lost, repeated or late. Every step is on disk before an offer shows it.
+ *
+ * <ol>
+ *   <li>The proposer stores a proposal.
+ *   <li>Each founder stores it too, unless it holds another one.
+ *   <li>Once all have, the proposer stores the ring's identity. That founds the ring.
+ *   <li>A founder that meets a host of that ring stores the identity too.
+ * </ol>
+ *
+ * <p>The proposer may withdraw until step 3. The other founders hold the proposal until they learn the outcome.
+ */
+final class RingFounder {
+    private final Disk disk;
+    private final FormationSettings settings;
+    private final Randomness random;
+    private FoundingState state;
+
+    RingFounder(Disk disk, FormationSettings settings, Randomness random) throws IOException {
+        this.disk = disk;
+        this.settings = settings;
+        this.random = random;
+        this.state = FoundingState.read(disk, random);
+        if (offer().isPresent()) {
+            state.write(disk);
+        }
+    }
+
+    /** Returns the identity of the host's ring, or an empty string if it has none. */
+    String ring() {
+        return state.ring();
+    }
+
+    /** Returns whether a node of the host is a member of the ring, or becomes one as soon as it starts. */
+    boolean hasMembers() {
+        return settings.hasMembers() || (state.founding().isPresent() && !state.isPrepared());
+    }
+
+    Optional<FoundingProposal> accepted() {
+        return state.accepted();
+    }
+
+    /** Returns the host's offer, or empty if it must not found a ring. */
+    Optional<FoundingOffer> offer() {
+        boolean isNew = state.ring().isEmpty() && !state.isPrepared() && !settings.hasMembers();
+        return isNew && !settings.nodes().isEmpty()
+                ? Optional.of(new FoundingOffer(
+                        new FoundingHost(state.directory(), settings.nodes()),
+                        settings.isSeed(),
+                        settings.schema(),
+                        state.attempt(),
+                        state.accepted()))
+                : Optional.empty();
+    }
+
+    /** Returns whether the host has proposed a ring that is not founded yet. */
+    boolean isProposing() {
+        return state.ring().isEmpty()
+                && state.accepted().filter(own -> isOwn(own.proposer())).isPresent();
+    }
+
+    private boolean isOwn(FoundingHost host) {
+        return host.directory().equals(state.directory());
+    }
+
+    /** Proposes a ring of the given hosts, which include this one. The host must hold no proposal. */
+    void propose(List<FoundingOffer> founders) throws IOException {
+        var hosts = new ArrayList<FoundingHost>();
+        founders.forEach(offer -> hosts.add(isOwn(offer.host()) ? 0 : hosts.size(), offer.host()));
+        state = state.accept(
+                disk, Optional.of(new FoundingProposal(FoundingState.randomId(random), state.attempt(), hosts)));
+    }
+
+    /** Withdraws the host's own proposal, if it has one. */
+    void withdraw() throws IOException {
+        if (isProposing()) {
+            state = state.withdraw(disk);
+        }
+    }
+
+    /** Takes the steps that the offers of the other hosts allow. */
+    void meet(Collection<FoundingOffer> others) throws IOException {
+        if (state.accepted().filter(held -> isGivenUp(held, others)).isPresent()) {
+            state = state.accept(disk, Optional.empty());
+        }
+        if (state.accepted().isEmpty()) {
+            var proposal = others.stream()
+                    .flatMap(offer -> offer.accepted().filter(theirs -> isFrom(offer, theirs.proposer())).stream())
+                    .filter(theirs -> theirs.names(state.directory()))
+                    .findFirst();
+            if (proposal.isPresent()) {
+                state = state.accept(disk, proposal);
+            }
+        } else if (isProposing() && isUnanimous(state.accepted().get(), others)) {
+            settle(state.accepted().get().ring());
+        }
+    }
+
+    private boolean isUnanimous(FoundingProposal own, Collection<FoundingOffer> others) {
+        return own.founders().stream()
+                .allMatch(founder -> isOwn(founder)
+                        || others.stream()
+                                .anyMatch(offer -> isFrom(offer, founder)
+                                        && offer.accepted().equals(Optional.of(own))));
+    }
+
+    /**
+     * Returns whether the proposal of another host can no longer become a ring. Either the proposer has withdrawn it, or
+     * the proposer has lost its directory and no other founder has the ring.
+     */
+    private boolean isGivenUp(FoundingProposal held, Collection<FoundingOffer> others) {
+        var proposer = held.proposer();
+        if (isOwn(proposer)) {
+            return false;
+        }
+        var latest = others.stream().filter(offer -> isFrom(offer, proposer)).findFirst();
+        return latest.map(offer -> offer.attempt() > held.attempt())
+                .orElseGet(() -> held.founders().stream()
+                        .allMatch(founder -> isOwn(founder)
+                                || others.stream()
+                                        .anyMatch(offer -> offer.host().name().equals(founder.name()))));
+    }
+
+    private static boolean isFrom(FoundingOffer offer, FoundingHost host) {
+        return offer.host().directory().equals(host.directory());
+    }
+
+    /** Makes the host belong to a ring permanently. */
+    void settle(String ring) throws IOException {
+        state = state.settle(disk, ring);
+    }
+
+    /** Gives a new identity to a ring whose hosts have members but have all lost the file with its identity. */
+    void rename() throws IOException {
+        settle(FoundingState.randomId(random));
+    }
+}

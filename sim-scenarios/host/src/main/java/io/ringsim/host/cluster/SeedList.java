@@ -1,0 +1,195 @@
+package io.ringsim.host.cluster;
+
+import akka.actor.Address;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The hosts that the entries of a seed list stand for. An entry is {@code HOST:PORT}, where the host is an IP address or
+ * a DNS name with any number of addresses, which may change.
+ */
+public final class SeedList {
+    private static final Pattern IP = Pattern.compile("[0-9.]+|\\[.*]");
+    private static final Pattern ADDRESS = Pattern.compile("[^\\s/]{1,255}:\\d{1,5}");
+
+    /**
+     * An address at which a seed is expected.
+     *
+     * @param entry the entry of the seed list
+     * @param ip the IP address that the lookup returned, or an empty string if there is none
+     */
+    record Contact(String entry, String address, String ip) {}
+
+    /** The result of looking up all entries. */
+    record Lookup(List<Contact> contacts) implements ClusterFormation.Command {}
+
+    private final List<String> entries;
+    private final String self;
+
+    /** The listen address of each seed that has answered at another address. */
+    private final Map<String, String> aliases = new TreeMap<>();
+
+    private List<Contact> contacts;
+    private boolean isResolved;
+
+    SeedList(List<String> entries, String self) {
+        this.entries = entries.stream().distinct().toList();
+        this.self = self;
+        this.contacts = this.entries.stream()
+                .map(entry -> new Contact(entry, entry, hostOf(entry)))
+                .toList();
+        this.isResolved = !needsLookups();
+    }
+
+    static String addressOf(Address address) {
+        return address.getHost().orElse("") + ":" + address.getPort().orElse(0);
+    }
+
+    static boolean isAddress(String text) {
+        return ADDRESS.matcher(text).matches();
+    }
+
+    private static String hostOf(String address) {
+        return address.substring(0, address.lastIndexOf(':'));
+    }
+
+    private static String portOf(String address) {
+        return address.substring(address.lastIndexOf(':'));
+    }
+
+    private static boolean isName(String address) {
+        return !IP.matcher(hostOf(address)).matches();
+    }
+
+    /** Returns whether an entry is a name that has several addresses now. Blocks during the DNS lookup. */
+    public static boolean hasSeveralHosts(String entry) {
+        return isAddress(entry) && isName(entry) && lookUp(entry).size() > 1;
+    }
+
+    /** Returns the IP addresses of a name, or none if it does not resolve. A host that has IPv4 is not counted twice. */
+    private static List<InetAddress> lookUp(String address) {
+        try {
+            var all = Arrays.asList(InetAddress.getAllByName(hostOf(address)));
+            boolean hasV4 = all.stream().anyMatch(Inet4Address.class::isInstance);
+            return all.stream()
+                    .filter(ip -> !hasV4 || ip instanceof Inet4Address)
+                    .distinct()
+                    .toList();
+        } catch (UnknownHostException notYet) {
+            return List.of();
+        }
+    }
+
+    boolean needsLookups() {
+        return entries.stream().anyMatch(entry -> !entry.equals(self) && (isName(entry) || isName(self)));
+    }
+
+    /** Looks up all entries. Blocks, and may be called from any thread. */
+    Lookup lookUp() {
+        var own = lookUp(self);
+        var found = new ArrayList<Contact>();
+        for (var entry : entries) {
+            var ips = entry.equals(self) ? List.<InetAddress>of() : lookUp(entry);
+            if (ips.isEmpty()) {
+                found.add(new Contact(entry, entry, ""));
+            }
+            for (var ip : ips) {
+                boolean isSelf = own.contains(ip) && portOf(entry).equals(portOf(self));
+                var address = isSelf ? self : ips.size() == 1 ? entry : hostAt(ip) + portOf(entry);
+                found.add(new Contact(entry, address, ip.getHostAddress()));
+            }
+        }
+        return new Lookup(found);
+    }
+
+    /** Guesses the listen address of a host from the form of the local one, because TLS may verify it. */
+    private String hostAt(InetAddress ip) {
+        var host = isName(self) ? reverseName(ip) : ip.getHostAddress();
+        return host.contains(":") ? "[" + host + "]" : host;
+    }
+
+    private static String reverseName(InetAddress ip) {
+        try {
+            return InetAddress.getByAddress(ip.getAddress()).getCanonicalHostName();
+        } catch (UnknownHostException illegalLength) {
+            return ip.getHostAddress();
+        }
+    }
+
+    void update(Lookup lookup) {
+        contacts.stream()
+                .filter(contact -> !lookup.contacts().contains(contact))
+                .forEach(changed -> aliases.remove(changed.address()));
+        contacts = lookup.contacts();
+        isResolved = true;
+    }
+
+    /** Records that the host with the given listen address has answered at another address. */
+    void alias(String contacted, String host) {
+        if (contacts.stream().anyMatch(contact -> contact.address().equals(contacted))) {
+            aliases.put(contacted, host);
+        }
+    }
+
+    /** Forgets the aliases of hosts that are gone, because another host may take their place. */
+    void retainAliases(Predicate<String> isPresent) {
+        aliases.values().removeIf(host -> !host.equals(self) && !isPresent.test(host));
+    }
+
+    /** Returns whether every name has been looked up at least once. */
+    boolean isResolved() {
+        return isResolved;
+    }
+
+    List<String> entries() {
+        return entries;
+    }
+
+    /** Returns the addresses of all seeds, with listen addresses where known. A name without an address is one seed. */
+    SortedSet<String> hosts() {
+        var hosts = new TreeSet<String>();
+        contacts.forEach(contact -> hosts.add(listenAddress(contact)));
+        return hosts;
+    }
+
+    /** Returns the entries that have no IP address. */
+    List<String> unresolved() {
+        return contacts.stream()
+                .filter(contact -> contact.ip().isEmpty() && !contact.entry().equals(self))
+                .map(Contact::entry)
+                .toList();
+    }
+
+    private String listenAddress(Contact contact) {
+        return aliases.getOrDefault(contact.address(), contact.address());
+    }
+
+    /**
+     * Returns an entry that does not name one fixed host. A lone name counts even while it has one address, because that
+     * is what the first host of a Kubernetes Service sees.
+     */
+    Optional<String> openName() {
+        return contacts.stream()
+                .filter(contact ->
+                        isName(contact.entry()) && !hostOf(contact.entry()).equals("localhost"))
+                .filter(contact -> entries.size() == 1
+                        ? !listenAddress(contact).equals(contact.entry())
+                        : contacts.stream()
+                                        .filter(other -> other.entry().equals(contact.entry()))
+                                        .count()
+                                > 1)
+                .map(Contact::entry)
+                .findFirst();
+    }
+}
