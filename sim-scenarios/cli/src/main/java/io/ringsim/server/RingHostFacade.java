@@ -113,6 +113,11 @@ record RingHostFacade(ActorSystem<RingHost.Command> host) {
 
     private <C, A> CompletableFuture<A> ask(
             ActorRef<C> target, Function<ActorRef<A>, C> messageFactory, Duration timeout) {
-        return AskPattern.ask(target, messageFactory, timeout, host.scheduler()).toCompletableFuture();
+        try {
+            return AskPattern.ask(target, messageFactory, timeout, host.scheduler())
+                    .toCompletableFuture();
+        } catch (IllegalStateException terminated) { // the scheduler has shut down
+            return CompletableFuture.failedFuture(terminated);
+        }
     }
 }
