@@ -1,5 +1,6 @@
 package io.ringsim.storage;
 
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.Endpoint;
@@ -10,7 +11,6 @@ import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.schema.Schema;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.Disk;
@@ -26,15 +26,13 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The file that persists a node's local state: generation, tokens, stage, peers and schema. The file is replaced
+ * The file that persists a node's local state: generation, tokens, stage, peers and cluster metadata. The file is replaced
  * atomically.
  */
 public final class NodeRecordFile {
     private static final String NAME = "node-record";
     private static final String TEMPORARY = "node-record.tmp";
-    private static final int MAGIC = 0x524E5233; // "RNR3" in ASCII; the last character is the format version.
-    private static final int WITHOUT_SCHEMA = 0x524E5232;
-    private static final int WITHOUT_REMOVERS = 0x524E5231;
+    private static final int MAGIC = 0x524E5234; // "RNR4" in ASCII; the last character is the format version.
     private static final int HEAD_BYTES = 2 * Integer.BYTES;
     private static final int MAX_BYTES = 256 << 20;
     private static final String REMEDY =
@@ -65,7 +63,7 @@ public final class NodeRecordFile {
         }
         buffer.flip();
         int magic = buffer.getInt();
-        if (magic < WITHOUT_REMOVERS || magic > MAGIC) {
+        if (magic != MAGIC) {
             throw new CorruptFile(NAME, 0, "not a node record, or an unsupported format version", REMEDY);
         }
         int expected = buffer.getInt();
@@ -73,9 +71,7 @@ public final class NodeRecordFile {
             throw new CorruptFile(NAME, HEAD_BYTES, "checksum mismatch", REMEDY);
         }
         try {
-            return read(
-                    new DataInputStream(new ByteArrayInputStream(buffer.array(), HEAD_BYTES, buffer.remaining())),
-                    magic);
+            return read(new DataInputStream(new ByteArrayInputStream(buffer.array(), HEAD_BYTES, buffer.remaining())));
         } catch (EOFException | IllegalArgumentException garbled) {
             throw new CorruptFile(NAME, HEAD_BYTES, "malformed content: " + garbled.getMessage(), REMEDY);
         }
@@ -108,9 +104,9 @@ public final class NodeRecordFile {
         to.writeUTF(record.stage().name());
         writeAll(record.done(), to, NodeRecordFile::write);
         writeAll(record.peers(), to, NodeRecordFile::write);
-        var schema = CODEC.write(new Schema("", record.schema()));
-        to.writeInt(schema.length);
-        to.write(schema);
+        var metadata = CODEC.write(record.metadata());
+        to.writeInt(metadata.length);
+        to.write(metadata);
     }
 
     private static void write(Transfer transfer, DataOutputStream to) throws IOException {
@@ -136,24 +132,24 @@ public final class NodeRecordFile {
         to.writeLong(peer.load());
     }
 
-    private NodeRecord read(DataInputStream from, int magic) throws IOException {
+    private NodeRecord read(DataInputStream from) throws IOException {
         return new NodeRecord(
                 from.readInt(),
                 readAll(from, this::readToken),
                 NodeRecord.Stage.valueOf(from.readUTF()),
                 readAll(from, this::readTransfer),
-                readAll(from, in -> readPeer(in, magic > WITHOUT_REMOVERS)),
-                magic > WITHOUT_SCHEMA ? readSchema(from) : List.of());
+                readAll(from, this::readPeer),
+                readMetadata(from));
     }
 
-    private static List<Schema.Entry> readSchema(DataInputStream from) throws IOException {
+    private static SavedMetadata readMetadata(DataInputStream from) throws IOException {
         int length = from.readInt();
         if (length < 0 || length > from.available()) {
             throw new EOFException(
-                    "schema length " + length + " does not fit the remaining " + from.available() + " bytes");
+                    "metadata length " + length + " does not fit the remaining " + from.available() + " bytes");
         }
         try {
-            return CODEC.read(Schema.class, from.readNBytes(length)).entries();
+            return CODEC.read(SavedMetadata.class, from.readNBytes(length));
         } catch (UnreadableException unreadable) {
             throw new IllegalArgumentException(unreadable);
         }
@@ -177,7 +173,7 @@ public final class NodeRecordFile {
                 new NodeId(from.readUTF()));
     }
 
-    private Endpoint readPeer(DataInputStream from, boolean hasRemovers) throws IOException {
+    private Endpoint readPeer(DataInputStream from) throws IOException {
         return new Endpoint(
                 new NodeId(from.readUTF()),
                 new Location(from.readUTF(), from.readUTF()),
@@ -187,7 +183,7 @@ public final class NodeRecordFile {
                 readAll(from, this::readToken),
                 readAll(from, this::readToken),
                 readAll(from, in -> new NodeId(in.readUTF())),
-                hasRemovers ? readAll(from, in -> new NodeId(in.readUTF())) : List.of(),
+                readAll(from, in -> new NodeId(in.readUTF())),
                 from.readUTF(),
                 from.readLong());
     }

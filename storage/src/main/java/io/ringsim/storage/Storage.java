@@ -151,7 +151,8 @@ public final class Storage {
 
     /** Returns the tables of the schema, plus the node's local system tables that already exist on disk. */
     private List<TableMetadata> tables(NodeRecord record) throws IOException {
-        var tables = new ArrayList<>(Schema.changed(setup.schema(), record.schema()));
+        var tables =
+                new ArrayList<>(record.metadata().schema().map(Schema::metadata).orElse(setup.schema()));
         for (var own : LocalStore.SYSTEM_TABLES) {
             if (!setup.disk().list(Tables.directoryOf(own.id())).isEmpty()) {
                 tables.add(own);
@@ -170,8 +171,9 @@ public final class Storage {
                 tables(record),
                 setup.settings(),
                 setup.writing());
-        if (!record.schema().isEmpty()) {
-            TableDirectories.deleteObsolete(setup.disk(), new Schema("", record.schema())::isObsolete);
+        var schema = record.metadata().schema();
+        if (schema.isPresent()) {
+            TableDirectories.deleteObsolete(setup.disk(), schema.get()::isObsolete);
         }
         if (!handoff.offer(engine)) {
             engine.close();

@@ -11,8 +11,11 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.metadata.Founding;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
@@ -202,7 +205,7 @@ class StorageTest {
         world.apply(store, 0, ROWS);
         world.ask(store, Maintenance.Flush::new);
         world.apply(store, ROWS, 2 * ROWS);
-        var record = NodeRecord.NEW.withSchema(truncatedSchema().changes());
+        var record = recordWith(truncatedSchema());
         world.ask(store, replyTo -> new Maintenance.SaveRecordAndReply(record, replyTo));
 
         var after = disk.restart();
@@ -221,7 +224,7 @@ class StorageTest {
         var table = schema.metadata().get(0).id();
         var store = world.rows(disk, BATCH);
         world.apply(store, 0, ROWS);
-        store.tell(new LocalStore.SaveRecord(NodeRecord.NEW.withSchema(schema.changes())));
+        store.tell(new LocalStore.SaveRecord(recordWith(schema)));
         world.ask(store, replyTo -> new LocalStore.DefineTables(List.of(TABLE), schema.metadata(), replyTo));
         var row = write(ROWS).updates().get(0).partition();
         world.ask(store, replyTo -> new LocalStore.Apply(Mutation.of(table, row), replyTo));
@@ -322,5 +325,10 @@ class StorageTest {
 
         assertThat(world.ask(store, Maintenance.Flush::new)).isInstanceOf(Maintenance.Done.class);
         assertThat(world.count(store, 0, ROWS)).isEqualTo(ROWS);
+    }
+
+    private static NodeRecord recordWith(Schema schema) {
+        var founder = new Founding.Founder(new NodeId("n1"), new Location("dc1", "r1"), "n1");
+        return NodeRecord.NEW.with(SavedMetadata.founding(new Founding("ring", List.of(founder)), schema));
     }
 }

@@ -108,9 +108,6 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** A peer's request that the coordinator forwards to its parent node actor. */
     public sealed interface ForNode {}
 
-    /** A schema message received from a peer. */
-    public record SchemaMessageReceived(NodeId peer, StorageMessage.SchemaMessage message) implements ForNode {}
-
     /** Reports that a peer has schema changes that this node lacks. The node catches up and sends {@link UseSchema}. */
     public record SchemaBehind(NodeId peer) implements ForNode {}
 

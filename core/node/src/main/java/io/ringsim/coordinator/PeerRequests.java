@@ -58,8 +58,6 @@ final class PeerRequests {
         } else if (message instanceof StorageMessage.CounterMutation count) {
             var answering = context.spawnAnonymous(answering(peer, count.id()));
             setup.node().tell(new Coordinator.LeadCounterUpdate(count.steps(), count.level(), answering));
-        } else if (message instanceof StorageMessage.SchemaMessage schemaMessage) {
-            setup.node().tell(new Coordinator.SchemaMessageReceived(peer, schemaMessage));
         } else {
             throw new IllegalStateException("no handler for " + message.kind() + " from " + peer);
         }

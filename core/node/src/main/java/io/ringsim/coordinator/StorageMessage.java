@@ -18,7 +18,6 @@ import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.PaxosState;
 import io.ringsim.paxos.Proposal;
 import io.ringsim.ring.NodeId;
-import io.ringsim.schema.Schema;
 import java.util.List;
 import java.util.Optional;
 
@@ -91,68 +90,6 @@ public sealed interface StorageMessage extends WireMessage {
         @Override
         default String kind() {
             return REQUEST_RESPONSE;
-        }
-    }
-
-    /** A schema message, which the coordinator forwards to its node actor. */
-    sealed interface SchemaMessage extends StorageMessage permits PushSchema, SchemaApplied, SchemaAgreed, PullSchema {}
-
-    /**
-     * Pushes the sender's schema changes relative to the configured schema. The receiver responds once it has applied
-     * them.
-     */
-    @WireName("ShareSchema")
-    record PushSchema(long id, List<Schema.Entry> changes) implements SchemaMessage {
-        public PushSchema {
-            changes = List.copyOf(changes);
-        }
-
-        @Override
-        public long wireBytes() {
-            return HEADER_BYTES + (long) changes.toString().length();
-        }
-
-        @Override
-        public String kind() {
-            return "DEFINITIONS_UPDATE";
-        }
-    }
-
-    /** Acknowledges that the sender has applied the schema that was pushed with this id. */
-    @WireName("SchemaServed")
-    record SchemaApplied(long id) implements SchemaMessage {
-        @Override
-        public String kind() {
-            return REQUEST_RESPONSE;
-        }
-    }
-
-    /**
-     * Announces that the listed nodes have applied this schema version, so that receivers need not wait for gossip to
-     * show schema agreement.
-     */
-    record SchemaAgreed(long id, String version, List<NodeId> nodes) implements SchemaMessage {
-        public SchemaAgreed {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public long wireBytes() {
-            return HEADER_BYTES + version.length() + 16L * nodes.size();
-        }
-
-        @Override
-        public String kind() {
-            return "DEFINITIONS_UPDATE";
-        }
-    }
-
-    /** Pulls the schema changes from a peer that has a different schema version. */
-    @WireName("AskSchema")
-    record PullSchema(long id) implements SchemaMessage {
-        @Override
-        public String kind() {
-            return "MIGRATION_REQUEST";
         }
     }
 

@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.NotCoordinated;
+import io.ringsim.client.Unavailable;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.client.WriteType;
 import io.ringsim.data.TableId;
@@ -42,6 +43,9 @@ record TruncateCoordinator(
             var reasons = new TreeMap<NodeId, String>();
             reasons.put(self, refused.reason());
             return new WriteOutcome.WriteFailed(ConsistencyLevel.ALL, 0, members.size(), WriteType.SIMPLE, reasons);
+        }
+        if (outcome instanceof SchemaOutcome.Unavailable minority) {
+            return new Unavailable(ConsistencyLevel.ALL, members.size(), minority.alive());
         }
         var applied = members.stream()
                 .filter(member -> outcome instanceof SchemaOutcome.Changed changed

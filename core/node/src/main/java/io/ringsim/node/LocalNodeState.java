@@ -1,11 +1,15 @@
 package io.ringsim.node;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.schema.KeyspaceDefinition;
+import io.ringsim.schema.Schema;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
@@ -20,25 +24,28 @@ import java.util.Optional;
 final class LocalNodeState {
     private final NodeId node;
     private final ActorRef<LocalStore.Command> store;
-    private final ServedSchema schema;
     private final ActorRef<? super Node.Event> watcher;
     private final List<ActorRef<? super Node.State>> watchers = new ArrayList<>();
     private NodeRecord record;
     private RingKnowledge knowledge;
     private Mode mode = Mode.STARTING;
+    private Schema schema;
+
+    /** Cached, because every membership event compares it. */
+    private String schemaVersion;
 
     LocalNodeState(
             NodeSettings settings,
             NodeRecord record,
             ActorRef<LocalStore.Command> store,
-            ServedSchema schema,
             ActorRef<? super Node.Event> watcher) {
         this.node = settings.node();
         this.record = record;
+        this.schema = record.metadata().schema().orElseGet(settings::configuredSchema);
+        this.schemaVersion = schema.version();
         this.knowledge = RingKnowledge.alone(settings.emptyView().withAll(record.peers()))
-                .withKeyspaces(schema.keyspaces());
+                .withKeyspaces(keyspacesOf(schema));
         this.store = store;
-        this.schema = schema;
         this.watcher = watcher;
     }
 
@@ -55,7 +62,7 @@ final class LocalNodeState {
     }
 
     Node.State state() {
-        return new Node.State(node, mode, knowledge, record, schema.now());
+        return new Node.State(node, mode, knowledge, record, schema);
     }
 
     void watch(ActorRef<? super Node.State> subscriber) {
@@ -107,9 +114,41 @@ final class LocalNodeState {
         }
     }
 
-    /** Returns the ring knowledge that applies once this node switches to the given schema version. */
-    RingKnowledge afterOwnSchema(String version) {
-        return knowledge.afterLocalSchemaChange(node, schema.version(), version);
+    /** Returns the schema that the node serves. */
+    Schema schema() {
+        return schema;
+    }
+
+    String schemaVersion() {
+        return schemaVersion;
+    }
+
+    /** Switches to another schema, and recomputes which peers disagree with it. */
+    void serve(Schema next) {
+        var version = next.version();
+        knowledge =
+                knowledge.afterLocalSchemaChange(node, schemaVersion, version).withKeyspaces(keyspacesOf(next));
+        schema = next;
+        schemaVersion = version;
+    }
+
+    private static List<Keyspace> keyspacesOf(Schema schema) {
+        return schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
+    }
+
+    /** Replaces the node's metadata in memory. The next write of the saved state includes it. */
+    void set(SavedMetadata metadata) {
+        record = record.with(metadata);
+    }
+
+    /** Returns a digest of all that decides which data a node must keep: the members, their tokens, and pending changes. */
+    long viewDigest() {
+        var view = knowledge.view();
+        long digest = (view.leaving() + " " + view.moving() + " " + view.replacing()).hashCode();
+        for (var member : view.ring().members()) {
+            digest = 31 * digest + (member.node() + " " + member.location() + " " + member.tokens()).hashCode();
+        }
+        return digest;
     }
 
     void setKnowledge(RingKnowledge next) {

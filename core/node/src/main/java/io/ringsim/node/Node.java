@@ -9,8 +9,11 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.StashBuffer;
+import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestListener;
 import io.ringsim.coordinator.Coordinator;
+import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.Network;
 import io.ringsim.operation.BootstrapTokenService;
 import io.ringsim.operation.Operation;
@@ -61,7 +64,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     WrappedMembershipEvent,
                     WrappedOperationEvent,
                     PeerRequest,
-                    SchemaTask,
+                    MetadataLog.Event,
                     WrappedStreamEvent,
                     WrappedRepairEvent,
                     WrappedRemovalEvent {}
@@ -88,7 +91,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
     public record CancelOperation(String reason) implements Command {}
 
     /**
-     * Changes the schema. Replies when all live nodes have applied the change, or after a timeout.
+     * Changes the schema by agreement of a majority of the ring's voters. Replies when all live nodes have applied the
+     * change, or after a timeout. If both schemas are equal, the majority only confirms that the schema is current.
      *
      * @param from the schema that the change is based on; the change is not applied if the current schema differs
      * @param to the new schema
@@ -118,8 +122,6 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     /** A peer's request that the coordinator cannot handle without the node's state. */
     record PeerRequest(Coordinator.ForNode message) implements Command {}
-
-    record SchemaTask(SchemaSynchronizer.Task task) implements Command {}
 
     record WrappedStreamEvent(RangeStreamer.Event event) implements Command {}
 
@@ -191,8 +193,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private final ActorRef<? super Event> watcher;
     private final OperationSlot operations;
 
-    private final ServedSchema schema;
     private final LocalNodeState localState;
+    private final MetadataLog metadata;
 
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<Membership.Command> membership;
@@ -236,8 +238,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         return Behaviors.receive(Command.class)
                 .onMessage(
                         RecordLoaded.class,
-                        loaded -> stash.unstashAll(
-                                new Node(context, settings, subsystems, store, watcher, loaded.record())))
+                        loaded -> stash.unstashAll(Behaviors.withTimers(timers ->
+                                new Node(context, timers, settings, subsystems, store, watcher, loaded.record()))))
                 .onAnyMessage(early -> {
                     stash.stash(early);
                     return Behaviors.same();
@@ -248,6 +250,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private Node(
             ActorContext<Command> context,
+            TimerScheduler<Command> timers,
             NodeSettings settings,
             Subsystems subsystems,
             ActorRef<LocalStore.Command> store,
@@ -258,15 +261,20 @@ public final class Node extends AbstractBehavior<Node.Command> {
         this.watcher = watcher;
         this.operations = new OperationSlot(context);
         var kept = subsystems.resumesJoinAfterRestart() ? last : last.withDone(List.of());
-        var record = kept.startedAt(Clock.of(context.getSystem()).instant());
+        var record = founded(kept, settings).startedAt(Clock.of(context.getSystem()).instant());
         this.network = subsystems.network();
         this.generation = record.generation();
         this.store = store;
-        this.schema = new ServedSchema(context, settings, record, network);
-        this.localState = new LocalNodeState(settings, record, store, schema, watcher);
+        this.localState = new LocalNodeState(settings, record, store, watcher);
+        this.metadata = new MetadataLog(
+                new MetadataLog.Setup(context, timers, settings, network, store, localState, new MetadataEffects()));
 
         var node = settings.node();
-        var self = new Subsystems.Self(node, settings.location(), record, schema.version());
+        var self = new Subsystems.Self(
+                node,
+                settings.location(),
+                record,
+                Endpoint.announced(localState.schemaVersion(), record.metadata().epoch()));
         this.membership = subsystems.membership(context, self);
         this.streamer = subsystems.streamer(
                 context, self, store, context.messageAdapter(RangeStreamer.Event.class, WrappedStreamEvent::new));
@@ -282,10 +290,17 @@ public final class Node extends AbstractBehavior<Node.Command> {
         start(record);
     }
 
+    private static NodeRecord founded(NodeRecord record, NodeSettings settings) {
+        return settings.founding()
+                .filter(any -> record.metadata().committed().isEmpty())
+                .map(founding -> record.with(SavedMetadata.founding(founding, settings.configuredSchema())))
+                .orElse(record);
+    }
+
     private ActorRef<Coordinator.Command> spawnCoordinator(RequestListener requests) {
         var self = getContext().messageAdapter(Coordinator.ForNode.class, PeerRequest::new);
         var setup = new Coordinator.Setup(
-                settings.node(), generation, network, store, schema.now(), self, settings.requests(), requests);
+                settings.node(), generation, network, store, localState.schema(), self, settings.requests(), requests);
         return getContext().spawn(Coordinator.create(setup), "coordinator");
     }
 
@@ -335,8 +350,11 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(Watch.class, this::onWatch)
                 .onMessage(ChangeSchema.class, this::onChangeSchema)
                 .onMessage(PeerRequest.class, target -> onPeerRequest(target.message()))
-                .onMessage(SchemaTask.class, next -> onSchemaTask(next.task()))
-                .onMessage(WrappedMembershipEvent.class, update -> onMembership(update.event()))
+                .onMessage(MetadataLog.Event.class, this::onMetadata)
+                .onMessage(WrappedMembershipEvent.class, update -> {
+                    metadata.onMembership(update.event());
+                    return this;
+                })
                 .onMessage(WrappedOperationEvent.class, update -> onOperation(update.event()))
                 .onMessage(WrappedRepairEvent.class, update -> {
                     var streamed = update.streamed();
@@ -367,34 +385,49 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private Behavior<Command> onChangeSchema(ChangeSchema change) {
-        schema.tell(new SchemaSynchronizer.Change(
-                change.from(), change.to(), localState.knowledge().up(), change.replyTo()));
+        return onMetadata(new MetadataLog.Requested(
+                new MetadataRequest.ChangeSchema(Optional.of(change.from()), any -> change.to(), change.replyTo())));
+    }
+
+    private Behavior<Command> onMetadata(MetadataLog.Event event) {
+        metadata.on(event);
         return this;
     }
 
-    /** Applies a decision of the {@link SchemaSynchronizer}, so that all parts of the node have the same schema. */
-    private Behavior<Command> onSchemaTask(SchemaSynchronizer.Task task) {
-        if (task instanceof SchemaSynchronizer.Adopt adopt) {
-            var next = adopt.schema();
-            localState.save(localState.record().withSchema(next.changes()));
-            store.tell(new LocalStore.DefineTables(schema.now().droppedIn(next), next.metadata(), adopt.replyTo()));
-        } else if (task instanceof SchemaSynchronizer.Agree agree) {
-            publish(localState.knowledge().withSchemaAgreement(agree.nodes()));
-        } else {
-            serve(((SchemaSynchronizer.Serve) task).schema());
+    /** Applies the decisions of the metadata log, so that all parts of the node follow the same entry. */
+    private final class MetadataEffects implements MetadataLog.Owner {
+        @Override
+        public void serve(Schema schema, long epoch) {
+            if (!schema.equals(localState.schema())) {
+                localState.serve(schema);
+                coordinator.tell(new Coordinator.UseSchema(schema));
+                publish(localState.knowledge());
+            }
+            // Peers would take a node that announces the epoch of its own departure for a new node of the same name.
+            if (!localState.mode().hasLeft() && localState.record().stage() != Stage.DECOMMISSIONED) {
+                membership.tell(new Membership.AnnounceSchema(Endpoint.announced(localState.schemaVersion(), epoch)));
+            }
         }
-        return this;
-    }
 
-    private void serve(Schema next) {
-        var after = localState.afterOwnSchema(next.version());
-        schema.become(next);
-        if (!localState.record().schema().equals(next.changes())) {
-            localState.save(localState.record().withSchema(next.changes()));
+        @Override
+        public void onMembership(Membership.Event event) {
+            Node.this.onMembership(event);
         }
-        coordinator.tell(new Coordinator.UseSchema(next));
-        membership.tell(new Membership.AnnounceSchema(next.version()));
-        publish(after.withKeyspaces(schema.keyspaces()));
+
+        @Override
+        public void onSchemaAgreement(List<NodeId> nodes) {
+            publish(localState.knowledge().withSchemaAgreement(nodes));
+        }
+
+        @Override
+        public void onRemoved() {
+            onRemovedByPeer();
+        }
+
+        @Override
+        public void announceRemoval(Membership.AnnounceRemoval removal) {
+            membership.tell(removal);
+        }
     }
 
     /** Updates the ring view, and notifies the watchers and the operation, which may be waiting for this change. */
@@ -425,14 +458,10 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 repairs,
                 bootstrapTokens,
                 this::removals,
-                getContext().messageAdapter(Operation.ChangeSchema.class, this::redefined),
+                getContext().messageAdapter(MetadataRequest.class, MetadataLog.Requested::new),
                 owner);
         operations.begin(request, plans, request.steps(context, localState.knowledge()), command.replyTo());
         return this;
-    }
-
-    private Command redefined(Operation.ChangeSchema redefine) {
-        return new ChangeSchema(schema.now(), redefine.change().apply(schema.now()), redefine.replyTo());
     }
 
     private OperationPreconditions target() {
@@ -450,12 +479,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private Behavior<Command> onPeerRequest(Coordinator.ForNode message) {
-        if (message instanceof Coordinator.SchemaMessageReceived update) {
-            schema.tell(new SchemaSynchronizer.FromPeer(update));
-            return this;
-        }
         if (message instanceof Coordinator.SchemaBehind behind) {
-            schema.tell(new SchemaSynchronizer.PeerVersion(behind.peer(), ""));
+            metadata.fetchFrom(behind.peer());
             return this;
         }
         if (message instanceof Coordinator.ProposeSchema change) {
@@ -478,10 +503,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 localState.knowledge().view(), localState.knowledge().up());
     }
 
-    private Behavior<Command> onMembership(Membership.Event event) {
+    private void onMembership(Membership.Event event) {
         var before = localState.knowledge().view();
-        localState.setKnowledge(localState.knowledge().after(event, schema.version()));
-        schema.onMembershipEvent(event, localState.knowledge());
+        localState.setKnowledge(localState.knowledge().after(event, localState.schemaVersion()));
         var update = event instanceof Membership.EndpointsChanged changed ? changed.endpoints() : List.<Endpoint>of();
         localState
                 .knowledge()
@@ -507,7 +531,6 @@ public final class Node extends AbstractBehavior<Node.Command> {
         if (removals != null || update.stream().anyMatch(endpoint -> endpoint.status() == Status.REMOVING)) {
             removals().tell(new Removals.RingChanged(localState.knowledge(), update));
         }
-        return this;
     }
 
     private void onEndpointChanged(Endpoint endpoint) {
@@ -540,7 +563,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 new OperationProgressed(settings.node(), operations.running().orElseThrow(), event));
         if (event instanceof Operation.PersistState message && localState.mode() != Mode.DRAINED) {
             localState.save(message);
-            if (message.stage() == Stage.DECOMMISSIONED) {
+            if (message.stage() == Stage.DECOMMISSIONED && message.replyTo().isEmpty()) {
                 coordinator.tell(Coordinator.TransferHints.INSTANCE);
             }
         } else if (event instanceof Operation.Ended ended) {

@@ -23,7 +23,8 @@ import org.apiguardian.api.API;
  * @param requests the coordinator's settings, including request timeouts
  * @param loadBroadcastDelay the delay before the first load broadcast (Cassandra: 2 s)
  * @param loadBroadcastPeriod the interval between later broadcasts (Cassandra: 60 s)
- * @param founding present if the node is one of those that found the ring; used only at the node's first start
+ * @param founding present if the node is one of those that found the ring; ignored once the node has saved metadata
+ * @param host the name of the node's host, which has at most one voter of the metadata log; by default the node's name
  */
 @API(status = API.Status.INTERNAL)
 public record NodeSettings(
@@ -36,7 +37,8 @@ public record NodeSettings(
         CoordinatorSettings requests,
         Duration loadBroadcastDelay,
         Duration loadBroadcastPeriod,
-        Optional<Founding> founding) {
+        Optional<Founding> founding,
+        String host) {
     public NodeSettings {
         keyspaces = List.copyOf(keyspaces);
         tables = List.copyOf(tables);
@@ -53,7 +55,8 @@ public record NodeSettings(
                 CoordinatorSettings.defaults(),
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(60),
-                Optional.empty());
+                Optional.empty(),
+                node.value());
     }
 
     public NodeSettings withOperations(OperationSettings settings) {
@@ -67,7 +70,8 @@ public record NodeSettings(
                 requests,
                 loadBroadcastDelay,
                 loadBroadcastPeriod,
-                founding);
+                founding,
+                host);
     }
 
     public NodeSettings withTables(List<TableMetadata> all) {
@@ -81,7 +85,8 @@ public record NodeSettings(
                 requests,
                 loadBroadcastDelay,
                 loadBroadcastPeriod,
-                founding);
+                founding,
+                host);
     }
 
     public NodeSettings withRequests(CoordinatorSettings other) {
@@ -95,7 +100,8 @@ public record NodeSettings(
                 other,
                 loadBroadcastDelay,
                 loadBroadcastPeriod,
-                founding);
+                founding,
+                host);
     }
 
     public NodeSettings withFounding(Founding founders) {
@@ -109,12 +115,28 @@ public record NodeSettings(
                 requests,
                 loadBroadcastDelay,
                 loadBroadcastPeriod,
-                Optional.of(founders));
+                Optional.of(founders),
+                host);
     }
 
-    /** Returns the configured schema with the given changes applied. */
-    Schema schema(List<Schema.Entry> changes) {
-        return Schema.configured(schema(), keyspaces, tables).with(changes);
+    public NodeSettings withHost(String name) {
+        return new NodeSettings(
+                node,
+                location,
+                emptyView,
+                keyspaces,
+                tables,
+                operations,
+                requests,
+                loadBroadcastDelay,
+                loadBroadcastPeriod,
+                founding,
+                name);
+    }
+
+    /** Returns the schema that a ring is founded with. Afterwards, the metadata log has the schema. */
+    public Schema configuredSchema() {
+        return Schema.configured(schema(), keyspaces, tables);
     }
 
     public String schema() {

@@ -1,6 +1,7 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.RequestForm.Arguments;
 import io.ringsim.operation.RequestForm.Field;
@@ -129,20 +130,23 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
                 return steps.refused(refusal.reason());
             }
             ((RangeMovement) plan).warnings().forEach(steps::report);
-            return steps.changeSchema(this::alter, outcome -> altered(steps, outcome));
+            return steps.askMetadata(
+                    replyTo -> new MetadataRequest.ChangeSchema(Optional.empty(), this::alter, replyTo),
+                    now,
+                    (later, outcome) -> altered(steps, outcome));
         });
     }
 
     private static Behavior<Operation.Command> altered(Steps steps, SchemaOutcome outcome) {
-        if (outcome instanceof SchemaOutcome.Refused refused) {
-            return steps.failed(refused.reason());
+        if (outcome instanceof SchemaOutcome.Failure failure) {
+            return failure instanceof SchemaOutcome.TimedOut
+                    ? steps.failed(failure.reason())
+                    : steps.refused(failure.reason());
         }
-        return outcome instanceof SchemaOutcome.Changed changed
-                ? steps.completedAfter(
-                        PROPAGATION_DELAY,
-                        new Completed(List.of()),
-                        "replication altered"
-                                + (changed.late().isEmpty() ? "" : "; not yet applied on " + changed.late()))
-                : steps.failed("the schema was changed concurrently; retry the operation");
+        var late = ((SchemaOutcome.Changed) outcome).late();
+        return steps.completedAfter(
+                PROPAGATION_DELAY,
+                new Completed(List.of()),
+                "replication altered" + (late.isEmpty() ? "" : "; not yet applied on " + late));
     }
 }

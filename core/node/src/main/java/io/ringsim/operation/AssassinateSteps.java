@@ -29,7 +29,8 @@ final class AssassinateSteps {
     }
 
     static Behavior<Command> create(OperationContext operation, Assassinate request, RingKnowledge now) {
-        return Steps.begin(operation, steps -> new AssassinateSteps(operation, steps, request).begin(now));
+        return Steps.begin(
+                operation, steps -> steps.requireMajority(now, new AssassinateSteps(operation, steps, request)::begin));
     }
 
     private Behavior<Command> begin(RingKnowledge now) {
@@ -51,6 +52,11 @@ final class AssassinateSteps {
             return steps.failed(
                     "Endpoint still alive: " + request.node() + " generation changed while trying to assassinate it");
         }
+        return steps.recordDeparture(
+                request.node(), now, any -> false, steps::failed, () -> announce(generation, plan));
+    }
+
+    private Behavior<Command> announce(int generation, MovementPlan plan) {
         operation.membership().tell(new AnnounceRemoval(request.node(), generation + 1, Status.REMOVED));
         steps.report("Assassinating " + request.node() + " via gossip");
         var outcome = new Completed(List.of(), ((RangeMovement) plan).missing());

@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /**
  * The steps of a {@link Cleanup}. Cleanup deletes data based on the local view of the ring, so it checks more strictly
- * than Cassandra that this view is current. A restarted node knows only the members from before the restart, and a
- * member that appears down may have left since. If any member is down, cleanup therefore waits one ring delay for
- * gossip, and is rejected if no peer is up by then. Cleanup stops if the node's ranges change.
+ * than Cassandra that this view is current. A majority of the metadata log's voters must have the same view. If only gossip
+ * spreads removals, a member that appears down may have left since, so cleanup then waits one ring delay for gossip, and
+ * is rejected if no peer is up by then. Cleanup stops if the node's ranges change.
  */
 final class CleanupSteps {
     private final OperationContext operation;
@@ -35,6 +35,9 @@ final class CleanupSteps {
     }
 
     private Behavior<Command> begin(RingKnowledge now) {
+        if (operation.settings().removalByMajority() && unsafeReason(now).isEmpty()) {
+            return steps.confirm(true, now, this::clean);
+        }
         var down = now.view().ring().nodes().stream()
                 .filter(now.alive(operation.node()).negate())
                 .toList();

@@ -9,7 +9,6 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
-import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership.Announce;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.List;
  *   <li>Announce LEAVING.
  *   <li>Sleep for the ring delay, so that writes also reach the pending replicas.
  *   <li>Stream every range to the replicas that gain it.
- *   <li>Announce LEFT, sleep while that state propagates, and stop.
+ *   <li>Announce LEFT, record the departure in the metadata log, sleep while that state propagates, and stop.
  * </ol>
  *
  * <p>If a stream session fails, the node stays LEAVING. Another decommission then streams only the missing ranges.
@@ -38,7 +37,9 @@ final class DecommissionSteps {
     }
 
     static Behavior<Command> create(OperationContext operation, Decommission request, RingKnowledge now) {
-        return Steps.begin(operation, steps -> new DecommissionSteps(operation, steps, request).announce(now));
+        return Steps.begin(
+                operation,
+                steps -> steps.requireMajority(now, new DecommissionSteps(operation, steps, request)::announce));
     }
 
     private Behavior<Command> announce(RingKnowledge now) {
@@ -65,25 +66,30 @@ final class DecommissionSteps {
                 Stage.COMPLETED,
                 tokens(),
                 "The node stays LEAVING; decommission it" + Steps.RESUME_HINT,
-                this::persistDecommissioned);
+                outcome -> persistDecommissioned(now, outcome));
     }
 
     /**
      * Persists DECOMMISSIONED before announcing LEFT. Otherwise a node that restarted in between would rejoin as a
      * member.
      */
-    private Behavior<Command> persistDecommissioned(Completed outcome) {
-        var record = operation.record().with(Stage.DECOMMISSIONED).withDone(List.of());
-        return steps.runMaintenance(
-                replyTo -> new Maintenance.SaveRecordAndReply(record, replyTo), written -> leave(outcome));
+    private Behavior<Command> persistDecommissioned(RingKnowledge now, Completed outcome) {
+        return steps.persist(
+                Stage.DECOMMISSIONED,
+                reason -> {
+                    steps.persistCompleted();
+                    return steps.failed(reason);
+                },
+                () -> leave(now, outcome));
     }
 
-    private Behavior<Command> leave(Completed outcome) {
+    private Behavior<Command> leave(RingKnowledge now, Completed outcome) {
         operation.owner().tell(new PersistState(Stage.DECOMMISSIONED, tokens(), List.of()));
         operation.membership().tell(new Announce(Status.LEFT, tokens(), List.of()));
         var delay = operation.settings().leftDelay();
         steps.report("Announcing that I have left the ring for " + delay.toMillis() + " ms");
-        return steps.completedAfter(delay, outcome, "DECOMMISSIONED");
+        return steps.recordPastDeparture(
+                operation.node(), now, () -> steps.completedAfter(delay, outcome, "DECOMMISSIONED"));
     }
 
     private MovementPlan movement(RingKnowledge now) {

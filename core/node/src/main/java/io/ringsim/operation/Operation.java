@@ -7,7 +7,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -40,7 +38,7 @@ public interface Operation {
                     Confirmed,
                     Superseded,
                     BootstrapTokenChosen,
-                    SchemaChanged,
+                    MetadataReplied,
                     RepairResponded {}
 
     /**
@@ -118,11 +116,11 @@ public interface Operation {
     record BootstrapTokenChosen(Token token) implements Command {}
 
     /**
-     * Delivers the outcome of a schema change that the operation requested.
+     * Delivers the outcome of a request to the metadata log.
      *
-     * @param outcome the outcome of the schema change
+     * @param outcome the outcome of the request
      */
-    record SchemaChanged(SchemaOutcome outcome) implements Command {}
+    record MetadataReplied(SchemaOutcome outcome) implements Command {}
 
     /**
      * Delivers a replica's response to a repair request.
@@ -216,14 +214,6 @@ public interface Operation {
             this(stage, tokens, done, Optional.empty());
         }
     }
-
-    /**
-     * Asks the node to change its schema and propagate the change to the cluster.
-     *
-     * @param change computes the new schema from the current one
-     * @param replyTo receives the outcome
-     */
-    record ChangeSchema(UnaryOperator<Schema> change, ActorRef<? super SchemaOutcome> replyTo) {}
 
     /**
      * Reports streaming progress of the operation.

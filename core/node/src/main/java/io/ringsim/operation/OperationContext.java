@@ -1,6 +1,7 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.LocalStore;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * @param tokenService the bootstrap token service; present only if tokens are chosen by load
  * @param removals supplies the actor that handles node removals; only {@link Request#steps} may call the supplier,
  *     because that method runs on the node's actor
- * @param schema receives schema change requests
+ * @param metadata the node's metadata log
  * @param owner receives the operation's events and outcome
  */
 public record OperationContext(
@@ -37,7 +38,7 @@ public record OperationContext(
 
         Optional<ActorRef<BootstrapTokenService.Command>> tokenService,
         Supplier<ActorRef<Removals.Command>> removals,
-        ActorRef<Operation.ChangeSchema> schema,
+        ActorRef<MetadataRequest> metadata,
         ActorRef<? super Operation.Event> owner) {
     /**
      * Returns the transfers that still have to run: all of them, minus those completed earlier if streaming is

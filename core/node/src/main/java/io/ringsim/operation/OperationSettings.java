@@ -19,6 +19,9 @@ import org.apiguardian.api.API;
  * @param resumable whether a retry skips the ranges that were received before a failure, as in Cassandra 2.2 and later
  *     (default true)
  * @param legacyDelays the delays specific to Cassandra 0.6; empty for later versions (the default)
+ * @param removalByMajority whether removals, replacements, decommissions and cleanups require a majority of the metadata
+ *     log's voters, and departures are recorded in that log; otherwise only gossip spreads them, as in Cassandra 5.0 and
+ *     older (default true)
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record OperationSettings(
@@ -28,7 +31,8 @@ public record OperationSettings(
         boolean consistentRangeMovement,
         boolean balancedSources,
         boolean resumable,
-        Optional<LegacyDelays> legacyDelays) {
+        Optional<LegacyDelays> legacyDelays,
+        boolean removalByMajority) {
     /**
      * The delays that exist only in Cassandra 0.6. Immutable.
      *
@@ -68,7 +72,8 @@ public record OperationSettings(
                 consistentRangeMovement,
                 balancedSources,
                 resumable,
-                Optional.empty());
+                Optional.empty(),
+                true);
     }
 
     /** {@return the default settings} */
@@ -97,7 +102,8 @@ public record OperationSettings(
                 consistentRangeMovement,
                 balancedSources,
                 resumable,
-                legacyDelays);
+                legacyDelays,
+                removalByMajority);
     }
 
     /**
@@ -107,7 +113,14 @@ public record OperationSettings(
      */
     public OperationSettings withReplaceDelay(Duration delay) {
         return new OperationSettings(
-                ringDelay, delay, batchlogTimeout, consistentRangeMovement, balancedSources, resumable, legacyDelays);
+                ringDelay,
+                delay,
+                batchlogTimeout,
+                consistentRangeMovement,
+                balancedSources,
+                resumable,
+                legacyDelays,
+                removalByMajority);
     }
 
     /**
@@ -117,7 +130,14 @@ public record OperationSettings(
      */
     public OperationSettings withConsistentRangeMovement(boolean consistent) {
         return new OperationSettings(
-                ringDelay, replaceDelay, batchlogTimeout, consistent, balancedSources, resumable, legacyDelays);
+                ringDelay,
+                replaceDelay,
+                batchlogTimeout,
+                consistent,
+                balancedSources,
+                resumable,
+                legacyDelays,
+                removalByMajority);
     }
 
     /** Returns how long a decommissioned node gossips LEFT before it stops. */
@@ -140,6 +160,20 @@ public record OperationSettings(
                 consistentRangeMovement,
                 balancedSources,
                 false,
-                Optional.of(delays));
+                Optional.of(delays),
+                removalByMajority);
+    }
+
+    /** {@return a copy in which only gossip spreads the departure of a node, and no operation requires a majority} */
+    public OperationSettings withRemovalByGossip() {
+        return new OperationSettings(
+                ringDelay,
+                replaceDelay,
+                batchlogTimeout,
+                consistentRangeMovement,
+                balancedSources,
+                resumable,
+                legacyDelays,
+                false);
     }
 }

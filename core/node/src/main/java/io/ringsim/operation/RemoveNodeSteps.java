@@ -28,7 +28,7 @@ import java.util.Optional;
  *   <li>Gossip the node as REMOVING with a higher generation. The nodes that gain its ranges become pending replicas,
  *       fetch the ranges from live replicas, and confirm ({@link RestoreReplicas}).
  *   <li>Wait for confirmations from all gaining nodes that were alive at the start.
- *   <li>Gossip the node as REMOVED.
+ *   <li>Record the removal in the metadata log, unless only gossip spreads removals, and gossip the node as REMOVED.
  * </ol>
  *
  * <p>If a gaining node dies, the removal waits until it is forced. If the coordinator stops, the dead node stays
@@ -64,7 +64,9 @@ final class RemoveNodeSteps {
      */
     static Behavior<Command> create(
             OperationContext operation, ActorRef<Removals.Command> removals, RemoveNode request, RingKnowledge now) {
-        return Steps.begin(operation, steps -> new RemoveNodeSteps(operation, steps, removals, request).begin(now));
+        return Steps.begin(
+                operation,
+                steps -> steps.requireMajority(now, new RemoveNodeSteps(operation, steps, removals, request)::begin));
     }
 
     private Behavior<Command> begin(RingKnowledge now) {
@@ -92,7 +94,9 @@ final class RemoveNodeSteps {
     private Behavior<Command> verifyingDead(RingKnowledge now, int generation, RemovalProgress restoring) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> verifyingDead(change.now(), generation, restoring))
-                .onMessageEquals(DelayElapsed.INSTANCE, () -> remove(now, generation, restoring))
+                .onMessageEquals(
+                        DelayElapsed.INSTANCE,
+                        () -> steps.requireMajority(now, later -> remove(later, generation, restoring)))
                 .onMessageEquals(Force.INSTANCE, () -> removed(now, generation, restoring))
                 .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
@@ -176,8 +180,17 @@ final class RemoveNodeSteps {
         return Optional.empty();
     }
 
-    /** Gossips the node as REMOVED, with a generation higher than any gossiped for it so far. */
     private Behavior<Command> removed(RingKnowledge now, int generation, RemovalProgress restoring) {
+        return steps.recordDeparture(
+                dead,
+                now,
+                later -> !later.up().contains(dead) && later.view().generation(dead) <= generation,
+                reason -> steps.failed("the removal of " + dead + " is not complete; run it again. Cause: " + reason),
+                () -> announceRemoved(now, generation, restoring));
+    }
+
+    /** Gossips the node as REMOVED, with a generation higher than any gossiped for it so far. */
+    private Behavior<Command> announceRemoved(RingKnowledge now, int generation, RemovalProgress restoring) {
         if (!restoring.unconfirmed().isEmpty()) {
             steps.report("Removal not confirmed for " + restoring.unconfirmed().keySet());
         }

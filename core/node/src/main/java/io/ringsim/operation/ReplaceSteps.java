@@ -102,7 +102,7 @@ final class ReplaceSteps {
         }
         var delay = operation.settings().replaceDelay();
         steps.report("JOINING: sleeping " + delay.toMillis() + " ms to ensure that " + dead + " is not alive");
-        return steps.sleep(delay, now, this::announce);
+        return steps.sleep(delay, now, later -> steps.requireMajority(later, this::announce));
     }
 
     private Behavior<Command> announce(RingKnowledge now) {

@@ -16,7 +16,8 @@ public final class RequestForms {
             Repair.FORM,
             Cleanup.FORM,
             Alter.FORM,
-            Drain.FORM);
+            Drain.FORM,
+            UnsafeRecover.FORM);
 
     private RequestForms() {}
 

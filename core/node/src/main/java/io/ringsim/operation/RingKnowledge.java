@@ -81,7 +81,7 @@ public record RingKnowledge(
         public RingKnowledge onEndpointsChanged(Membership.EndpointsChanged updates) {
             var next = withView(view.withAll(updates.endpoints()));
             for (var endpoint : updates.endpoints()) {
-                next = next.withSchema(endpoint.node(), endpoint.schema(), schema);
+                next = next.withSchema(endpoint.node(), endpoint.schemaVersion(), schema);
             }
             return next;
         }

@@ -5,19 +5,19 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Operation.BootstrapTokenChosen;
 import io.ringsim.operation.Operation.Cancel;
-import io.ringsim.operation.Operation.ChangeSchema;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.DelayElapsed;
 import io.ringsim.operation.Operation.Ended;
 import io.ringsim.operation.Operation.Failed;
+import io.ringsim.operation.Operation.MetadataReplied;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.Operation.PersistState;
 import io.ringsim.operation.Operation.Refused;
 import io.ringsim.operation.Operation.RingChanged;
-import io.ringsim.operation.Operation.SchemaChanged;
 import io.ringsim.operation.Operation.Step;
 import io.ringsim.operation.Operation.StoreReplied;
 import io.ringsim.ring.NodeId;
@@ -29,7 +29,6 @@ import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
-import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership.Announce;
@@ -42,7 +41,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 
 /**
  * The building blocks of operations: waiting, streaming, reporting and finishing. Each step takes the next step as an
@@ -56,6 +55,7 @@ final class Steps {
     private static final Duration MIN_DISCOVERY_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration WRITE_RETRY_DELAY = Duration.ofSeconds(5);
+    private static final int DEPARTURE_ATTEMPTS = 12;
 
     /** The common ending of the messages that explain how to resume a failed operation. */
     static final String RESUME_HINT = " again to stream what is missing.";
@@ -225,15 +225,97 @@ final class Steps {
                 .build();
     }
 
-    /** Asks the node to change the schema, then continues with the outcome. Cannot be cancelled. */
-    Behavior<Command> changeSchema(UnaryOperator<Schema> change, Function<SchemaOutcome, Behavior<Command>> next) {
-        operation
-                .schema()
-                .tell(new ChangeSchema(change, context.messageAdapter(SchemaOutcome.class, SchemaChanged::new)));
+    /** Sends a request to the metadata log, then continues with the latest ring state and the outcome. */
+    Behavior<Command> askMetadata(
+            Function<ActorRef<SchemaOutcome>, MetadataRequest> request,
+            RingKnowledge now,
+            BiFunction<RingKnowledge, SchemaOutcome, Behavior<Command>> next) {
+        operation.metadata().tell(request.apply(context.messageAdapter(SchemaOutcome.class, MetadataReplied::new)));
+        return awaitingMetadata(now, next);
+    }
+
+    private Behavior<Command> awaitingMetadata(
+            RingKnowledge now, BiFunction<RingKnowledge, SchemaOutcome, Behavior<Command>> next) {
         return Behaviors.receive(Command.class)
-                .onMessage(SchemaChanged.class, redefined -> next.apply(redefined.outcome()))
+                .onMessage(MetadataReplied.class, reply -> next.apply(now, reply.outcome()))
+                .onMessage(RingChanged.class, change -> awaitingMetadata(change.now(), next))
+                .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
+    }
+
+    /**
+     * Rejects the operation unless a majority of the voters responds, so that the smaller side of a partition cannot evict
+     * the larger one. Continues at once if only gossip spreads removals.
+     */
+    Behavior<Command> requireMajority(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        return operation.settings().removalByMajority() ? confirm(false, now, next) : next.apply(now);
+    }
+
+    /**
+     * Rejects the operation unless a majority of the voters confirms the node's metadata.
+     *
+     * @param includingView whether they must also confirm its view of the ring
+     */
+    Behavior<Command> confirm(
+            boolean includingView, RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        return askMetadata(
+                replyTo -> new MetadataRequest.Confirm(includingView, replyTo),
+                now,
+                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
+                        ? refused(failure.reason())
+                        : next.apply(later));
+    }
+
+    /**
+     * Records in the metadata log that a node has left, with retries. Continues at once if only gossip spreads removals.
+     *
+     * @param retries whether another attempt is still wanted in the given ring state
+     * @param gaveUp continues with the reason if the departure is not known to be recorded
+     */
+    Behavior<Command> recordDeparture(
+            NodeId node,
+            RingKnowledge now,
+            Predicate<RingKnowledge> retries,
+            Function<String, Behavior<Command>> gaveUp,
+            Supplier<Behavior<Command>> next) {
+        return operation.settings().removalByMajority()
+                ? recordingDeparture(node, now, retries, gaveUp, next, 1)
+                : next.get();
+    }
+
+    private Behavior<Command> recordingDeparture(
+            NodeId node,
+            RingKnowledge now,
+            Predicate<RingKnowledge> retries,
+            Function<String, Behavior<Command>> gaveUp,
+            Supplier<Behavior<Command>> next,
+            int attempt) {
+        return askMetadata(replyTo -> new MetadataRequest.RecordDeparture(node, replyTo), now, (later, outcome) -> {
+            if (!(outcome instanceof SchemaOutcome.Failure failure)) {
+                return next.get();
+            }
+            report("Waiting for a majority to record that " + node + " has left");
+            return sleep(
+                    WRITE_RETRY_DELAY,
+                    later,
+                    known -> attempt < DEPARTURE_ATTEMPTS && retries.test(known)
+                            ? recordingDeparture(node, known, retries, gaveUp, next, attempt + 1)
+                            : gaveUp.apply(failure.reason()));
+        });
+    }
+
+    /** Records a departure that gossip has already made effective. If that fails, the voters record it later. */
+    Behavior<Command> recordPastDeparture(NodeId node, RingKnowledge now, Supplier<Behavior<Command>> next) {
+        return recordDeparture(
+                node,
+                now,
+                any -> true,
+                reason -> {
+                    report("The departure of " + node + " will be recorded when a majority is reachable");
+                    return next.get();
+                },
+                next);
     }
 
     /** Schedules a {@link DelayElapsed} message after the delay. */
@@ -274,7 +356,12 @@ final class Steps {
                 Stage.IN_PROGRESS,
                 tokens,
                 "The node stays JOINING; " + resumeAction + RESUME_HINT,
-                outcome -> joined(tokens, outcome, done));
+                outcome -> joined(
+                        tokens,
+                        later -> request.dead()
+                                .filter(dead -> !dead.equals(operation.node()))
+                                .map(dead -> recordPastDeparture(dead, later, () -> completed(outcome, done)))
+                                .orElseGet(() -> completed(outcome, done))));
     }
 
     /**
@@ -327,6 +414,21 @@ final class Steps {
         operation.owner().tell(new PersistState(Stage.IN_PROGRESS, tokens, done));
     }
 
+    /** Persists a stage with the node's current tokens, and waits for the write. Cannot be cancelled. */
+    Behavior<Command> persist(
+            Stage stage, Function<String, Behavior<Command>> notWritten, Supplier<Behavior<Command>> next) {
+        var replyTo = context.messageAdapter(Maintenance.Result.class, StoreReplied::new);
+        operation.owner().tell(new PersistState(stage, operation.record().tokens(), List.of(), Optional.of(replyTo)));
+        return Behaviors.receive(Command.class)
+                .onMessage(
+                        StoreReplied.class,
+                        reply -> reply.outcome() instanceof Maintenance.Failed failed
+                                ? notWritten.apply(failed.reason())
+                                : next.get())
+                .onAnyMessage(ignored -> Behaviors.same())
+                .build();
+    }
+
     /** Persists that the node is a member with its current tokens and has no unfinished transfers. */
     void persistCompleted() {
         operation
@@ -339,6 +441,10 @@ final class Steps {
      * the disk write fails. Cannot be cancelled.
      */
     Behavior<Command> joined(List<Token> tokens, Completed outcome, String done) {
+        return joined(tokens, now -> completed(outcome, done));
+    }
+
+    private Behavior<Command> joined(List<Token> tokens, Function<RingKnowledge, Behavior<Command>> next) {
         var replyTo = context.messageAdapter(Maintenance.Result.class, StoreReplied::new);
         operation.owner().tell(new PersistState(Stage.COMPLETED, tokens, List.of(), Optional.of(replyTo)));
         return Behaviors.receive(Command.class)
@@ -349,19 +455,19 @@ final class Steps {
                         return Behaviors.same();
                     }
                     operation.membership().tell(new Announce(Status.NORMAL, tokens, List.of()));
-                    return becomingNormal(outcome, done);
+                    return becomingNormal(next);
                 })
-                .onMessageEquals(DelayElapsed.INSTANCE, () -> joined(tokens, outcome, done))
+                .onMessageEquals(DelayElapsed.INSTANCE, () -> joined(tokens, next))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
 
     /** Waits until the node's own ring view shows it as a normal member. Cannot be cancelled. */
-    private Behavior<Command> becomingNormal(Completed outcome, String done) {
+    private Behavior<Command> becomingNormal(Function<RingKnowledge, Behavior<Command>> next) {
         return Behaviors.receive(Command.class)
                 .onMessage(
                         RingChanged.class,
-                        change -> isSettled(change.now().view()) ? completed(outcome, done) : Behaviors.same())
+                        change -> isSettled(change.now().view()) ? next.apply(change.now()) : Behaviors.same())
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }

@@ -1,9 +1,9 @@
 package io.ringsim.spi;
 
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.schema.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param done the completed transfers of an unfinished operation
  * @param peers the last known ring members, including this node if it was one. After a restart, they count as down
  *     until they are marked up
- * @param schema the changes made to the configured schema
+ * @param metadata the node's replica of the metadata log, which includes the schema
  */
 public record NodeRecord(
         int generation,
@@ -26,7 +26,7 @@ public record NodeRecord(
         Stage stage,
         List<Transfer> done,
         List<Endpoint> peers,
-        List<Schema.Entry> schema) {
+        SavedMetadata metadata) {
     /** The state of a node that has never started. */
     public static final NodeRecord NEW = new NodeRecord(0, List.of(), Stage.NEEDS_BOOTSTRAP, List.of(), List.of());
 
@@ -43,12 +43,11 @@ public record NodeRecord(
         tokens = List.copyOf(tokens);
         done = List.copyOf(done);
         peers = List.copyOf(peers);
-        schema = List.copyOf(schema);
     }
 
-    /** Creates a record without schema changes. */
+    /** Creates a record without metadata. */
     public NodeRecord(int generation, List<Token> tokens, Stage stage, List<Transfer> done, List<Endpoint> peers) {
-        this(generation, tokens, stage, done, peers, List.of());
+        this(generation, tokens, stage, done, peers, SavedMetadata.NONE);
     }
 
     /**
@@ -58,7 +57,7 @@ public record NodeRecord(
      */
     public NodeRecord startedAt(Instant now) {
         int next = (int) Math.max(generation + 1L, now.getEpochSecond());
-        return new NodeRecord(next, tokens, stage, isMember() ? List.of() : done, peers, schema);
+        return new NodeRecord(next, tokens, stage, isMember() ? List.of() : done, peers, metadata);
     }
 
     /** Returns whether the node was a ring member at its last run, and so has a member's data. */
@@ -78,22 +77,22 @@ public record NodeRecord(
     }
 
     public NodeRecord with(Stage next) {
-        return new NodeRecord(generation, tokens, next, done, peers, schema);
+        return new NodeRecord(generation, tokens, next, done, peers, metadata);
     }
 
     public NodeRecord withPeers(List<Endpoint> members) {
-        return new NodeRecord(generation, tokens, stage, done, members, schema);
+        return new NodeRecord(generation, tokens, stage, done, members, metadata);
     }
 
     public NodeRecord withTokens(List<Token> chosen) {
-        return new NodeRecord(generation, chosen, stage, done, peers, schema);
+        return new NodeRecord(generation, chosen, stage, done, peers, metadata);
     }
 
     public NodeRecord withDone(List<Transfer> finished) {
-        return new NodeRecord(generation, tokens, stage, finished, peers, schema);
+        return new NodeRecord(generation, tokens, stage, finished, peers, metadata);
     }
 
-    public NodeRecord withSchema(List<Schema.Entry> changes) {
-        return new NodeRecord(generation, tokens, stage, done, peers, changes);
+    public NodeRecord with(SavedMetadata next) {
+        return new NodeRecord(generation, tokens, stage, done, peers, next);
     }
 }

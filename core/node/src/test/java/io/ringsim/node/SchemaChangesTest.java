@@ -112,7 +112,7 @@ class SchemaChangesTest {
             ring.network.partition(List.of(new NodeId("n4"))); // so that the node's first schema pull is lost
             ring.start("n4");
             ring.bootstrap("n4", 350);
-            assertThat(ring.received).last().isEqualTo("n4 JOINING: waiting for ring information");
+            assertThat(ring.received).noneMatch(step -> step.startsWith("n4 JOINING"));
 
             ring.network.partition(List.of());
             ring.runFor(Duration.ofSeconds(5));

@@ -15,8 +15,12 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.metadata.Founding;
+import io.ringsim.network.Channel;
 import io.ringsim.network.DirectNetwork;
+import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
+import io.ringsim.network.WireMessage;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
@@ -45,10 +49,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** A test cluster of real node actors with fake subsystems, running in virtual time. */
 public final class SmallRing implements AutoCloseable {
@@ -64,6 +71,10 @@ public final class SmallRing implements AutoCloseable {
 
     public final List<RequestListener.Discard> discarded = new ArrayList<>();
     public final DirectNetwork network = new DirectNetwork();
+    /** Selects the messages between two nodes that are lost. */
+    Predicate<WireMessage> loses = message -> false;
+
+    private Optional<Founding> founding = Optional.empty();
     private final List<Keyspace> keyspaces;
     private final Simulation simulation;
     private final SortedMap<NodeId, FakeStore.Disk> disks = new TreeMap<>();
@@ -85,6 +96,12 @@ public final class SmallRing implements AutoCloseable {
         var ring = new SmallRing(seed, 2);
         ring.operations = ring.operations.with(new OperationSettings.LegacyDelays(delay, Duration.ofSeconds(2)));
         return ring;
+    }
+
+    /** Makes the nodes that start later remove others without a majority, as Cassandra 5.0 and older do. */
+    public SmallRing removingByGossip() {
+        operations = operations.withRemovalByGossip();
+        return this;
     }
 
     /** Runs a test action in the guardian, which is the only actor that may spawn nodes. */
@@ -123,6 +140,7 @@ public final class SmallRing implements AutoCloseable {
                     .withOperations(operations)
                     .withRequests(requests)
                     .withTables(List.of(TABLE));
+            settings = founding.map(settings::withFounding).orElse(settings);
             int start = disk(name).record().generation() + 1;
             nodes.put(
                     node,
@@ -140,11 +158,16 @@ public final class SmallRing implements AutoCloseable {
 
     /** Starts members with one token each, at 0, 100, 200 and so on. */
     public void members(int count) {
+        var founders = IntStream.rangeClosed(1, count)
+                .mapToObj(i -> new Founding.Founder(new NodeId("n" + i), RACK, "n" + i))
+                .toList();
+        founding = Optional.of(new Founding("small", founders));
         for (int i = 1; i <= count; i++) {
             start("n" + i);
             var join = new Join(new NodeId("n" + i), RACK, tokens((i - 1) * 100L));
             tell("n" + i, new Node.Operate(join, system.ignoreRef()));
         }
+        founding = Optional.empty();
         settle();
     }
 
@@ -275,7 +298,7 @@ public final class SmallRing implements AutoCloseable {
         simulation.close();
     }
 
-    private final class Fakes implements Subsystems, RequestListener {
+    private final class Fakes implements Subsystems, RequestListener, Network {
         @Override
         public RequestListener requests() {
             return this;
@@ -290,8 +313,25 @@ public final class SmallRing implements AutoCloseable {
         }
 
         @Override
+        public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
+            network.attach(node, channel, inbox);
+        }
+
+        @Override
+        public void detach(NodeId node) {
+            network.detach(node);
+        }
+
+        @Override
+        public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
+            if (from.equals(to) || !loses.test(message)) {
+                network.send(from, to, channel, message);
+            }
+        }
+
+        @Override
         public Network network() {
-            return network;
+            return this;
         }
 
         @Override

@@ -159,13 +159,28 @@ class BootstrapTest {
     }
 
     @Test
-    void failsWithoutSchemaAgreement() {
+    void aNodeWithAnotherConfiguredSchemaAdoptsThatOfTheRing() {
         try (var ring = new SmallRing(1, 2)) {
             ring.members(3);
             ring.start("n4", List.of(new Keyspace("other", strategy(1))));
 
             var outcomes = ring.bootstrap("n4", 150);
             ring.runFor(RING_DELAY);
+
+            assertThat(outcomes).singleElement().isInstanceOf(Operation.Completed.class);
+            assertThat(ring.state("n4").schema()).isEqualTo(ring.state("n1").schema());
+        }
+    }
+
+    @Test
+    void failsWithoutSchemaAgreement() {
+        try (var ring = new SmallRing(1, 2)) {
+            ring.members(3);
+            ring.network.partition(List.of(new NodeId("n4")));
+            ring.start("n4", List.of(new Keyspace("other", strategy(1))));
+
+            var outcomes = ring.bootstrap("n4", 150);
+            ring.runFor(RING_DELAY.multipliedBy(2));
 
             assertThat(outcomes)
                     .singleElement()

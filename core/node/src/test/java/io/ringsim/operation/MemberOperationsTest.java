@@ -68,7 +68,8 @@ class MemberOperationsTest {
 
     @Test
     void cleanupWaitsARingDelayForGossipAboutADownMember() {
-        try (var ring = ring()) {
+        try (var ring = new SmallRing(1, 2).removingByGossip()) {
+            ring.members(4);
             ring.crash("n3");
             var outcomes = ring.operate("n2", new Cleanup(new NodeId("n2")));
             ring.runFor(RING_DELAY.minusSeconds(1));
@@ -81,7 +82,8 @@ class MemberOperationsTest {
 
     @Test
     void cleanupIsRefusedWhenNoPeerIsUp() {
-        try (var ring = ring()) {
+        try (var ring = new SmallRing(1, 2).removingByGossip()) {
+            ring.members(4);
             List.of("n1", "n3", "n4").forEach(ring::crash);
             var outcomes = ring.operate("n2", new Cleanup(new NodeId("n2")));
             ring.runFor(RING_DELAY.plusSeconds(1));

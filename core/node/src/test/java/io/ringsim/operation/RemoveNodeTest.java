@@ -73,7 +73,7 @@ class RemoveNodeTest {
 
     @Test
     void aReplicaThatDiesLaterIsWaitedForUntilItIsForced() {
-        try (var ring = withoutN3(1, 2)) {
+        try (var ring = withoutN3(new SmallRing(1, 2).removingByGossip())) {
             ring.streams.stuck().add(new NodeId("n4"));
             var outcomes = ring.remove("n1", "n3");
             ring.runFor(RING_DELAY);
@@ -105,7 +105,7 @@ class RemoveNodeTest {
 
     @Test
     void doesNotWaitForReplicasThatWereDeadFromTheStart() {
-        try (var ring = withoutN3(1, 2)) {
+        try (var ring = withoutN3(new SmallRing(1, 2).removingByGossip())) {
             ring.crash("n4");
             var outcomes = ring.remove("n1", "n3");
             ring.runFor(RING_DELAY.plus(TWO_ROUNDS));
@@ -135,7 +135,7 @@ class RemoveNodeTest {
 
     @Test
     void anotherNodeCanFinishWhatADeadCoordinatorBegan() {
-        try (var ring = withoutN3(1, 2)) {
+        try (var ring = withoutN3(new SmallRing(1, 2).removingByGossip())) {
             ring.streams.stuck().add(new NodeId("n4"));
             ring.remove("n2", "n3");
             ring.runFor(RING_DELAY);
@@ -280,7 +280,10 @@ class RemoveNodeTest {
     }
 
     private static SmallRing withoutN3(long seed, int replicas) {
-        var ring = new SmallRing(seed, replicas);
+        return withoutN3(new SmallRing(seed, replicas));
+    }
+
+    private static SmallRing withoutN3(SmallRing ring) {
         ring.members(4);
         ring.crash("n3");
         return ring;

@@ -31,7 +31,10 @@ class ReplaceTest {
 
     /** Four members, of which n3 is dead, and n5, which is not a member yet. */
     private static SmallRing ringWithADeadMember(long seed) {
-        var ring = new SmallRing(seed, 2);
+        return withADeadMember(new SmallRing(seed, 2));
+    }
+
+    private static SmallRing withADeadMember(SmallRing ring) {
         ring.members(4);
         ring.runFor(Duration.ofSeconds(10));
         ring.crash("n3");
@@ -233,7 +236,7 @@ class ReplaceTest {
 
     @Test
     void oneDeadNodeIsReplacedAtATime() {
-        try (var ring = ringWithADeadMember(1)) {
+        try (var ring = withADeadMember(new SmallRing(1, 2).removingByGossip())) {
             ring.crash("n2");
             ring.start("n6");
             ring.replace("n5", "n3");

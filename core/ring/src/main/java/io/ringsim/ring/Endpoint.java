@@ -14,7 +14,7 @@ import java.util.List;
  * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
  * @param replaces the dead member that a {@link Status#BOOT_REPLACE} node replaces; otherwise empty
  * @param remover the node that is removing a {@link Status#REMOVING} node; otherwise empty
- * @param schema the schema version of the node
+ * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
  * @param load the size of the live data that the node reports, in bytes
  */
 public record Endpoint(
@@ -35,6 +35,8 @@ public record Endpoint(
      */
     private static final int MIN_REMOVAL_VERSION = 1 << 30;
 
+    private static final char EPOCH_MARK = '@';
+
     /**
      * Validates the state and copies the lists.
      *
@@ -47,7 +49,7 @@ public record Endpoint(
      * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
      * @param replaces the dead member that a {@link Status#BOOT_REPLACE} node replaces; otherwise empty
      * @param remover the node that is removing a {@link Status#REMOVING} node; otherwise empty
-     * @param schema the schema version of the node
+     * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
      * @param load the size of the live data that the node reports, in bytes
      * @throws IllegalArgumentException if {@code replaces} or {@code remover} does not match the status, or the node
      *     replaces itself
@@ -82,7 +84,7 @@ public record Endpoint(
      * @param tokens the tokens of the node; for a {@link Status#MOVING} node, its current tokens
      * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
      * @param replaces the dead member that a {@link Status#BOOT_REPLACE} node replaces; otherwise empty
-     * @param schema the schema version of the node
+     * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
      * @param load the size of the live data that the node reports, in bytes
      */
     public Endpoint(
@@ -109,7 +111,7 @@ public record Endpoint(
      * @param status the status of the node in the ring
      * @param tokens the tokens of the node; for a {@link Status#MOVING} node, its current tokens
      * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
-     * @param schema the schema version of the node
+     * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
      * @param load the size of the live data that the node reports, in bytes
      */
     public Endpoint(
@@ -211,5 +213,27 @@ public record Endpoint(
      */
     public boolean isNewerThan(Endpoint other) {
         return generation != other.generation ? generation > other.generation : version > other.version;
+    }
+
+    /**
+     * {@return the value of {@link #schema()} that a node announces}
+     *
+     * @param schemaVersion the version of the node's schema
+     * @param metadataEpoch the newest entry of the metadata log that the node serves
+     */
+    public static String announced(String schemaVersion, long metadataEpoch) {
+        return metadataEpoch > 0 ? schemaVersion + EPOCH_MARK + metadataEpoch : schemaVersion;
+    }
+
+    /** {@return the version of the node's schema} */
+    public String schemaVersion() {
+        int mark = schema.indexOf(EPOCH_MARK);
+        return mark < 0 ? schema : schema.substring(0, mark);
+    }
+
+    /** {@return the newest entry of the metadata log that the node serves; 0 until the first change} */
+    public long metadataEpoch() {
+        int mark = schema.indexOf(EPOCH_MARK);
+        return mark < 0 ? 0 : Long.parseLong(schema, mark + 1, schema.length(), 10);
     }
 }

@@ -14,8 +14,8 @@ import java.util.UUID;
 /**
  * A snapshot of all keyspaces, tables and other schema objects of a cluster. Immutable.
  *
- * <p>Each definition has a version that increases when it is changed or dropped. {@link #with(Collection)} keeps the
- * newer version of each definition, so nodes converge even if they receive changes in different orders.
+ * <p>Each definition has a version that increases when it is changed or dropped. The metadata log puts all
+ * changes into one order, so a name and a version identify one definition on all nodes.
  *
  * @param configured the schema version of the initial schema with which every node is configured
  * @param entries the definitions sorted by name, including dropped ones
@@ -28,13 +28,7 @@ public record Schema(String configured, List<Entry> entries) {
      * @param version the version; 0 for a definition from the configuration
      * @param definition the definition, or empty if it was dropped
      */
-    public record Entry(Definition.Name name, int version, Optional<Definition> definition) {
-        private boolean isLaterThan(Entry other) {
-            return version != other.version
-                    ? version > other.version
-                    : definition.toString().compareTo(other.definition.toString()) > 0;
-        }
-    }
+    public record Entry(Definition.Name name, int version, Optional<Definition> definition) {}
 
     private static final int UUID_LENGTH = 36;
 
@@ -94,15 +88,10 @@ public record Schema(String configured, List<Entry> entries) {
         return entries.stream().filter(entry -> entry.version() > 0).toList();
     }
 
-    /**
-     * {@return the schema that results from merging in other entries, keeping the newer version of each definition}
-     *
-     * @param others the entries to merge
-     */
-    public Schema with(Collection<Entry> others) {
+    private Schema with(Collection<Entry> others) {
         var merged = new TreeMap<Definition.Name, Entry>();
         entries.forEach(entry -> merged.put(entry.name(), entry));
-        others.forEach(entry -> merged.merge(entry.name(), entry, (a, b) -> b.isLaterThan(a) ? b : a));
+        others.forEach(entry -> merged.put(entry.name(), entry));
         return new Schema(configured, List.copyOf(merged.values()));
     }
 
@@ -233,27 +222,6 @@ public record Schema(String configured, List<Entry> entries) {
     /** {@return an immutable list of the storage metadata of all tables} */
     public List<TableMetadata> metadata() {
         return tables().stream().map(TableDefinition::metadata).toList();
-    }
-
-    /**
-     * {@return the tables that result from applying schema changes to the configured tables}
-     *
-     * @param configured the configured tables
-     * @param changes the changes, as returned by {@link #changes()}
-     */
-    public static List<TableMetadata> changed(List<TableMetadata> configured, List<Entry> changes) {
-        if (changes.isEmpty()) {
-            return configured;
-        }
-        var tables = new TreeMap<Definition.Name, TableMetadata>();
-        configured.forEach(table -> tables.put(TableDefinition.named(table.id()), table));
-        for (var change : changes) {
-            tables.remove(change.name());
-            if (change.definition().orElse(null) instanceof TableDefinition table) {
-                tables.put(change.name(), table.metadata());
-            }
-        }
-        return List.copyOf(tables.values());
     }
 
     /**

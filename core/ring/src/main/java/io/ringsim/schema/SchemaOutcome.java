@@ -8,17 +8,17 @@ import java.util.TreeSet;
 /** The outcome of a schema change. The requester receives exactly one. Immutable. */
 public sealed interface SchemaOutcome {
     /**
-     * The change was applied on the coordinating node and pushed to every live peer.
+     * A majority of the voters accepted the change, and it was sent to every live node.
      *
-     * @param now the current schema
-     * @param late the peers that did not acknowledge the change before the timeout; they receive it later
+     * @param now the schema after the change
+     * @param late the nodes that did not apply the change before the timeout; they receive it later
      */
     record Changed(Schema now, SortedSet<NodeId> late) implements SchemaOutcome {
         /**
          * Creates the outcome with an immutable copy of the set.
          *
-         * @param now the current schema
-         * @param late the peers that did not acknowledge the change before the timeout; they receive it later
+         * @param now the schema after the change
+         * @param late the nodes that did not apply the change before the timeout; they receive it later
          */
         public Changed {
             late = Collections.unmodifiableSortedSet(new TreeSet<>(late));
@@ -32,10 +32,34 @@ public sealed interface SchemaOutcome {
      */
     record Outdated(Schema current) implements SchemaOutcome {}
 
+    /** The change did not succeed. */
+    sealed interface Failure extends SchemaOutcome {
+        /** {@return what went wrong, and what to do about it} */
+        String reason();
+    }
+
+    /**
+     * Too few voters responded. The change was not applied, and never will be.
+     *
+     * @param required the size of a majority
+     * @param alive the number of voters that responded
+     * @param reason the voters that are missing, and the remedy
+     */
+    record Unavailable(int required, int alive, String reason) implements Failure {}
+
+    /**
+     * The change was proposed, but too few voters accepted it in time. It may still take effect.
+     *
+     * @param required the size of a majority
+     * @param received the number of voters that accepted the change
+     * @param reason a description of the timeout
+     */
+    record TimedOut(int required, int received, String reason) implements Failure {}
+
     /**
      * The change was rejected, and the schema is unchanged.
      *
      * @param reason why the change was rejected
      */
-    record Refused(String reason) implements SchemaOutcome {}
+    record Refused(String reason) implements Failure {}
 }

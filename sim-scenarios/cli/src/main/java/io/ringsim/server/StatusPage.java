@@ -162,7 +162,7 @@ enum StatusPage {
                 text.append('/').append(endpoint.node()).append('\n');
                 text.append("  generation:" + endpoint.generation() + "\n  version:" + endpoint.version() + "\n");
                 text.append("  STATUS:" + status(endpoint) + "\n  LOAD:" + endpoint.load() + "\n");
-                text.append("  SCHEMA:" + endpoint.schema() + "\n");
+                text.append("  SCHEMA:" + endpoint.schemaVersion() + "\n");
                 text.append("  DC:" + endpoint.location().datacenter() + "\n");
                 text.append("  RACK:" + endpoint.location().rack() + "\n");
             }
@@ -188,7 +188,7 @@ enum StatusPage {
                             endpoint.version(),
                             status(endpoint),
                             endpoint.load(),
-                            endpoint.schema(),
+                            endpoint.schemaVersion(),
                             endpoint.location().datacenter(),
                             endpoint.location().rack()));
             return Json.pretty(new Page("ringsim/live-gossipinfo/1", rows.toList()));

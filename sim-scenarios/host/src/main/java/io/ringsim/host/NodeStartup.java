@@ -52,7 +52,8 @@ final class NodeStartup {
                         node, locationOf(node), emptyRing, settings.ring().keyspaces())
                 .withTables(settings.ring().schema())
                 .withOperations(settings.tuning().operations())
-                .withRequests(settings.tuning().requests());
+                .withRequests(settings.tuning().requests())
+                .withHost(hostName());
     }
 
     /** Returns the operation by which a new node joins the ring. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 public enum Profile {
     /**
      * A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, except that the cluster layer replaces
-     * gossip, and that streaming retries a corrupt file.
+     * gossip, that removals require a majority, and that streaming retries a corrupt file.
      */
     RINGSIM("ringsim"),
     /** Cassandra 0.6. */
@@ -76,10 +76,12 @@ public enum Profile {
 
     /** {@return the rules and default delays of topology operations} */
     public OperationSettings operations() {
-        var modern = OperationSettings.defaults();
-        return this == V0_6
-                ? modern.withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS)
-                : modern;
+        var cassandra = OperationSettings.defaults().withRemovalByGossip();
+        return switch (this) {
+            case RINGSIM -> OperationSettings.defaults();
+            case V0_6 -> cassandra.withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS);
+            case V2_1, V4_1 -> cassandra;
+        };
     }
 
     /** {@return the rules and default settings of client requests, such as the hint window and read repair} */

@@ -9,6 +9,8 @@ import com.typesafe.config.ConfigFactory;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
+import io.ringsim.metadata.Founding;
+import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.SimulatedNetwork;
@@ -193,10 +195,20 @@ public final class SimulatedRing implements AutoCloseable {
         }
         var known = List.copyOf(peers);
         wiring.know(known);
+        var founders = design.members().stream()
+                .map(member -> new Founding.Founder(
+                        member.node(), member.location(), member.node().value()))
+                .toList();
+        var first = design.members().get(0);
+        var metadata = SavedMetadata.founding(
+                new Founding("simulated", founders),
+                settingsOf(first.node(), first.location()).configuredSchema());
         for (var member : design.members()) {
             var node = enter(
                     member.node(), member.location(), member.tokens(), requireNonNull(members.get(member.node())));
-            node.disk().writeRecord(new NodeRecord(0, member.tokens(), NodeRecord.Stage.COMPLETED, List.of(), known));
+            node.disk()
+                    .writeRecord(
+                            new NodeRecord(0, member.tokens(), NodeRecord.Stage.COMPLETED, List.of(), known, metadata));
             start(node);
         }
         if (!simulation.runUntil(
@@ -318,14 +330,18 @@ public final class SimulatedRing implements AutoCloseable {
     private void spawn(SimulatedNode node) {
         node.startsAgain(false);
         node.become(Mode.STARTING);
-        var nodeSettings = NodeSettings.defaults(node.id(), node.location(), emptyView, design.keyspaces())
-                .withTables(design.rowMetadata())
-                .withOperations(settings.operations())
-                .withRequests(settings.requests());
+        var nodeSettings = settingsOf(node.id(), node.location());
         String process = node.nextProcessName();
         processes.put(process, node.id());
         system.tell(new Guardian.Spawn(
                 process, nodeSettings, subsystems, event -> onMembershipEvent(node.id(), event), node::started));
+    }
+
+    private NodeSettings settingsOf(NodeId node, Location location) {
+        return NodeSettings.defaults(node, location, emptyView, design.keyspaces())
+                .withTables(design.rowMetadata())
+                .withOperations(settings.operations())
+                .withRequests(settings.requests());
     }
 
     NodeDisks disks() {

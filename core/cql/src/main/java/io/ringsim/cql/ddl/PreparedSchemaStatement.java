@@ -1,7 +1,11 @@
 package io.ringsim.cql.ddl;
 
+import static com.datastax.oss.protocol.internal.ProtocolConstants.ConsistencyLevel.QUORUM;
 import static io.ringsim.cql.response.CqlError.check;
 
+import com.datastax.oss.protocol.internal.response.error.Unavailable;
+import com.datastax.oss.protocol.internal.response.error.WriteTimeout;
+import com.datastax.oss.protocol.internal.response.result.Rows;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.statement.ExecutionOptions;
@@ -13,11 +17,13 @@ import io.ringsim.node.Node;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * A prepared statement that changes the schema or manages roles. The change is computed against the current schema at
- * execution time, and is recomputed if a concurrent change is applied first.
+ * execution time, and is recomputed if a concurrent change is applied first. A statement that is rejected or has no
+ * effect is checked against the metadata log too, because the node may be behind.
  *
  * @param schema supplies the current schema
  */
@@ -31,14 +37,32 @@ public record PreparedSchemaStatement(
 
     private StatementStep change(Schema from, long micros, Optional<Login> login) {
         login.ifPresent(user -> authorize(user, from));
-        var change = computeChange(from, micros, login);
-        return change.to()
+        SchemaChange change;
+        try {
+            change = computeChange(from, micros, login);
+        } catch (CqlError rejected) {
+            return ask(from, from, micros, login, outcome -> {
+                throw rejected;
+            });
+        }
+        if (change.response().message() instanceof Rows) {
+            return new StatementStep.Done(change.response());
+        }
+        var to = change.to()
                 .map(new AutomaticGrants(statement, currentKeyspace, login)::appliedTo)
-                .<StatementStep>map(to -> new StatementStep.Ask<>(
-                        SchemaOutcome.class,
-                        replyTo -> new Node.ChangeSchema(from, to, replyTo),
-                        outcome -> onOutcome(outcome, change, micros, login)))
-                .orElseGet(() -> new StatementStep.Done(change.response()));
+                .orElse(from);
+        return ask(from, to, micros, login, outcome -> onOutcome(outcome, change));
+    }
+
+    /** Proposes a change, and starts again if the schema that it is based on is not the newest. */
+    private StatementStep ask(
+            Schema from, Schema to, long micros, Optional<Login> login, Function<SchemaOutcome, StatementStep> next) {
+        return new StatementStep.Ask<>(
+                SchemaOutcome.class,
+                replyTo -> new Node.ChangeSchema(from, to, replyTo),
+                outcome -> outcome instanceof SchemaOutcome.Outdated outdated
+                        ? change(outdated.current(), micros, login)
+                        : next.apply(outcome));
     }
 
     /** Checks against the schema that is changed, so that no change is applied after a concurrent REVOKE. */
@@ -49,11 +73,14 @@ public record PreparedSchemaStatement(
                 .forEach(required -> roles.check(login.user(), required.permission(), required.resource()));
     }
 
-    private StatementStep onOutcome(SchemaOutcome outcome, SchemaChange change, long micros, Optional<Login> login) {
-        if (outcome instanceof SchemaOutcome.Outdated outdated) {
-            return change(outdated.current(), micros, login);
-        } else if (outcome instanceof SchemaOutcome.Refused refused) {
+    private static StatementStep onOutcome(SchemaOutcome outcome, SchemaChange change) {
+        if (outcome instanceof SchemaOutcome.Refused refused) {
             throw CqlError.invalid(refused.reason());
+        } else if (outcome instanceof SchemaOutcome.Unavailable minority) {
+            throw new CqlError(new Unavailable(minority.reason(), QUORUM, minority.required(), minority.alive()));
+        } else if (outcome instanceof SchemaOutcome.TimedOut timeout) {
+            throw new CqlError(
+                    new WriteTimeout(timeout.reason(), QUORUM, timeout.received(), timeout.required(), "CAS"));
         }
         return new StatementStep.Done(change.response());
     }

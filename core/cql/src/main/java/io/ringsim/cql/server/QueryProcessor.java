@@ -13,6 +13,7 @@ import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
 import io.ringsim.runtime.Clock;
+import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -31,6 +32,8 @@ final class QueryProcessor {
      */
     private static final Duration ASK_TIMEOUT = Duration.ofMinutes(2);
 
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(1);
+
     /**
      * Runs a continuation on the thread that delivers the reply. Without it, the future of an ask uses the common pool,
      * which starts a new thread for each task on a two-core machine.
@@ -40,6 +43,7 @@ final class QueryProcessor {
     private final ActorSystem<?> system;
     private final ActorRef<Node.Command> node;
     private final StatementPreparer statements;
+    private CompletableFuture<Boolean> catchingUp = CompletableFuture.completedFuture(true);
 
     QueryProcessor(ActorSystem<?> system, ActorRef<Node.Command> node, CqlClusterInfo clusterInfo, Node.State state) {
         this.system = system;
@@ -103,5 +107,23 @@ final class QueryProcessor {
                     return state;
                 },
                 DIRECT_EXECUTOR);
+    }
+
+    /**
+     * Like {@link #refresh}, but first lets the node fetch the schema changes that it has missed. Waits at most a second,
+     * since a majority may be unreachable. Concurrent callers share one request.
+     */
+    synchronized CompletionStage<Node.State> catchUp() {
+        if (catchingUp.isDone()) {
+            var schema = state().schema();
+            CompletionStage<SchemaOutcome> reply = AskPattern.ask(
+                    node,
+                    replyTo -> new Node.ChangeSchema(schema, schema, replyTo),
+                    CATCH_UP_TIMEOUT,
+                    system.scheduler());
+            catchingUp = reply.handleAsync((outcome, timeout) -> true, DIRECT_EXECUTOR)
+                    .toCompletableFuture();
+        }
+        return catchingUp.thenCompose(any -> refresh());
     }
 }

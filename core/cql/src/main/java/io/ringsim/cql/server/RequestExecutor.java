@@ -123,7 +123,7 @@ final class RequestExecutor {
     }
 
     /**
-     * Prepares a statement. If the statement is invalid, refreshes the node state and retries once, because the schema
+     * Prepares a statement. If the statement is invalid, lets the node catch up and retries once, because the schema
      * may have just changed.
      */
     private CompletionStage<Prepared> prepared(Statement statement, Optional<String> keyspace) {
@@ -131,7 +131,7 @@ final class RequestExecutor {
         try {
             return CompletableFuture.completedFuture(node.prepare(statement, keyspace));
         } catch (InvalidRequestException e) {
-            return node.refresh().thenApply(state -> node.prepare(statement, keyspace));
+            return node.catchUp().thenApply(state -> node.prepare(statement, keyspace));
         }
     }
 

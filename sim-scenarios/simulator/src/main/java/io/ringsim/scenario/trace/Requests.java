@@ -36,7 +36,7 @@ final class Requests {
     }
 
     private static List<?> id(Channel<?> channel, WireMessage message) {
-        if (message instanceof StorageMessage.SchemaMessage || message instanceof StorageMessage.StoreTrace) {
+        if (message instanceof StorageMessage.StoreTrace) {
             return List.of();
         } else if (message instanceof StorageMessage storage) {
             return List.of(channel.name(), storage.id());

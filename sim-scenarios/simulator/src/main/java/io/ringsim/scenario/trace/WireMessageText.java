@@ -12,6 +12,7 @@ import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.gossip.AnnouncedState;
 import io.ringsim.gossip.MembershipDigest;
+import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.network.WireMessage;
 import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.PaxosState;
@@ -22,8 +23,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.schema.KeyspaceDefinition;
-import io.ringsim.schema.Schema;
 import io.ringsim.streaming.StreamMessage;
 import io.ringsim.workload.Clients;
 import java.time.Instant;
@@ -114,7 +113,7 @@ final class WireMessageText {
         add(PartitionQuery.class, data::query);
         add(RangeQuery.class, data::query);
         add(KeyspaceRanges.class, owned -> owned.keyspace() + " " + counted(owned.ranges(), "range"));
-        add(Schema.Entry.class, this::schemaChange);
+        add(ClusterMetadata.class, Object::toString);
         add(WriteOutcome.Written.class, written -> "applied by " + value(written.replicas()));
         add(WriteOutcome.class, Object::toString);
     }
@@ -133,7 +132,6 @@ final class WireMessageText {
         add(StorageMessage.RemoveBatch.class, any -> "batch complete");
         add(StorageMessage.CounterMutation.class, count -> "at " + count.level() + ", add to " + value(count.steps()));
         add(StorageMessage.CounterResponse.class, response -> value(response.outcome()));
-        add(StorageMessage.SchemaApplied.class, any -> "schema applied");
         add(StorageMessage.Traced.class, traced -> value(traced.message()) + " (traced)");
     }
 
@@ -254,16 +252,6 @@ final class WireMessageText {
                         labelled("removed by", value(endpoint.remover())),
                         labelled("cannot reach", value(unreachable)))
                 + ")";
-    }
-
-    private String schemaChange(Schema.Entry entry) {
-        var name = entry.name();
-        String now = entry.definition()
-                .map(definition ->
-                        definition instanceof KeyspaceDefinition keyspace ? value(keyspace.replication()) : "")
-                .orElse("dropped");
-        return name.kind() + " " + join(".", name.keyspace(), name.name().equals(name.keyspace()) ? "" : name.name())
-                + " (" + join(", ", "version " + entry.version(), now) + ")";
     }
 
     private String value(Object value) {

@@ -1,0 +1,240 @@
+package io.ringsim.node;
+
+import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.metadata.Voter;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.spi.Membership;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Keeps the metadata log and the ring's membership consistent with each other, on the node's actor.
+ *
+ * <p>From the log to the ring: a removed node leaves the node's view, and its gossip states are ignored from then on. From
+ * the ring to the log: a member volunteers when it would improve the group of voters, and voters record the departures and
+ * decide the proposals that a crashed node left unfinished.
+ */
+final class MembershipRecords {
+    /** How long a voter leaves unfinished work to the node that began it. Each further voter waits a second longer. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
+
+    /** The mean time between two volunteers for one vacancy, whatever the size of the ring. */
+    private static final int VOLUNTEER_SPACING_MILLIS = 50;
+
+    /** The limit of the doubling delay between failed attempts, in doublings of one second. */
+    private static final int BACKOFF_DOUBLINGS_MAX = 6;
+
+    enum Timer implements MetadataLog.Event {
+        PROPOSE,
+        ANNOUNCE_REMOVALS
+    }
+
+    private final MetadataLog.Setup setup;
+    private final NodeId self;
+    private final LocalNodeState local;
+    private final MetadataProposer proposer;
+
+    /** The nodes that gossip shows to have left, each with the last epoch that it announced. */
+    private final SortedMap<NodeId, Long> departed = new TreeMap<>();
+
+    /** The removed nodes that gossip still shows as members, each with its generation. */
+    private final SortedMap<NodeId, Integer> lingering = new TreeMap<>();
+
+    private boolean isProposing;
+    private int attempts;
+
+    MembershipRecords(MetadataLog.Setup setup, MetadataProposer proposer) {
+        this.setup = setup;
+        this.self = setup.settings().node();
+        this.local = setup.local();
+        this.proposer = proposer;
+    }
+
+    private SavedMetadata state() {
+        return local.record().metadata();
+    }
+
+    Voter asVoter() {
+        return new Voter(
+                self,
+                state().incarnation(),
+                setup.settings().location(),
+                setup.settings().host());
+    }
+
+    /** Returns the event without the states that would bring a removed node back. Notes the nodes that have left. */
+    Membership.EndpointsChanged admitted(Membership.EndpointsChanged event) {
+        var ignored = new ArrayList<Endpoint>(0);
+        var entry = state().committed().orElse(null);
+        var replacing = local.knowledge().view().replacing();
+        for (var endpoint : event.endpoints()) {
+            var node = endpoint.node();
+            if (endpoint.status().hasLeft()) {
+                departed.put(node, endpoint.metadataEpoch());
+            } else if (entry != null && !node.equals(self) && entry.hasRemoved(node, endpoint.metadataEpoch())) {
+                ignored.add(endpoint);
+                linger(node, endpoint.generation());
+                continue;
+            } else if (endpoint.status() == Status.NORMAL && replacing.containsKey(node)) {
+                departed.put(replacing.get(node), endpoint.metadataEpoch());
+            }
+            lingering.remove(node);
+        }
+        return ignored.isEmpty()
+                ? event
+                : new Membership.EndpointsChanged(event.endpoints().stream()
+                        .filter(each -> !ignored.contains(each))
+                        .toList());
+    }
+
+    /**
+     * Removes the nodes that a new entry lists as removed from the node's view. A replaced node stays until its successor
+     * is seen as NORMAL, so that its tokens always have an owner.
+     *
+     * @param epochOf the latest epoch that a node is known to have
+     */
+    void dropDeparted(ClusterMetadata entry, Function<NodeId, Long> epochOf) {
+        for (var departure : entry.removed()) {
+            var node = departure.node();
+            var view = local.knowledge().view();
+            if (departure.epoch() > epochOf.apply(node)
+                    && !node.equals(self)
+                    && view.knows(node)
+                    && !view.replacing().containsValue(node)) {
+                int generation = view.generation(node);
+                var left = new Endpoint(
+                        node,
+                        view.location(node),
+                        generation,
+                        0,
+                        Status.REMOVED,
+                        List.of(),
+                        List.of(),
+                        local.schemaVersion(),
+                        0);
+                setup.owner().onMembership(new Membership.EndpointsChanged(List.of(left)));
+                linger(node, generation);
+            }
+        }
+    }
+
+    private void linger(NodeId node, int generation) {
+        lingering.put(node, generation);
+        if (state().isVoter(self) && !setup.timers().isTimerActive(Timer.ANNOUNCE_REMOVALS)) {
+            setup.timers()
+                    .startSingleTimer(
+                            Timer.ANNOUNCE_REMOVALS,
+                            setup.settings().operations().ringDelay());
+        }
+    }
+
+    void onMembership(Membership.Event event) {
+        boolean matters = event instanceof Membership.PeersUp
+                || (event instanceof Membership.EndpointsChanged changed
+                        && changed.endpoints().stream()
+                                .anyMatch(each -> each.status() != Status.NORMAL
+                                        || each.node().equals(self)
+                                        || !departed.isEmpty()));
+        if (matters) {
+            review();
+        }
+    }
+
+    /** Schedules a proposal if this node has one to make. */
+    void review() {
+        if (isProposing || setup.timers().isTimerActive(Timer.PROPOSE)) {
+            return;
+        }
+        if (!hasWork()) {
+            attempts = 0;
+            return;
+        }
+        var backoff =
+                attempts == 0 ? Duration.ZERO : Duration.ofSeconds(1L << Math.min(attempts - 1, BACKOFF_DOUBLINGS_MAX));
+        setup.timers().startSingleTimer(Timer.PROPOSE, delay().plus(backoff));
+    }
+
+    private Duration delay() {
+        if (departed.containsKey(self)) {
+            return Duration.ZERO;
+        }
+        int rank = state().committed().orElseThrow().voterNames().indexOf(self);
+        if (state().isVoter(self)) {
+            return GRACE_PERIOD.plusSeconds(rank);
+        }
+        var random = Randomness.of(setup.context().getSystem(), "volunteer " + self + " " + state().epoch());
+        int members = local.knowledge().view().ring().nodes().size();
+        return Duration.ofMillis(random.nextInt(1 + members * VOLUNTEER_SPACING_MILLIS));
+    }
+
+    private boolean hasWork() {
+        var entry = state().committed().orElse(null);
+        if (entry == null || local.mode() == Mode.DRAINED) {
+            return false;
+        }
+        departed.entrySet()
+                .removeIf(left -> local.knowledge().view().knows(left.getKey())
+                        || isRecorded(entry, left.getKey(), left.getValue()));
+        return (state().vote().accepted().isPresent() || !corrected(entry).equals(entry))
+                && entry.hasMajority(local.knowledge().alive(self).or(departed::containsKey));
+    }
+
+    private boolean isRecorded(ClusterMetadata entry, NodeId node, long epochOfNode) {
+        return setup.settings().operations().removalByMajority()
+                ? entry.hasRemoved(node, epochOfNode)
+                : !entry.voterNames().contains(node);
+    }
+
+    /** Returns the entry with the departures that it lacks, if this node votes, and otherwise with this node as a voter. */
+    private ClusterMetadata corrected(ClusterMetadata entry) {
+        if (!state().isVoter(self)) {
+            if (local.mode() != Mode.NORMAL) {
+                return entry;
+            }
+            var joined = entry.withCandidate(asVoter(), local.knowledge().view().leaving());
+            return joined.hasMajority(local.knowledge().alive(self)) ? joined : entry;
+        }
+        var next = entry;
+        for (var left : departed.entrySet()) {
+            var node = left.getKey();
+            if (!local.knowledge().view().knows(node) && !isRecorded(entry, node, left.getValue())) {
+                next = setup.settings().operations().removalByMajority()
+                        ? next.withDeparture(node)
+                        : next.withoutVoter(node);
+            }
+        }
+        return next;
+    }
+
+    void on(Timer timer) {
+        if (timer == Timer.ANNOUNCE_REMOVALS) {
+            announceRemovals();
+        } else if (hasWork()) {
+            isProposing = true;
+            long epoch = state().epoch();
+            proposer.propose(this::corrected, state().vote().accepted().isPresent(), () -> {
+                isProposing = false;
+                attempts = state().epoch() > epoch ? 0 : attempts + 1;
+                review();
+            });
+        }
+    }
+
+    /** Repeats the removals that gossip has forgotten or never received, so that status pages agree with the log. */
+    private void announceRemovals() {
+        lingering.forEach((node, generation) -> {
+            if (!local.knowledge().view().knows(node) && !local.mode().hasLeft()) {
+                setup.owner().announceRemoval(new Membership.AnnounceRemoval(node, generation + 1, Status.REMOVED));
+            }
+        });
+        lingering.clear();
+    }
+}

@@ -1,0 +1,425 @@
+package io.ringsim.node;
+
+import static java.util.Objects.requireNonNull;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.MetadataMessage;
+import io.ringsim.metadata.MetadataMessage.Accept;
+import io.ringsim.metadata.MetadataMessage.Agreed;
+import io.ringsim.metadata.MetadataMessage.Applied;
+import io.ringsim.metadata.MetadataMessage.Commit;
+import io.ringsim.metadata.MetadataMessage.Confirm;
+import io.ringsim.metadata.MetadataMessage.Confirmed;
+import io.ringsim.metadata.MetadataMessage.Fetch;
+import io.ringsim.metadata.MetadataMessage.FromVoter;
+import io.ringsim.metadata.MetadataMessage.Prepare;
+import io.ringsim.metadata.MetadataMessage.Promise;
+import io.ringsim.metadata.MetadataMessage.Propose;
+import io.ringsim.metadata.MetadataMessage.Reject;
+import io.ringsim.metadata.MetadataMessage.ToVoter;
+import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.metadata.Voter;
+import io.ringsim.network.Inbox;
+import io.ringsim.network.Network;
+import io.ringsim.paxos.PaxosState;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.NodeId;
+import io.ringsim.schema.Schema;
+import io.ringsim.schema.SchemaOutcome;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Membership;
+import io.ringsim.spi.NodeRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's replica of the metadata log. It votes, learns chosen entries, catches up with peers, and applies each entry to
+ * the node. It runs on the node's actor, which is the only writer of the saved state.
+ *
+ * <p>An entry passes through three stages. It is <em>learned</em> when this node knows that it was chosen, <em>saved</em>
+ * when it is fsynced, and <em>served</em> when the store has its tables. The node announces the epoch that it serves, and
+ * fetches the newest entry from any peer that announces a later one. A vote is sent only after it is fsynced.
+ */
+final class MetadataLog {
+    private static final Duration FETCH_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration STORE_RETRY_DELAY = Duration.ofSeconds(5);
+
+    /** How long a starting node tries to catch up before it continues, because the peers that are ahead may be down. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
+
+    /** A message for the metadata log of a node. */
+    non-sealed interface Event extends Node.Command {}
+
+    private record FromPeer(NodeId peer, MetadataMessage message) implements Event {}
+
+    private record Saved(Maintenance.Result result) implements Event {}
+
+    private record TablesDefined(LocalStore.ApplyOutcome outcome) implements Event {}
+
+    record Requested(MetadataRequest request) implements Event {}
+
+    private enum Timer implements Event {
+        CONNECTION_LOST,
+        FETCH,
+        STORE_RETRY,
+        CATCH_UP_TIMED_OUT
+    }
+
+    /** The effects of the log on the rest of the node. */
+    interface Owner {
+        /** Makes the coordinator and the node's subscribers use the schema, and announces the epoch. */
+        void serve(Schema schema, long epoch);
+
+        void onMembership(Membership.Event event);
+
+        void onSchemaAgreement(List<NodeId> nodes);
+
+        /** Takes the node out of service, because the ring has removed it. */
+        void onRemoved();
+
+        void announceRemoval(Membership.AnnounceRemoval removal);
+    }
+
+    /** The parts of the node that the log uses. */
+    record Setup(
+            ActorContext<Node.Command> context,
+            TimerScheduler<Node.Command> timers,
+            NodeSettings settings,
+            Network network,
+            ActorRef<LocalStore.Command> store,
+            LocalNodeState local,
+            Owner owner) {
+
+        void send(NodeId peer, MetadataMessage message) {
+            network.send(settings.node(), peer, MetadataMessage.CHANNEL, message);
+        }
+    }
+
+    private final Setup setup;
+    private final NodeId self;
+    private final LocalNodeState local;
+    private final MetadataProposer proposer;
+    private final MembershipRecords records;
+
+    /** The epoch of each peer that has announced a later one than this node has learned. */
+    private final SortedMap<NodeId, Long> ahead = new TreeMap<>();
+
+    /** The latest request of each proposer that is ahead, to be answered after catching up. */
+    private final SortedMap<NodeId, ToVoter> postponed = new TreeMap<>();
+
+    /** The epoch that each peer waits for this node to serve. */
+    private final SortedMap<NodeId, Long> unacknowledged = new TreeMap<>();
+
+    /** The votes that wait for the next write of the saved state, and those that wait for the running write. */
+    private List<Runnable> unsavedVotes = new ArrayList<>();
+
+    private List<Runnable> savingVotes = List.of();
+    private @Nullable SavedMetadata saving;
+    private @Nullable ClusterMetadata defining;
+    private SavedMetadata saved;
+    private long servedEpoch;
+    private boolean isDiscoveryHeld;
+    private int fetches;
+
+    MetadataLog(Setup setup) {
+        this.setup = setup;
+        this.self = setup.settings().node();
+        this.local = setup.local();
+        this.saved = local.record().metadata();
+        this.servedEpoch = saved.epoch();
+        this.proposer = new MetadataProposer(setup, this::learn);
+        this.records = new MembershipRecords(setup, proposer);
+        setup.network()
+                .attach(
+                        self,
+                        MetadataMessage.CHANNEL,
+                        Inbox.<MetadataMessage, Event>of(
+                                setup.context().getSelf(), FromPeer::new, (peer, reason) -> Timer.CONNECTION_LOST));
+    }
+
+    private SavedMetadata state() {
+        return local.record().metadata();
+    }
+
+    void on(Event event) {
+        if (event instanceof FromPeer from) {
+            onMessage(from.peer(), from.message());
+        } else if (event instanceof Requested requested) {
+            onRequest(requested.request());
+        } else if (event instanceof Saved written) {
+            onSaved(written.result());
+        } else if (event instanceof TablesDefined defined) {
+            onTablesDefined(defined.outcome());
+        } else if (event instanceof MetadataProposer.Timer timer) {
+            proposer.on(timer);
+        } else if (event instanceof MetadataProposer.PushTimedOut push) {
+            proposer.on(push);
+        } else if (event instanceof MembershipRecords.Timer timer) {
+            records.on(timer);
+        } else if (event == Timer.FETCH) {
+            fetch();
+        } else if (event == Timer.STORE_RETRY) {
+            save();
+            serve();
+        } else if (event == Timer.CATCH_UP_TIMED_OUT) {
+            releaseDiscovery();
+        } // A lost connection needs no action, because every request is repeated.
+    }
+
+    private void onRequest(MetadataRequest request) {
+        if (!(request instanceof MetadataRequest.Recover)) {
+            proposer.submit(request);
+        } else if (state().committed().isEmpty()
+                || ahead.keySet().stream().anyMatch(local.knowledge().alive(self))) {
+            request.replyTo()
+                    .tell(new SchemaOutcome.Refused(self + " does not have the newest metadata yet; try again"));
+        } else {
+            var recovered = state().committed().get().recoveredBy(records.asVoter());
+            setup.context().getLog().warn("{} recovers the cluster metadata without a majority: {}", self, recovered);
+            proposer.publish(recovered, request.replyTo());
+        }
+    }
+
+    private void onMessage(NodeId peer, MetadataMessage message) {
+        if (message instanceof ToVoter request) {
+            onVoteRequest(peer, request);
+        } else if (message instanceof FromVoter answer) {
+            proposer.onAnswer(peer, answer);
+        } else if (message instanceof Commit commit) {
+            learn(commit.entry());
+            if (commit.acknowledge()) {
+                unacknowledged.merge(peer, commit.entry().epoch(), Math::max);
+                acknowledge();
+            }
+        } else if (message instanceof Applied applied) {
+            proposer.onApplied(peer, applied.epoch());
+        } else if (message instanceof Agreed agreed) {
+            if (agreed.version().equals(local.schemaVersion())) {
+                setup.owner().onSchemaAgreement(agreed.nodes());
+            }
+        } else {
+            sendIfLater(peer, ((Fetch) message).epoch());
+        }
+    }
+
+    private void sendIfLater(NodeId peer, long theirEpoch) {
+        state().committed()
+                .filter(entry -> entry.epoch() > theirEpoch)
+                .ifPresent(entry -> setup.send(peer, new Commit(entry, false)));
+    }
+
+    private void onVoteRequest(NodeId proposer, ToVoter request) {
+        if (request.epoch() < state().epoch()) {
+            sendIfLater(proposer, request.epoch());
+        } else if (request.epoch() > state().epoch()) {
+            postponed.put(proposer, request);
+            fetchFrom(proposer);
+        } else if (state().isVoter(self)) {
+            vote(proposer, request, state().vote());
+        }
+    }
+
+    private void vote(NodeId proposer, ToVoter request, PaxosState<ClusterMetadata> vote) {
+        if (request instanceof Confirm confirm) {
+            if (vote.accepted().isEmpty() && confirm.view().stream().allMatch(view -> view == local.viewDigest())) {
+                setup.send(proposer, new Confirmed(confirm.ballot()));
+            }
+            return;
+        }
+        var ballot = request instanceof Propose propose ? propose.proposal().ballot() : ((Prepare) request).ballot();
+        if (!vote.allows(ballot)) {
+            setup.send(proposer, new Reject(ballot, vote.promised().orElseThrow()));
+        } else if (request instanceof Propose propose) {
+            saveVote(vote.accept(propose.proposal()), proposer, new Accept(ballot));
+            records.review();
+        } else {
+            saveVote(vote.promise(ballot), proposer, new Promise(ballot, vote.accepted()));
+        }
+    }
+
+    private void saveVote(PaxosState<ClusterMetadata> vote, NodeId proposer, FromVoter answer) {
+        local.set(state().with(vote));
+        unsavedVotes.add(() -> setup.send(proposer, answer));
+        save();
+    }
+
+    /** Adopts a chosen entry if it is newer. Departures take effect at once, so that they are saved with the entry. */
+    private void learn(ClusterMetadata entry) {
+        var before = state();
+        if (before.committed().filter(own -> !own.ring().equals(entry.ring())).isPresent()) {
+            setup.context().getLog().error("{} ignores the metadata of another ring, {}", self, entry.ring());
+            return;
+        }
+        if (entry.epoch() <= before.epoch()) {
+            return;
+        }
+        var stage = local.record().stage();
+        boolean hasData = before.committed().isPresent()
+                && (stage == NodeRecord.Stage.COMPLETED || stage == NodeRecord.Stage.IN_PROGRESS);
+        if (hasData && entry.hasRemoved(self, before.epoch())) {
+            setup.owner().onRemoved();
+        }
+        records.dropDeparted(entry, node -> ahead.getOrDefault(node, before.epoch()));
+        local.set(before.learned(entry, local.record().generation()));
+        ahead.values().removeIf(epoch -> epoch <= entry.epoch());
+        save();
+        var requests = new TreeMap<>(postponed);
+        postponed.clear();
+        requests.forEach(this::onVoteRequest);
+        proposer.onLearned();
+        records.review();
+    }
+
+    /** Writes the saved state, unless a write is running. Changes during a write share the next one. */
+    private void save() {
+        if (saving == null && (!unsavedVotes.isEmpty() || saved.epoch() < state().epoch())) {
+            saving = state();
+            savingVotes = unsavedVotes;
+            unsavedVotes = new ArrayList<>();
+            var replyTo = setup.context().messageAdapter(Maintenance.Result.class, Saved::new);
+            setup.store().tell(new Maintenance.SaveRecordAndReply(local.record(), replyTo));
+        }
+    }
+
+    private void onSaved(Maintenance.Result result) {
+        var written = requireNonNull(saving);
+        saving = null;
+        if (result instanceof Maintenance.Failed failed) {
+            retryLater("save", failed.reason());
+            return;
+        }
+        saved = written;
+        savingVotes.forEach(Runnable::run);
+        save();
+        serve();
+    }
+
+    private void retryLater(String action, String reason) {
+        if (!setup.timers().isTimerActive(Timer.STORE_RETRY)) {
+            setup.context().getLog().warn("{} cannot {} the cluster metadata, retrying: {}", self, action, reason);
+            setup.timers().startSingleTimer(Timer.STORE_RETRY, STORE_RETRY_DELAY);
+        }
+    }
+
+    /** Applies the saved entry to the store. Only a saved entry may create tables, or a restart would lose their rows. */
+    private void serve() {
+        if (defining != null || saved.epoch() == servedEpoch) {
+            return;
+        }
+        var entry = saved.committed().orElseThrow();
+        if (entry.schema().equals(local.schema())) {
+            onServed(entry);
+            return;
+        }
+        defining = entry;
+        var replyTo = setup.context().messageAdapter(LocalStore.ApplyOutcome.class, TablesDefined::new);
+        var dropped = local.schema().droppedIn(entry.schema());
+        setup.store().tell(new LocalStore.DefineTables(dropped, entry.schema().metadata(), replyTo));
+    }
+
+    private void onTablesDefined(LocalStore.ApplyOutcome outcome) {
+        var entry = requireNonNull(defining);
+        defining = null;
+        if (outcome instanceof LocalStore.Refused refused) {
+            retryLater("apply", refused.reason());
+        } else {
+            onServed(entry);
+            serve();
+        }
+    }
+
+    private void onServed(ClusterMetadata entry) {
+        servedEpoch = entry.epoch();
+        setup.owner().serve(entry.schema(), servedEpoch);
+        acknowledge();
+        if (!isBehind()) {
+            releaseDiscovery();
+        }
+    }
+
+    private void acknowledge() {
+        unacknowledged.forEach((peer, epoch) -> {
+            if (epoch <= servedEpoch) {
+                setup.send(peer, new Applied(servedEpoch));
+            }
+        });
+        unacknowledged.values().removeIf(epoch -> epoch <= servedEpoch);
+    }
+
+    /**
+     * Passes a membership event on to the node. The states of removed nodes are left out, and the end of discovery is held
+     * back until the node has caught up, so that it neither joins nor resumes its place with old metadata.
+     */
+    void onMembership(Membership.Event event) {
+        if (event instanceof Membership.DiscoveryCompleted && isBehind()) {
+            isDiscoveryHeld = true;
+            setup.timers().startSingleTimer(Timer.CATCH_UP_TIMED_OUT, CATCH_UP_TIMEOUT);
+        } else if (event instanceof Membership.EndpointsChanged changed) {
+            noteEpochs(changed.endpoints());
+            setup.owner().onMembership(records.admitted(changed));
+        } else {
+            setup.owner().onMembership(event);
+        }
+        if (event instanceof Membership.PeersDown down) {
+            proposer.onDown(down.peers());
+        } else if (event instanceof Membership.EndpointRemoved removed) {
+            ahead.remove(removed.node());
+        }
+        if (!ahead.isEmpty() && !setup.timers().isTimerActive(Timer.FETCH)) {
+            fetch();
+        }
+        records.onMembership(event);
+    }
+
+    private void noteEpochs(List<Endpoint> endpoints) {
+        long own = state().epoch();
+        for (var endpoint : endpoints) {
+            long epoch = endpoint.metadataEpoch();
+            if (epoch > own && !endpoint.node().equals(self)) {
+                ahead.put(endpoint.node(), epoch);
+            }
+        }
+    }
+
+    private boolean isBehind() {
+        return !ahead.isEmpty() || servedEpoch < state().epoch();
+    }
+
+    private void releaseDiscovery() {
+        if (isDiscoveryHeld) {
+            isDiscoveryHeld = false;
+            setup.timers().cancel(Timer.CATCH_UP_TIMED_OUT);
+            if (!local.mode().hasLeft()) {
+                setup.owner().onMembership(Membership.DiscoveryCompleted.INSTANCE);
+            }
+        }
+    }
+
+    /** Asks the peers that are ahead, in turn. A starting node does not know yet which of them are up. */
+    private void fetch() {
+        var up =
+                ahead.keySet().stream().filter(local.knowledge().alive(self)).toList();
+        var peers = up.isEmpty() && !local.knowledge().ringDiscovered() ? List.copyOf(ahead.keySet()) : up;
+        if (peers.isEmpty() || local.mode().hasLeft()) {
+            return;
+        }
+        for (int i = 0; i < Math.min(peers.size(), up.isEmpty() ? Voter.MAX : 1); i++) {
+            fetchFrom(peers.get(Math.floorMod(fetches++, peers.size())));
+        }
+        setup.timers().startSingleTimer(Timer.FETCH, FETCH_INTERVAL);
+    }
+
+    /** Asks a peer for its newest entry. */
+    void fetchFrom(NodeId peer) {
+        setup.send(peer, new Fetch(state().epoch()));
+    }
+}

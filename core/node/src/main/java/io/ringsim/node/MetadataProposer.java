@@ -1,0 +1,455 @@
+package io.ringsim.node;
+
+import static java.util.Objects.requireNonNull;
+
+import akka.actor.typed.ActorRef;
+import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.MetadataMessage.Agreed;
+import io.ringsim.metadata.MetadataMessage.Commit;
+import io.ringsim.metadata.MetadataMessage.Confirm;
+import io.ringsim.metadata.MetadataMessage.FromVoter;
+import io.ringsim.metadata.MetadataMessage.Prepare;
+import io.ringsim.metadata.MetadataMessage.Promise;
+import io.ringsim.metadata.MetadataMessage.Propose;
+import io.ringsim.metadata.MetadataMessage.Reject;
+import io.ringsim.metadata.MetadataMessage.ToVoter;
+import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.operation.UnsafeRecover;
+import io.ringsim.paxos.Ballot;
+import io.ringsim.paxos.Proposal;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.schema.SchemaOutcome;
+import io.ringsim.spi.NodeRecord;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a node's requests to the metadata log, one at a time, on the node's actor. Any node may propose; there is no leader.
+ *
+ * <p>A change has the phases of a conditional write: prepare, propose and commit. If a voter has accepted an earlier
+ * proposal, that proposal may already have been chosen, so it is completed first. The change is then computed again from
+ * the newest entry, so of two concurrent changes the second sees the first.
+ */
+final class MetadataProposer {
+    /** The timeout of a request. It is below the 10 s after which cqlsh and most drivers give up. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+    /** The timeout while the failure detector sees no majority. The voters are still asked, because it may be wrong. */
+    private static final Duration MINORITY_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Duration RESEND_INTERVAL = Duration.ofMillis(500);
+    private static final int BACKOFF_MILLIS = 20;
+    private static final int BACKOFF_MILLIS_MAX = 500;
+
+    enum Timer implements MetadataLog.Event {
+        RESEND,
+        BACKOFF_ELAPSED,
+        TIMED_OUT
+    }
+
+    record PushTimedOut(long number) implements MetadataLog.Event {}
+
+    private enum Kind {
+        /** Proposes an entry unless the change has no effect. */
+        CHANGE,
+        /** Proposes an entry in any case, to decide a proposal that its proposer has abandoned. */
+        DECIDE,
+        CONFIRM,
+        CONFIRM_VIEW
+    }
+
+    /** The receiver of a task's result. */
+    private interface Callback {
+        /**
+         * Reports success.
+         *
+         * @param entry the newest entry
+         * @param isChanged whether the task added an entry
+         */
+        void done(ClusterMetadata entry, boolean isChanged);
+    }
+
+    private record Task(
+            Kind kind, UnaryOperator<ClusterMetadata> change, Callback callback, Consumer<SchemaOutcome> failed) {}
+
+    /** A request that was sent to the voters of {@code base}, and their answers so far. */
+    private record Phase(ClusterMetadata base, ToVoter request, SortedMap<NodeId, FromVoter> answers) {}
+
+    /** A chosen entry that waits for some nodes to serve it. Those that went down or timed out are late. */
+    private record Push(
+            long epoch, SortedSet<NodeId> waitingFor, SortedSet<NodeId> late, Consumer<SortedSet<NodeId>> ended) {}
+
+    private final MetadataLog.Setup setup;
+    private final NodeId self;
+    private final LocalNodeState local;
+    private final Consumer<ClusterMetadata> learner;
+    private final Deque<Task> tasks = new ArrayDeque<>();
+    private final SortedMap<Long, Push> pushes = new TreeMap<>();
+    private @Nullable Phase phase;
+    private @Nullable Randomness random;
+    private Ballot ballot;
+
+    /** Numbers the tasks and pushes. The generation in the upper half makes the numbers unique across restarts. */
+    private long number;
+
+    private String changeId = "";
+    private int backoffs;
+
+    /** The epoch for which the running task has been proposed, and may have been chosen; 0 if there is none. */
+    private long proposedEpoch;
+
+    MetadataProposer(MetadataLog.Setup setup, Consumer<ClusterMetadata> learner) {
+        this.setup = setup;
+        this.self = setup.settings().node();
+        this.local = setup.local();
+        this.learner = learner;
+        this.number = (long) local.record().generation() << Integer.SIZE;
+        this.ballot = new Ballot(0, self, number);
+    }
+
+    void submit(MetadataRequest request) {
+        var replyTo = request.replyTo();
+        Callback succeed =
+                (entry, isChanged) -> replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
+        if (request instanceof MetadataRequest.ChangeSchema change) {
+            changeSchema(change);
+        } else if (request instanceof MetadataRequest.RecordDeparture departure) {
+            var node = departure.node();
+            long since = local.record().metadata().epoch();
+            enqueue(new Task(
+                    Kind.CHANGE,
+                    entry -> entry.hasRemoved(node, since) ? entry : entry.withDeparture(node),
+                    succeed,
+                    replyTo::tell));
+        } else {
+            var kind = ((MetadataRequest.Confirm) request).includingView() ? Kind.CONFIRM_VIEW : Kind.CONFIRM;
+            enqueue(new Task(kind, UnaryOperator.identity(), succeed, replyTo::tell));
+        }
+    }
+
+    /** A change without effect is only confirmed, because the schema that makes it redundant may be out of date. */
+    private void changeSchema(MetadataRequest.ChangeSchema request) {
+        Predicate<ClusterMetadata> applies = entry -> request.from().stream().allMatch(entry.schema()::equals);
+        boolean hasNoEffect = request.from()
+                .filter(from -> request.change().apply(from).equals(from))
+                .isPresent();
+        enqueue(new Task(
+                hasNoEffect ? Kind.CONFIRM : Kind.CHANGE,
+                entry -> applies.test(entry) ? entry.with(request.change().apply(entry.schema())) : entry,
+                (entry, isChanged) -> {
+                    if (isChanged) {
+                        publish(entry, request.replyTo());
+                    } else if (!applies.test(entry)) {
+                        push(
+                                entry,
+                                List.of(self),
+                                late -> request.replyTo().tell(new SchemaOutcome.Outdated(entry.schema())));
+                    } else {
+                        request.replyTo().tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
+                    }
+                },
+                request.replyTo()::tell));
+    }
+
+    /**
+     * Proposes a change that no client has requested.
+     *
+     * @param always whether to add an entry even if the change has no effect
+     * @param ended runs after success or failure
+     */
+    void propose(UnaryOperator<ClusterMetadata> change, boolean always, Runnable ended) {
+        enqueue(new Task(
+                always ? Kind.DECIDE : Kind.CHANGE, change, (entry, isChanged) -> ended.run(), failure -> ended.run()));
+    }
+
+    private void enqueue(Task task) {
+        tasks.add(task);
+        if (tasks.size() == 1) {
+            begin();
+        }
+    }
+
+    private void begin() {
+        changeId = self + "/" + Long.toHexString(++number);
+        backoffs = 0;
+        proposedEpoch = 0;
+        boolean seesMajority = newest().stream()
+                .allMatch(entry -> entry.hasMajority(local.knowledge().alive(self)));
+        setup.timers().startSingleTimer(Timer.TIMED_OUT, seesMajority ? TIMEOUT : MINORITY_TIMEOUT);
+        startRound();
+    }
+
+    private Optional<ClusterMetadata> newest() {
+        return local.record().metadata().committed();
+    }
+
+    /** Starts a round on the newest entry. A node without any entry waits until it has fetched one. */
+    private void startRound() {
+        phase = null;
+        var task = tasks.peek();
+        var base = newest().orElse(null);
+        if (task == null || base == null) {
+            return;
+        }
+        if (base.recent().contains(changeId)) {
+            end(() -> task.callback().done(base, true));
+            return;
+        }
+        if (proposedEpoch > 0 && proposedEpoch <= base.epoch()) {
+            if (base.epoch() - proposedEpoch >= ClusterMetadata.RECENT_MAX) {
+                end(() -> task.failed().accept(unknownOutcome(base, 0)));
+                return;
+            }
+            proposedEpoch = 0;
+        }
+        if (local.record().stage() == NodeRecord.Stage.REMOVED) {
+            end(() -> task.failed().accept(new SchemaOutcome.Refused(self + " was removed from the ring")));
+            return;
+        }
+        if (task.kind() == Kind.CHANGE && task.change().apply(base).equals(base)) {
+            end(() -> task.callback().done(base, false));
+            return;
+        }
+        var now = Clock.of(setup.context().getSystem()).instant();
+        long micros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
+        ballot = new Ballot(Math.max(micros, ballot.micros() + 1), self, number);
+        ask(
+                base,
+                switch (task.kind()) {
+                    case CHANGE, DECIDE -> new Prepare(base.epoch(), ballot);
+                    case CONFIRM -> new Confirm(base.epoch(), ballot, Optional.empty());
+                    case CONFIRM_VIEW -> new Confirm(base.epoch(), ballot, Optional.of(local.viewDigest()));
+                });
+    }
+
+    private void ask(ClusterMetadata base, ToVoter request) {
+        phase = new Phase(base, request, new TreeMap<>());
+        resend(phase);
+    }
+
+    private void resend(Phase open) {
+        open.base().voterNames().stream()
+                .filter(voter -> !open.answers().containsKey(voter))
+                .forEach(voter -> setup.send(voter, open.request()));
+        setup.timers().startSingleTimer(Timer.RESEND, RESEND_INTERVAL);
+    }
+
+    void onAnswer(NodeId voter, FromVoter answer) {
+        var open = phase;
+        if (open == null || !answer.ballot().equals(ballot)) {
+            return;
+        }
+        if (answer instanceof Reject reject) {
+            backOff(reject.promised());
+            return;
+        }
+        if (answer instanceof Promise && open.request() instanceof Propose) {
+            return;
+        }
+        open.answers().put(voter, answer);
+        if (!open.base().hasMajority(open.answers()::containsKey)) {
+            return;
+        }
+        var task = tasks.element();
+        if (open.request() instanceof Prepare) {
+            onPromised(open, task);
+        } else if (open.request() instanceof Propose propose) {
+            onChosen(open.base(), propose.proposal().value().orElseThrow());
+        } else if (isCurrent((Confirm) open.request())) {
+            end(() -> task.callback().done(open.base(), false));
+        } else {
+            startRound();
+        }
+    }
+
+    private boolean isCurrent(Confirm request) {
+        return request.view().stream().allMatch(view -> view == local.viewDigest());
+    }
+
+    private void onPromised(Phase open, Task task) {
+        var accepted = open.answers().values().stream()
+                .flatMap(answer -> ((Promise) answer).accepted().stream())
+                .toList();
+        var entry = Proposal.latest(accepted)
+                .flatMap(Proposal::value)
+                .orElseGet(() -> task.change().apply(open.base()).next(changeId));
+        if (entry.recent().contains(changeId)) {
+            proposedEpoch = entry.epoch();
+        }
+        ask(open.base(), new Propose(open.base().epoch(), new Proposal<>(ballot, Optional.of(entry))));
+    }
+
+    private void onChosen(ClusterMetadata base, ClusterMetadata entry) {
+        boolean isPublishedLater =
+                entry.recent().contains(changeId) && !entry.schema().equals(base.schema());
+        var nodes =
+                new TreeSet<>(isPublishedLater ? List.of() : local.knowledge().up());
+        base.voterNames().stream()
+                .filter(local.knowledge().alive(self).negate())
+                .forEach(nodes::add);
+        nodes.forEach(node -> setup.send(node, new Commit(entry, false)));
+        learner.accept(entry);
+    }
+
+    private void backOff(Ballot promised) {
+        phase = null;
+        ballot = ballot.withMicros(Math.max(ballot.micros(), promised.micros()));
+        if (random == null) {
+            random = Randomness.of(setup.context().getSystem(), "metadata " + self + " " + number);
+        }
+        int bound = Math.min(BACKOFF_MILLIS_MAX, BACKOFF_MILLIS * ++backoffs);
+        setup.timers().startSingleTimer(Timer.BACKOFF_ELAPSED, Duration.ofMillis(1 + random.nextInt(bound)));
+    }
+
+    /** Continues with the entry that the node has just learned. */
+    void onLearned() {
+        setup.timers().cancel(Timer.BACKOFF_ELAPSED);
+        var task = tasks.peek();
+        if (task != null && task.kind() == Kind.DECIDE) {
+            end(() -> task.callback().done(newest().orElseThrow(), false));
+        } else {
+            startRound();
+        }
+    }
+
+    void on(Timer timer) {
+        var open = phase;
+        if (timer == Timer.TIMED_OUT) {
+            onTimeout();
+        } else if (timer == Timer.BACKOFF_ELAPSED) {
+            startRound();
+        } else if (open != null && open.request() instanceof Confirm confirm && !isCurrent(confirm)) {
+            startRound();
+        } else if (open != null) {
+            resend(open);
+        }
+    }
+
+    /** Fails the queued tasks too, because each would only wait for the same voters again. */
+    private void onTimeout() {
+        var task = tasks.element();
+        var answered =
+                phase == null ? List.<NodeId>of() : List.copyOf(phase.answers().keySet());
+        var unavailable = unavailable(answered, task.kind());
+        var outcome = proposedEpoch > 0 ? unknownOutcome(newest().orElseThrow(), answered.size()) : unavailable;
+        var queued = tasks.stream().skip(1).toList();
+        queued.forEach(any -> tasks.removeLast());
+        end(() -> task.failed().accept(outcome));
+        queued.forEach(other -> other.failed().accept(unavailable));
+    }
+
+    private SchemaOutcome unavailable(List<NodeId> answered, Kind kind) {
+        var entry = newest().orElse(null);
+        if (entry == null) {
+            return new SchemaOutcome.Unavailable(1, 0, self + " has not received the ring's metadata yet; try again");
+        }
+        var missing = entry.voterNames().stream()
+                .filter(voter -> !answered.contains(voter))
+                .toList();
+        var problem = kind == Kind.CONFIRM_VIEW
+                ? " did not confirm the view of the ring that " + self + " has"
+                : " did not respond to " + self;
+        return new SchemaOutcome.Unavailable(
+                entry.majority(),
+                answered.size(),
+                "no majority for the cluster metadata: " + entry.majority() + " of the voters " + entry.voterNames()
+                        + " are required, but " + missing + problem
+                        + ". Nothing was changed. Start or reconnect them; if"
+                        + " they are lost for good, see 'ringsim admin " + UnsafeRecover.NAME + "'");
+    }
+
+    private static SchemaOutcome unknownOutcome(ClusterMetadata entry, int accepted) {
+        return new SchemaOutcome.TimedOut(
+                entry.majority(),
+                accepted,
+                "the change of the cluster metadata timed out, and may still take effect: " + entry.majority()
+                        + " of the voters " + entry.voterNames() + " must accept it, and " + accepted + " did so far");
+    }
+
+    private void end(Runnable reply) {
+        phase = null;
+        tasks.remove();
+        List.of(Timer.values()).forEach(setup.timers()::cancel);
+        boolean hasMore = !tasks.isEmpty();
+        reply.run();
+        if (hasMore) {
+            begin();
+        }
+    }
+
+    /** Sends a chosen entry to all live nodes, and replies when they serve it or after a timeout. */
+    void publish(ClusterMetadata entry, ActorRef<? super SchemaOutcome> replyTo) {
+        var nodes = new TreeSet<>(local.knowledge().up());
+        nodes.add(self);
+        push(entry, nodes, late -> {
+            if (entry.schema().equals(local.schema())) {
+                announceAgreement(
+                        nodes.stream().filter(node -> !late.contains(node)).toList());
+            }
+            replyTo.tell(new SchemaOutcome.Changed(entry.schema(), late));
+        });
+    }
+
+    private void push(ClusterMetadata entry, Collection<NodeId> nodes, Consumer<SortedSet<NodeId>> ended) {
+        var timedOut = new PushTimedOut(++number);
+        pushes.put(timedOut.number(), new Push(entry.epoch(), new TreeSet<>(nodes), new TreeSet<>(), ended));
+        nodes.forEach(node -> setup.send(node, new Commit(entry, true)));
+        setup.timers().startSingleTimer(timedOut, setup.settings().requests().rangeRequestTimeout());
+    }
+
+    void onApplied(NodeId node, long epoch) {
+        pushes.values().stream()
+                .filter(push -> push.epoch() <= epoch)
+                .forEach(push -> push.waitingFor().remove(node));
+        endCompletedPushes();
+    }
+
+    void onDown(List<NodeId> nodes) {
+        pushes.values().forEach(push -> giveUp(push, nodes));
+        endCompletedPushes();
+    }
+
+    void on(PushTimedOut timedOut) {
+        var push = pushes.get(timedOut.number());
+        if (push != null) {
+            giveUp(push, List.copyOf(push.waitingFor()));
+            endCompletedPushes();
+        }
+    }
+
+    private static void giveUp(Push push, List<NodeId> nodes) {
+        nodes.stream().filter(push.waitingFor()::remove).forEach(push.late()::add);
+    }
+
+    private void endCompletedPushes() {
+        for (var key : List.copyOf(pushes.keySet())) {
+            var push = requireNonNull(pushes.get(key));
+            if (push.waitingFor().isEmpty()) {
+                pushes.remove(key);
+                setup.timers().cancel(new PushTimedOut(key));
+                push.ended().accept(push.late());
+            }
+        }
+    }
+
+    private void announceAgreement(List<NodeId> nodes) {
+        var agreed = new Agreed(local.schemaVersion(), nodes);
+        setup.owner().onSchemaAgreement(nodes);
+        nodes.stream().filter(node -> !node.equals(self)).forEach(node -> setup.send(node, agreed));
+    }
+}

@@ -1,0 +1,88 @@
+package io.ringsim.operation;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.operation.RequestForm.Field;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.schema.SchemaOutcome;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/**
+ * A request to let a ring change its metadata again after it has permanently lost a majority of its voters. The node
+ * becomes the only voter, and the other live members then join it. Immutable.
+ *
+ * <p>This is unsafe. Schema changes and removals that only the lost voters knew are discarded, also if those voters are
+ * merely partitioned. The request is rejected if a majority responds.
+ *
+ * @param node the member whose metadata the ring continues with
+ * @param force must be true, to confirm that the other voters will never return
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public record UnsafeRecover(NodeId node, boolean force) implements Request {
+    /** The name of the operation in scenarios and admin commands. */
+    public static final String NAME = "unsafe-recover";
+
+    static final RequestForm FORM = RequestForm.of(
+            NAME,
+            "Restores schema changes and removals after a majority of the voters is lost for good. May discard changes.",
+            List.of(Field.flag("force", "confirm that the missing voters will never return")),
+            values -> new UnsafeRecover(values.node(), values.flag("force")));
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
+        return choice.alive().test(node)
+                ? new RangeMovement(node, List.of(), List.of(), List.of())
+                : Refusal.down(node);
+    }
+
+    @Override
+    public List<String> notes() {
+        return List.of("no data is streamed: remove or replace the lost nodes afterwards");
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
+        return Steps.begin(
+                operation,
+                steps -> steps.askMetadata(
+                        replyTo -> new MetadataRequest.Confirm(false, replyTo), now, (later, outcome) -> {
+                            if (outcome instanceof SchemaOutcome.Changed) {
+                                return steps.refused(
+                                        "a majority of the voters responds, so there is nothing to recover");
+                            }
+                            return force
+                                    ? steps.askMetadata(
+                                            MetadataRequest.Recover::new,
+                                            later,
+                                            (any, result) -> recovered(steps, result))
+                                    : steps.refused("a recovery discards the schema changes and removals that " + node
+                                            + " does not know. Make sure that the missing voters are lost for good and not just"
+                                            + " partitioned, start all other nodes, and then use --force");
+                        }));
+    }
+
+    private Behavior<Operation.Command> recovered(Steps steps, SchemaOutcome outcome) {
+        if (outcome instanceof SchemaOutcome.Failure failure) {
+            return steps.failed(failure.reason());
+        }
+        return ((SchemaOutcome.Changed) outcome).late().contains(node)
+                ? steps.failed(node + " could not save the recovered metadata; check its disk")
+                : steps.completed(
+                        new Operation.Completed(List.of()),
+                        "the ring accepts metadata changes again; now remove or replace the lost nodes");
+    }
+}
