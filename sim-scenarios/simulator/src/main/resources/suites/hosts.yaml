@@ -1,8 +1,7 @@
 # Complete hosts, as `ringsim node` runs them: Akka Cluster, file channels and CQL servers, on simulated sockets and disks.
-# Many seeds fail today, because they find the known defects that `ringsim suite show host-defects` describes.
 ringsim: 1
 name: hosts
-description: Complete hosts with CQL clients, under random starts, faults, operations and schema changes. Many seeds still fail; see host-defects.
+description: Complete hosts with CQL clients, under random starts, faults, operations and schema changes.
 hosts:
   count: 4
   seeds: 3

@@ -48,23 +48,11 @@ class HostsSuiteTest {
                 .orElseThrow();
     }
 
-    /** When a defect is fixed, its case fails here. Remove its {@code violated}, and expect its check to pass. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            alter-on-the-minority-side | SCHEMA_CHANGES_SURVIVE     | shop.t is back after it was dropped .*
-            concurrent-alters          | SCHEMA_CHANGES_SURVIVE     | shop.t lacks the column added_.*ALTER.*was acknowledged.*
-            removal-is-forgotten       | REMOVED_NODES_STAY_REMOVED | host4-1 was removed, but is a member .*
-            """)
-    void aKnownDefectStillFailsItsCheck(String name, Check check, String violation) {
-        var run = run(suite("host-defects/" + name), 42);
-
-        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
-        assertThat(check(run, check).expected()).isTrue();
-        assertThat(check(run, check).violations()).first().asString().matches(violation);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+            alter-on-the-minority-side | SCHEMA_CHANGES_SURVIVE
+            concurrent-alters          | SCHEMA_CHANGES_SURVIVE
+            removal-is-forgotten       | REMOVED_NODES_STAY_REMOVED
             hints-of-a-dropped-table   | NO_DELETED_ROW_RETURNS
             undeliverable-hint         | HINTS_ARE_DELIVERED
             ready-before-formed        | NO_WRITE_IS_LOST

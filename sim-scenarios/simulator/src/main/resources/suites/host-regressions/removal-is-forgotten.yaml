@@ -1,9 +1,8 @@
-# Hosts keep the list of removed nodes in memory only. After they have all restarted, a removed host rejoins with
+# Hosts kept the list of removed nodes in memory only. After they had all restarted, a removed host rejoined with
 # its old data.
-# This is a known defect of RingSim: the run passes as long as the check fails. With the fix, remove `violated`.
 ringsim: 1
 name: removal-is-forgotten
-description: "Known defect: a removed host rejoins after all other hosts have restarted."
+description: A removed host cannot rejoin after all other hosts have restarted.
 hosts: { count: 4, num_tokens: 4 }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
@@ -16,5 +15,4 @@ timeline:
   - { at: 2m45s, do: start, host: [host1, host2, host3] }
   - { at: 3m15s, do: start, host: host4 }
 expect:
-  - { violated: removed nodes stay removed }
   - { settles_within: 3m }
