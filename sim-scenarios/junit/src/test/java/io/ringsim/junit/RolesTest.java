@@ -44,6 +44,17 @@ class RolesTest {
         assertThatThrownBy(() -> logIn(user, password).close()).hasMessageContaining(why);
     }
 
+    /** Repeats a statement until it is denied, because a node passes a new schema to its CQL server asynchronously. */
+    private static void awaitDenial(CqlSession session, SimpleStatement statement) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        assertThatThrownBy(() -> {
+                    while (System.nanoTime() < end) {
+                        session.execute(statement);
+                    }
+                })
+                .isInstanceOf(UnauthorizedException.class);
+    }
+
     private static List<String> names(CqlSession session, String statement) {
         return session.execute(statement).map(row -> row.getString(0)).all();
     }
@@ -77,13 +88,13 @@ class RolesTest {
 
             admin.execute("REVOKE SELECT ON notes FROM guest");
             for (var node : nodes) {
-                assertThatThrownBy(() -> guest.execute(read.setNode(node))).isInstanceOf(UnauthorizedException.class);
+                awaitDenial(guest, read.setNode(node));
                 guest.execute(write.setNode(node));
             }
 
             admin.execute("DROP ROLE guest");
             for (var node : nodes) {
-                assertThatThrownBy(() -> guest.execute(write.setNode(node))).isInstanceOf(UnauthorizedException.class);
+                awaitDenial(guest, write.setNode(node));
             }
         }
     }
