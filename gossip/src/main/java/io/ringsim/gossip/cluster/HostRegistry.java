@@ -160,7 +160,9 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         updateIndex(node);
         getContext().watchWith(register.member(), new Stopped(node, register.member()));
         register.member().tell(builder.current());
-        register.savedPeers().forEach(peer -> savedPeers.putIfAbsent(peer.node(), peer));
+        register.savedPeers()
+                .forEach(peer -> savedPeers.merge(
+                        peer.node(), peer, (one, other) -> other.generation() > one.generation() ? other : one));
         if (discoveryComplete) {
             shareSavedPeers();
             register.member().tell(HostedMember.DiscoveryCompleted.INSTANCE);
@@ -260,13 +262,25 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private void shareSavedPeers() {
         for (var peer : savedPeers.values()) {
             // Also for a local node: if that node has lost its disk, it must learn that it was a member.
-            if (!entries.containsKey(peer.node())) {
+            if (isUnknownOrOutdated(peer)) {
                 var entry = new Present(peer, replication.localHost(), false, Entry.NEVER);
                 put(entry);
                 replicate(entry);
             }
         }
         savedPeers.clear();
+    }
+
+    /**
+     * Returns whether the cluster lacks a saved member, or has only an earlier generation of it from another host's
+     * disk. A node ignores earlier generations, so it would never see the removal of that member, nor confirm it.
+     */
+    private boolean isUnknownOrOutdated(Endpoint saved) {
+        var known = entries.get(saved.node());
+        return known == null
+                || (known instanceof Present present
+                        && !present.endpoint().status().hasLeft()
+                        && present.generation() < saved.generation());
     }
 
     private Behavior<Command> onReplicated(EndpointStates states) {

@@ -125,6 +125,17 @@ class HostRegistryTest {
         assertThat(observer.up()).isEmpty();
     }
 
+    @Test
+    void aSavedMemberSupersedesAnEarlierGenerationThatAnotherHostRestored() {
+        hear(present("n2", 1, 7, false));
+        var saved = present("n2", 9, 8, false).endpoint();
+
+        n1.tell(new Membership.Start(spawn(ears.behavior(), "n1-hears"), false, List.of(saved)));
+        settle();
+
+        assertThat(ears.picture()).containsExactly("n2 SHUTDOWN [8]");
+    }
+
     private void start() {
         n1.tell(new Membership.Start(spawn(ears.behavior(), "n1-hears"), true));
         n1.tell(new Announce(Status.NORMAL, List.of(new Token.LongToken(1)), List.of()));

@@ -55,6 +55,7 @@ final class Suites {
             "host-regressions/concurrent-alters",
             "host-regressions/removal-is-forgotten",
             "host-regressions/hints-of-a-dropped-table",
+            "host-regressions/removal-after-a-full-restart",
             "host-regressions/undeliverable-hint",
             "host-regressions/ready-before-formed",
             "host-regressions/first-seed-loses-its-disk",

@@ -54,6 +54,7 @@ class HostsSuiteTest {
             concurrent-alters          | SCHEMA_CHANGES_SURVIVE
             removal-is-forgotten       | REMOVED_NODES_STAY_REMOVED
             hints-of-a-dropped-table   | NO_DELETED_ROW_RETURNS
+            removal-after-a-full-restart | REMOVED_NODES_STAY_REMOVED
             undeliverable-hint         | HINTS_ARE_DELIVERED
             ready-before-formed        | NO_WRITE_IS_LOST
             first-seed-loses-its-disk  | HOSTS_FORM_ONE_RING
@@ -95,6 +96,9 @@ class HostsSuiteTest {
               - { at: 12s, do: create, table: t, via: host1, retry: 1s }
               - { at: 14s, do: truncate, table: t, via: host2 }
               - { at: 15s, do: alter, table: t, via: host3 }
+              - { at: 16s, do: create, table: app.t, via: host1 }
+              - { at: 17s, do: drop, table: app.t, via: host2 }
+              - { at: 18s, do: create, table: app.t, via: host3 }
               - { at: 20s, fault: lose-disk, host: host2 }
               - { at: 35s, do: replace, host: host2 }
             """);
