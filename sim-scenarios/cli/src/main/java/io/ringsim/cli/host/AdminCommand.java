@@ -172,9 +172,8 @@ public final class AdminCommand implements Callable<Integer> {
 
     /** An option that is ignored would widen the operation: to all keyspaces, or to the whole host. */
     private void rejectUnusedOptions(List<RequestForm.Field> own, String subject) {
-        if (!subject.isEmpty() && (operation.equals("leave") || operation.equals("stop"))) {
-            throw BadInput.in(
-                    "--node", operation + " applies to the whole host", "omit the node, or use decommission or drain");
+        if (!subject.isEmpty() && List.of("init", "leave", "stop").contains(operation)) {
+            throw BadInput.in("--node", operation + " applies to the whole host", "omit the node");
         }
         for (var form : RequestForms.ALL) {
             for (var field : form.fields()) {
