@@ -7,8 +7,10 @@ import akka.remote.RemoteActorRefProvider;
 import akka.remote.artery.tcp.ArteryTcpTransport;
 import akka.stream.scaladsl.Flow;
 import akka.util.ByteString;
+import io.ringsim.network.guard.ThrottledLog;
 import io.ringsim.runtime.RealWorld;
 import java.time.Duration;
+import java.util.Optional;
 import scala.concurrent.Future;
 
 /**
@@ -19,11 +21,11 @@ import scala.concurrent.Future;
 final class GuardedTransport extends ArteryTcpTransport {
     private static final AkkaField CONNECTION = AkkaField.of(ArteryTcpTransport.class, "inboundConnectionFlow");
     private static final Duration HEADER_TIMEOUT = Duration.ofSeconds(10);
-    private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final String MUTUAL_TLS = "akka.remote.artery.ssl.config-ssl-engine.require-mutual-authentication";
 
+    private final ThrottledLog rejections = new ThrottledLog(line -> log().warning(line));
+    private final Optional<UnknownPeers> unknownPeers;
     private final FrameGuard guard;
-    private int refused;
-    private long lastLoggedNanos;
 
     GuardedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, boolean hasTls) {
         super(system, provider, hasTls);
@@ -31,8 +33,19 @@ final class GuardedTransport extends ArteryTcpTransport {
         int longest = largeMessageChannelEnabled()
                 ? Math.max(frames.MaximumFrameSize(), frames.MaximumLargeFrameSize())
                 : frames.MaximumFrameSize();
-        this.guard = new FrameGuard(longest, HEADER_TIMEOUT, this::onRefused);
+        boolean isAuthenticated = hasTls && system.settings().config().getBoolean(MUTUAL_TLS);
+        this.unknownPeers = isAuthenticated ? Optional.empty() : Optional.of(new UnknownPeers(this, this::onRefused));
+        var screen = unknownPeers.<FrameGuard.Screen>map(peers -> peers).orElse(FrameGuard.TRUST_ALL);
+        this.guard =
+                new FrameGuard(largeMessageChannelEnabled() ? 3 : 2, longest, HEADER_TIMEOUT, screen, this::onRefused);
         guardConnections(); // connections can arrive before the streams run
+    }
+
+    @Override
+    public void start() {
+        super.start();
+        unknownPeers.ifPresent(peers -> system().scheduler()
+                .scheduleWithFixedDelay(UnknownPeers.TICK, UnknownPeers.TICK, peers::expire, system().dispatcher()));
     }
 
     /** Called by Akka at startup, and after an inbound stream has failed. */
@@ -49,19 +62,9 @@ final class GuardedTransport extends ArteryTcpTransport {
                 this, streams.map(flow -> Flow.fromGraph(guard).via(flow), ExecutionContexts$.MODULE$.parasitic()));
     }
 
-    /** Logs rejected connections at most once a minute, so that a client cannot flood the log. */
-    private synchronized void onRefused(String why) {
-        long now = System.nanoTime();
-        refused++;
-        if (lastLoggedNanos == 0 || now - lastLoggedNanos >= QUIET_NANOS) {
-            log().warning(
-                            "closed {} invalid connections to the Artery port; the last one {}. Only hosts of the ring should"
-                                    + " reach port {}",
-                            refused,
-                            why,
-                            settings().Bind().Port());
-            refused = 0;
-            lastLoggedNanos = now;
-        }
+    private void onRefused(String why) {
+        rejections.warn("Rejected traffic on the Artery port: a connection " + why
+                + ". Only hosts of the ring should reach port "
+                + settings().Bind().Port());
     }
 }

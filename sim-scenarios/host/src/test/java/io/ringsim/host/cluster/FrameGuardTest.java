@@ -54,18 +54,20 @@ class FrameGuardTest {
     @Test
     void anIdleConnectionTimesOut() {
         var silent = through(Source.maybe());
-        var greeted = through(Source.single(greeting()).concat(Source.maybe()));
+        var headerOnly = through(Source.single(greeting()).concat(Source.maybe()));
+        var greeted = through(Source.single(greeting().concat(frame(28))).concat(Source.maybe()));
         assertThat(silent).isNotDone();
 
         simulation.runFor(TIMEOUT);
 
         assertThat(silent).isCompletedExceptionally();
+        assertThat(headerOnly).isCompletedExceptionally();
         assertThat(greeted).isNotDone();
     }
 
     /** Returns the bytes that passed the guard, once the connection has ended. */
     private CompletableFuture<ByteString> through(Source<ByteString, ?> connection) {
-        var guard = new FrameGuard(LONGEST, TIMEOUT, refused::add);
+        var guard = new FrameGuard(2, LONGEST, TIMEOUT, FrameGuard.TRUST_ALL, refused::add);
         var passed = connection
                 .via(Flow.fromGraph(guard))
                 .runWith(Sink.fold(ByteString.emptyByteString(), ByteString::concat), system)

@@ -1,0 +1,56 @@
+package io.ringsim.host.cluster;
+
+import akka.actor.Address;
+import akka.remote.artery.ArteryTransport;
+import akka.remote.artery.Association;
+import akka.remote.artery.AssociationRegistry;
+import akka.remote.artery.ImmutableLongMap;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import scala.collection.immutable.Map;
+
+/** Access to Artery's registry of associations. Akka removes an association only hours after it was quarantined. */
+final class ArteryAssociations {
+    private final ArteryTransport transport;
+    private final AtomicReference<Map<Address, Association>> byAddress;
+    private final AtomicReference<ImmutableLongMap<Association>> byUid;
+
+    @SuppressWarnings("unchecked")
+    ArteryAssociations(ArteryTransport transport) {
+        this.transport = transport;
+        var registry =
+                AkkaField.of(ArteryTransport.class, "associationRegistry").get(transport);
+        this.byAddress = (AtomicReference<Map<Address, Association>>)
+                AkkaField.of(AssociationRegistry.class, "associationsByAddress").get(registry);
+        this.byUid = (AtomicReference<ImmutableLongMap<Association>>)
+                AkkaField.of(AssociationRegistry.class, "associationsByUid").get(registry);
+    }
+
+    boolean contains(Address address) {
+        return Objects.requireNonNull(byAddress.get()).contains(address);
+    }
+
+    /** Forgets a uid and its compression tables. Its messages are dropped until its next handshake. */
+    void remove(long uid) {
+        byUid.updateAndGet(associations -> associations.remove(uid));
+        var compression = transport.inboundCompressionAccess();
+        if (compression != null) {
+            compression.closeCompressionFor(uid);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // Scala's generic signature does not give Java the type of the result
+    private static Map<Address, Association> without(Map<Address, Association> associations, Address address) {
+        return (Map<Address, Association>) (Object) associations.removed(address);
+    }
+
+    /** Stops the outbound streams to an address, and frees their queues. */
+    void remove(Address address) {
+        var removed = byAddress
+                .getAndUpdate(associations -> without(associations, address))
+                .get(address);
+        if (removed.isDefined()) {
+            removed.get().removedAfterQuarantined();
+        }
+    }
+}

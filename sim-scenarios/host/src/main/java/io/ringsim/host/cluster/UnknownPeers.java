@@ -1,0 +1,290 @@
+package io.ringsim.host.cluster;
+
+import akka.actor.Address;
+import akka.cluster.Cluster;
+import akka.cluster.Cluster$;
+import akka.remote.UniqueAddress;
+import akka.remote.artery.ActorSystemTerminating;
+import akka.remote.artery.ArteryTransport;
+import akka.remote.artery.ControlMessage;
+import akka.remote.artery.Flush$;
+import akka.remote.artery.OutboundHandshake.HandshakeReq;
+import akka.remote.artery.OutboundHandshake.HandshakeRsp;
+import akka.remote.artery.Quarantined;
+import akka.remote.artery.Reply;
+import akka.remote.artery.SystemMessageDelivery;
+import akka.remote.serialization.ArteryMessageSerializer;
+import akka.serialization.SerializationExtension;
+import akka.util.ByteString;
+import io.ringsim.runtime.RealWorld;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Screens the frames of actor systems that are not members of the cluster, on an Artery port without mutual TLS.
+ * Thread-safe.
+ *
+ * <p>Akka allocates compression tables for every uid in a frame, and queues and connections for every address in a
+ * handshake. It logs each frame that it cannot decode, and terminates the actor system after a few messages without a
+ * recipient. Therefore a peer must begin with a well-formed handshake, only a few peers are admitted at a time, their
+ * frames are checked, and a peer that neither responds to this host's handshake nor joins the cluster is removed.
+ */
+@RealWorld("expires peers in wall-clock time")
+final class UnknownPeers implements FrameGuard.Screen {
+    /** The interval at which {@link #expire} must be called. */
+    static final Duration TICK = Duration.ofSeconds(2);
+
+    /** The maximum number of peers that have not responded to a handshake. */
+    private static final int MAX_SILENT = 32;
+
+    /** The maximum number of peers that have responded, such as hosts that wait for the founding of a ring. */
+    private static final int MAX_RESPONSIVE = 64;
+
+    private static final int MAX_FRAMES_PER_TICK = 200;
+    private static final int SILENT_TICKS = 10;
+
+    /** The age in ticks below which a peer is not evicted, so that a host has time to respond. */
+    private static final int GRACE_TICKS = 3;
+
+    private static final int JAVA_SERIALIZER = 1;
+
+    private static final class Peer {
+        private final UniqueAddress address;
+        private int ticks;
+        private int frames;
+        private boolean hasResponded;
+
+        /** The ticks since the eviction, or -1. Akka's state is removed later, when no frame of the peer is queued. */
+        private int evictedTicks = -1;
+
+        private Peer(UniqueAddress address) {
+            this.address = address;
+        }
+
+        private boolean isEvicted() {
+            return evictedTicks >= 0;
+        }
+    }
+
+    private final ArteryTransport transport;
+    private final ArteryAssociations associations;
+    private final Consumer<String> refused;
+
+    /** The peers by uid, oldest first. */
+    private final Map<Long, Peer> peers = new LinkedHashMap<>();
+
+    /** The addresses that Akka knows only from the handshakes of these peers. */
+    private final Set<Address> introduced = new LinkedHashSet<>();
+
+    UnknownPeers(ArteryTransport transport, Consumer<String> refused) {
+        this.transport = transport;
+        this.associations = new ArteryAssociations(transport);
+        this.refused = refused;
+    }
+
+    @Override
+    public boolean isTrusted(long uid) {
+        return uid != transport.localAddress().uid() && isMember(member -> member.longUid() == uid);
+    }
+
+    private boolean isMember(Predicate<akka.cluster.UniqueAddress> matches) {
+        var system = transport.system();
+        if (system.hasExtension(Cluster$.MODULE$)) {
+            for (var member : Cluster.get(system).state().getMembers()) {
+                if (matches.test(member.uniqueAddress())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public boolean admits(ByteString frame, boolean isControl, boolean isRetry) {
+        var envelope = ArteryEnvelope.parse(frame);
+        if (envelope.isEmpty()) {
+            refused.accept("sent a malformed frame");
+        }
+        return envelope.isPresent() && admits(envelope.get(), isControl, isRetry);
+    }
+
+    private synchronized boolean admits(ArteryEnvelope envelope, boolean isControl, boolean isRetry) {
+        var peer = peers.get(envelope.uid());
+        if (peer == null) {
+            // A host sends other frames first if this host has restarted, so they are not worth a warning.
+            return !envelope.hasRecipient() && !envelope.isCompressed() && introduces(envelope, isControl, isRetry);
+        }
+        if (peer.isEvicted()
+                || ++peer.frames > MAX_FRAMES_PER_TICK
+                || !hasValidPaths(envelope, peer.address.address())) {
+            return false;
+        }
+        if (envelope.isCompressed()) {
+            return envelope.hasRecipient() && peer.hasResponded && peer.ticks >= GRACE_TICKS;
+        }
+        var message = decode(envelope);
+        if (message.isEmpty() || !isAllowed(message.get(), envelope.hasRecipient(), isControl, peer.address)) {
+            return false;
+        }
+        if (message.get() instanceof HandshakeRsp && !peer.hasResponded) {
+            var responsive = active(true);
+            peer.hasResponded = responsive.size() < MAX_RESPONSIVE || evictsOldest(responsive);
+        }
+        return true;
+    }
+
+    /** Returns true, and records the peer, if the frame is a valid handshake for which there is room. */
+    private boolean introduces(ArteryEnvelope envelope, boolean isControl, boolean isRetry) {
+        var message = envelope.serializer() == artery().identifier()
+                ? decode(envelope).orElse("")
+                : "";
+        UniqueAddress from;
+        if (message instanceof HandshakeReq request) {
+            from = request.from();
+            if (from.equals(transport.localAddress())) {
+                return !request.to().equals(from.address()); // this host has contacted itself under another name
+            }
+        } else if (message instanceof HandshakeRsp response
+                && associations.contains(response.from().address())) {
+            from = response.from();
+        } else {
+            return false;
+        }
+        if (from.uid() != envelope.uid()
+                || from.uid() == transport.localAddress().uid()
+                || !isPlausible(from.address())
+                || !hasValidPaths(envelope, from.address())
+                || !isAllowed(message, false, isControl, from)) {
+            refused.accept("sent an invalid handshake, or one for another address or actor system: " + message);
+            return false;
+        }
+        var silent = active(false);
+        if (silent.size() >= MAX_SILENT && !(isRetry && evictsOldest(silent))) {
+            refused.accept("sent a handshake while " + MAX_SILENT + " others were incomplete");
+            return false;
+        }
+        if (!associations.contains(from.address())) {
+            introduced.add(from.address());
+        }
+        peers.put(from.uid(), new Peer(from));
+        return true;
+    }
+
+    private List<Peer> active(boolean hasResponded) {
+        return peers.values().stream()
+                .filter(peer -> !peer.isEvicted() && peer.hasResponded == hasResponded)
+                .toList();
+    }
+
+    private boolean evictsOldest(List<Peer> candidates) {
+        var oldest = candidates.get(0);
+        if (oldest.ticks >= GRACE_TICKS) {
+            oldest.evictedTicks = 0;
+        }
+        return oldest.isEvicted();
+    }
+
+    private boolean isPlausible(Address address) {
+        var self = transport.localAddress().address();
+        return !address.equals(self)
+                && address.protocol().equals(self.protocol())
+                && address.system().matches("[\\w-]{1,255}")
+                && address.getHost().orElse("").matches("[\\w.:%\\[\\]-]{1,255}")
+                && address.getPort().filter(port -> port > 0 && port <= 0xFFFF).isPresent();
+    }
+
+    /** Returns false if a reply would go to a third address, or if Akka would forward or defer the message. */
+    private boolean hasValidPaths(ArteryEnvelope envelope, Address peer) {
+        var self = transport.localAddress().address();
+        var sender = envelope.sender().orElse("");
+        var recipient = envelope.recipient().orElse("");
+        return (sender.isEmpty() || sender.startsWith(peer + "/"))
+                && (recipient.isEmpty()
+                        || (recipient.startsWith(self + "/") && !recipient.startsWith(self + "/remote")));
+    }
+
+    private boolean isAllowed(Object message, boolean hasRecipient, boolean isControl, UniqueAddress peer) {
+        if (message instanceof HandshakeReq request) {
+            return request.from().equals(peer) && isAddressedHere(request.to());
+        } else if (message instanceof HandshakeRsp response) {
+            return isControl && response.from().equals(peer);
+        } else if (message instanceof ActorSystemTerminating terminating) {
+            return terminating.from().equals(peer);
+        } else if (message instanceof Quarantined quarantined) {
+            return isControl && quarantined.from().equals(peer);
+        } else if (message instanceof SystemMessageDelivery.SystemMessageEnvelope system) {
+            return isControl && hasRecipient && system.ackReplyTo().equals(peer);
+        } else if (message instanceof ControlMessage) {
+            return message instanceof Flush$ || (isControl && message instanceof Reply);
+        }
+        return hasRecipient;
+    }
+
+    /** Returns true for this host's address, and for its other names if a custom serializer handles those. */
+    private boolean isAddressedHere(Address to) {
+        var self = transport.localAddress().address();
+        return to.equals(self)
+                || (to.system().equals(self.system())
+                        && to.getPort().equals(self.getPort())
+                        && !(SerializationExtension.get(transport.system())
+                                        .serializerByIdentity()
+                                        .apply(artery().identifier())
+                                instanceof ArteryMessageSerializer));
+    }
+
+    /** Returns Akka's own serializer of control messages. The configured one reports each handshake that it decodes. */
+    private ArteryMessageSerializer artery() {
+        return new ArteryMessageSerializer(transport.system());
+    }
+
+    private Optional<Object> decode(ArteryEnvelope envelope) {
+        var artery = artery();
+        var bytes = envelope.payload().toArray();
+        var manifest = envelope.manifest().orElseThrow();
+        try {
+            if (envelope.serializer() == artery.identifier()) {
+                return Optional.of(artery.fromBinary(bytes, manifest));
+            } else if (envelope.serializer() != JAVA_SERIALIZER) { // which is disabled, and logs each use
+                return Optional.of(SerializationExtension.get(transport.system())
+                        .deserialize(bytes, envelope.serializer(), manifest)
+                        .get());
+            }
+        } catch (Exception | StackOverflowError undecodable) { // Scala throws checked exceptions without declaring them
+            refused.accept("sent a message that cannot be decoded (" + undecodable + ")");
+        }
+        return Optional.empty();
+    }
+
+    /** Stops tracking the peers that have become members, and removes the peers that have been silent for too long. */
+    synchronized void expire() {
+        introduced.removeIf(address -> isMember(member -> member.address().equals(address)));
+        peers.keySet().removeIf(this::isTrusted);
+        for (var peer : List.copyOf(peers.values())) {
+            peer.frames = 0;
+            peer.ticks++;
+            if (peer.isEvicted() || (!peer.hasResponded && peer.ticks > SILENT_TICKS)) {
+                peer.evictedTicks++;
+            }
+            if (peer.evictedTicks > 1) {
+                remove(peer.address);
+            }
+        }
+    }
+
+    private void remove(UniqueAddress peer) {
+        peers.remove(peer.uid());
+        associations.remove(peer.uid());
+        var address = peer.address();
+        if (peers.values().stream().noneMatch(other -> other.address.address().equals(address))
+                && introduced.remove(address)) {
+            associations.remove(address);
+        }
+    }
+}
