@@ -1,5 +1,6 @@
 package io.ringsim.cli;
 
+import io.ringsim.cli.terminal.FatalErrors;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
@@ -13,6 +14,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        FatalErrors.install();
         Locale.setDefault(Locale.ROOT);
         var shell = new Shell(
                 new PrintStream(System.out, false, StandardCharsets.UTF_8),

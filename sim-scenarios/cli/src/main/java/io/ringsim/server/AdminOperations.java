@@ -89,7 +89,7 @@ final class AdminOperations {
             case "compact" -> maintain(response, node, RingHost.MaintenanceTask.COMPACT);
             case "stop" -> {
                 outcome(response, Outcomes.json("completed", "the host is stopping"));
-                host.host().terminate();
+                host.stop();
             }
             default -> request(response, operationName, node, arguments);
         }
@@ -158,7 +158,7 @@ final class AdminOperations {
     /** Stops the host after all its nodes have left the ring. The process then leaves the cluster and exits. */
     private void stopIfCompleted(Operation.Outcome outcome) {
         if (outcome instanceof Operation.Completed) {
-            host.host().terminate();
+            host.stop();
         }
     }
 

@@ -45,7 +45,10 @@ public final class HostProcess implements AutoCloseable {
 
     /** The reason why a host terminated. */
     public enum TerminationReason {
+        /** An operator or a signal stopped the host. */
         STOPPED,
+        /** The actor system terminated by itself, for example because the host actor or Akka's transport failed. */
+        FAILED,
         /**
          * The other hosts downed this host, for example from the other side of a network partition. The host should be
          * restarted.
@@ -53,6 +56,11 @@ public final class HostProcess implements AutoCloseable {
         DOWNED,
         /** The host should be restarted so that it can join a larger part of the ring. */
         REJOINS
+    }
+
+    /** The reason of a shutdown that an operator requested. */
+    private enum StopRequested implements CoordinatedShutdown.Reason {
+        INSTANCE
     }
 
     private final HostDirectory directory;
@@ -124,12 +132,12 @@ public final class HostProcess implements AutoCloseable {
                 host);
     }
 
-    /** Akka reports a port in use, an unreadable key store or an invalid setting with various unchecked exceptions. */
+    /** Akka reports a port in use, an unreadable key store or an invalid setting with various exceptions. Some are checked but undeclared, such as the {@code TimeoutException} of a bind. */
     private static ActorSystem<RingHost.Command> startSystem(Behavior<RingHost.Command> host, Config akka)
             throws IOException {
         try {
             return ActorSystem.create(host, HostConfig.SYSTEM, akka);
-        } catch (RuntimeException failed) {
+        } catch (Exception failed) {
             throw new IOException("the host cannot start: " + failed.getMessage(), failed);
         }
     }
@@ -181,10 +189,14 @@ public final class HostProcess implements AutoCloseable {
         if (reason.filter(ClusterFormation.Rejoin.class::isInstance).isPresent()) {
             return TerminationReason.REJOINS;
         }
+        if (reason.filter(any -> any == StopRequested.INSTANCE || any == CoordinatedShutdown.jvmExitReason())
+                .isPresent()) {
+            return TerminationReason.STOPPED;
+        }
         return reason.filter(CoordinatedShutdown.clusterDowningReason().getClass()::isInstance)
                         .isPresent()
                 ? TerminationReason.DOWNED
-                : TerminationReason.STOPPED;
+                : TerminationReason.FAILED;
     }
 
     private static CompletableFuture<Done> terminationTimeout() {
@@ -197,7 +209,11 @@ public final class HostProcess implements AutoCloseable {
      * {@link #awaitTermination} to wait.
      */
     public void stop() {
-        system.terminate();
+        stop(system);
+    }
+
+    static void stop(ActorSystem<?> system) {
+        var unused = CoordinatedShutdown.get(system).runAll(StopRequested.INSTANCE);
     }
 
     /** Stops the host and blocks until it has terminated. */

@@ -107,6 +107,11 @@ record RingHostFacade(ActorSystem<RingHost.Command> host) {
                 .join();
     }
 
+    /** Starts a graceful shutdown of the host, after which the process exits with code 0. Does not block. */
+    void stop() {
+        HostProcess.stop(host);
+    }
+
     RingHost.Drained drain() {
         return ask(host, RingHost.Drain::new, OPERATION_TIMEOUT).join();
     }

@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,6 +121,43 @@ class InterruptTest {
                 .isZero();
     }
 
+    @Test
+    void aFatalErrorOnAnAkkaThreadDoesNotExitWithZero() throws Exception {
+        assertThat(exitCodeAfterErrorOn("ringsim-akka.actor", "up", "--nodes", "1", "--port", "0"))
+                .isEqualTo(5);
+    }
+
+    @Test
+    void aFatalErrorOnAnyOtherThreadEndsTheProcess() throws Exception {
+        assertThat(exitCodeAfterErrorOn("ringsim-http", "serve")).isEqualTo(70);
+    }
+
+    private int exitCodeAfterErrorOn(String... threadAndCommand) throws Exception {
+        var process = java(FailingCommand.class, threadAndCommand);
+        assertThat(process.waitFor(100, TimeUnit.SECONDS)).isTrue();
+        assertThat(Files.readString(folder.resolve("err"))).contains("planted");
+        return process.exitValue();
+    }
+
+    /** Runs a command, and reports an uncaught error of the first thread whose name starts with the first argument. */
+    public static final class FailingCommand {
+        private FailingCommand() {}
+
+        public static void main(String[] arguments) {
+            new Thread(() -> {
+                        while (true) {
+                            Thread.getAllStackTraces().keySet().stream()
+                                    .filter(thread -> thread.getName().startsWith(arguments[0]))
+                                    .forEach(thread -> thread.getUncaughtExceptionHandler()
+                                            .uncaughtException(thread, new StackOverflowError("planted")));
+                            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+                        }
+                    })
+                    .start();
+            Main.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+        }
+    }
+
     private static int freePort() throws IOException {
         try (var socket = new ServerSocket(0)) {
             return socket.getLocalPort();
@@ -146,10 +185,14 @@ class InterruptTest {
     }
 
     private Process java(String... arguments) throws IOException {
+        return java(Main.class, arguments);
+    }
+
+    private Process java(Class<?> main, String... arguments) throws IOException {
         var command = new ArrayList<String>();
         command.add(OtherJvm.thisJavaHome().resolve("bin").resolve("java").toString());
         command.addAll(OtherJvm.QUICK);
-        command.addAll(List.of("-cp", OtherJvm.classPath(), Main.class.getName()));
+        command.addAll(List.of("-cp", OtherJvm.classPath(), main.getName()));
         command.addAll(List.of(arguments));
         var process = new ProcessBuilder(command)
                 .directory(folder.toFile())

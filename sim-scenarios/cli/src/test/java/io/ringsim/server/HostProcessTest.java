@@ -37,7 +37,7 @@ class HostProcessTest {
         var host = HostProcess.start(HostConfig.read(file));
         host.system().systemActorOf(stopsOnlyAfter(release), "connections", Props.empty());
 
-        host.system().terminate();
+        host.stop();
 
         assertThat(host.awaitTermination()).isEqualTo(HostProcess.TerminationReason.STOPPED);
         assertThat(host.system().getWhenTerminated().toCompletableFuture()).isNotDone();

@@ -91,7 +91,7 @@ final class HostUnderLoad {
                 System.out.println(answer(line, writer));
             }
             paused = true;
-            process.system().terminate();
+            process.stop();
         } catch (Exception failed) {
             failed.printStackTrace();
             System.exit(70);

@@ -144,10 +144,16 @@ public final class NodeCommand implements Callable<Integer> {
         LoggerFactory.getLogger(NodeCommand.class)
                 .debug("Starting {}", read.name()); // initializes logging before several threads use it
         try (var interrupt = Interrupt.watch(SHUTDOWN_TIMEOUT)) {
-            while (run(read, interrupt) != HostProcess.TerminationReason.STOPPED && !interrupt.isRequested()) {
+            while (true) {
+                var reason = run(read, interrupt);
+                if (reason == HostProcess.TerminationReason.FAILED) {
+                    shell.printErr(read.name() + " has terminated unexpectedly; the cause is in the log above");
+                    return ExitCode.BUG;
+                } else if (reason == HostProcess.TerminationReason.STOPPED || interrupt.isRequested()) {
+                    return ExitCode.OK;
+                }
                 shell.printErr(read.name() + " is restarting to rejoin the cluster");
             }
-            return ExitCode.OK;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed.getMessage(), failed);
         }

@@ -78,8 +78,13 @@ public final class UpCommand implements Callable<Integer> {
                         users == null ? Passwords.NONE : UsersFile.read(users))) {
             var end = new CountDownLatch(1);
             interrupt.onInterrupt(end::countDown);
+            var unused = ring.whenTerminated().whenComplete((done, failure) -> end.countDown());
             printContactPoints(ring);
             end.await();
+            if (!interrupt.isRequested()) {
+                shell.printErr("ringsim up: the ring has terminated unexpectedly; the cause is in the log above");
+                return ExitCode.BUG;
+            }
             return ExitCode.OK;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

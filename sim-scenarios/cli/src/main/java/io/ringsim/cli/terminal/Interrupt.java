@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A shutdown hook that handles Ctrl-C and SIGTERM while a command runs. It asks the command to stop and gives it time
  * to save and print its results. The process then exits with the command's exit code, regardless of the signal.
+ *
+ * <p>The hook also runs when Akka exits after a fatal error. The process then ends at once; see {@link FatalErrors}.
  */
 @RealWorld("signals come from the operating system")
 public final class Interrupt implements AutoCloseable {
@@ -19,6 +21,7 @@ public final class Interrupt implements AutoCloseable {
     private final CompletableFuture<Boolean> request = new CompletableFuture<>();
     private final Duration timeout;
     private final Thread hook;
+    private final Thread command = Thread.currentThread();
 
     private Interrupt(Duration timeout) {
         this.timeout = timeout;
@@ -53,9 +56,11 @@ public final class Interrupt implements AutoCloseable {
     }
 
     private void interrupted() {
+        FatalErrors.haltIfExitWasCalled(command);
         request.complete(true);
         try {
             boolean inTime = FINISHED.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            FatalErrors.haltIfExitWasCalled(command); // a fatal error during the shutdown
             Runtime.getRuntime().halt(inTime ? exitCode : ExitCode.INTERRUPTED);
         } catch (InterruptedException alsoInterrupted) {
             Thread.currentThread().interrupt();

@@ -52,6 +52,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -482,6 +483,13 @@ public final class EmbeddedRing implements AutoCloseable {
     /** Passes all further client requests through an interceptor, in place of the previous one. */
     public void intercept(Interceptor next) {
         interceptor = next;
+    }
+
+    /**
+     * {@return a stage that completes when the ring's actor system has terminated, after {@link #close} or after a failure}
+     */
+    public CompletionStage<?> whenTerminated() {
+        return host.getWhenTerminated();
     }
 
     /** Stops all nodes and the actor system, and blocks until they have stopped. */
