@@ -21,6 +21,18 @@ public final class BadInput extends RuntimeException {
         return new BadInput(List.of(new Problem(name, 0, 0, 0, false, description, remedy, "")), 1);
     }
 
+    /** Creates an exception for an error in one line. Line 0 stands for the whole input. */
+    public static BadInput at(String name, int line, String description, String remedy) {
+        return new BadInput(List.of(new Problem(name, Math.max(0, line), 1, 0, false, description, remedy, "")), 1);
+    }
+
+    /** Creates an exception for an error at a place in a source. */
+    public static BadInput at(SourceSpan place, String description, String remedy) {
+        var problems = new Problems();
+        problems.error(place, description, remedy);
+        return new BadInput(problems.errors(), 1);
+    }
+
     public List<Problem> problems() {
         return problems;
     }

@@ -2,7 +2,6 @@ package io.ringsim.input;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +22,7 @@ public final class PropertiesText {
     public static List<Entry> read(Path file, String remedy, Problems problems) {
         var entries = new ArrayList<Entry>();
         try {
-            var lines = Files.readAllLines(file);
+            var lines = Source.text(file, Source.MAX_SETTINGS_BYTES).lines().toList();
             int next = 0;
             while (next < lines.size()) {
                 int first = next++;

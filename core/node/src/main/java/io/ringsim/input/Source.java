@@ -1,6 +1,7 @@
 package io.ringsim.input;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -17,21 +18,34 @@ import java.util.List;
  * @param lines the lines without their terminators (LF or CRLF)
  */
 public record Source(String name, String text, List<String> lines) {
-    /** The maximum file size. No tool output or configuration is this large, so a larger file was given by mistake. */
-    public static final long MAX_BYTES = 256L << 20;
+    /**
+     * The maximum file size: 256 MiB, or an eighth of the heap if that is less. No tool output or configuration is this
+     * large, so a larger file was given by mistake.
+     */
+    public static final long MAX_BYTES =
+            Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 8);
+
+    /** The maximum number of lines. Each line is a string of at least 48 bytes of heap. */
+    private static final long MAX_LINES = MAX_BYTES / 32;
+
+    /** The maximum size of a file with settings, users or secrets, in bytes. */
+    public static final int MAX_SETTINGS_BYTES = 1 << 20;
 
     public Source {
         lines = Collections.unmodifiableList(lines);
     }
 
     public static Source of(String name, String text) {
-        return new Source(name, text, split(text));
+        return new Source(name, text, split(name, text));
     }
 
-    private static List<String> split(String text) {
+    private static List<String> split(String name, String text) {
         var lines = new ArrayList<String>();
         int start = 0;
         while (start < text.length()) {
+            if (lines.size() == MAX_LINES) {
+                throw BadInput.in(name, "has more than " + MAX_LINES + " lines", "specify another file");
+            }
             int feed = text.indexOf('\n', start);
             int end = feed < 0 ? text.length() : feed;
             boolean endsWithCr = end > start && text.charAt(end - 1) == '\r';
@@ -66,11 +80,69 @@ public record Source(String name, String text, List<String> lines) {
                         "is " + size + " bytes, which exceeds the limit of " + maxBytes + " bytes",
                         "specify another file");
             }
-            return of(name, decode(name, Files.readAllBytes(file)));
+            return decoded(name, bytes(file, maxBytes));
         } catch (IOException failure) {
             throw BadInput.in(
                     name, "cannot be read (" + failure.getClass().getSimpleName() + ")", "check its permissions");
         }
+    }
+
+    /**
+     * Reads a whole file as UTF-8. Unlike {@link Files#readString}, stops reading a device or a pipe at the limit.
+     *
+     * @throws BadInput if the file is larger than {@code maxBytes} or {@link #MAX_BYTES}
+     */
+    public static String text(Path file, long maxBytes) throws IOException {
+        return StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes(file, maxBytes)))
+                .toString();
+    }
+
+    /**
+     * Reads a whole file.
+     *
+     * @throws BadInput if the file is larger than {@code maxBytes} or {@link #MAX_BYTES}
+     */
+    public static byte[] bytes(Path file, long maxBytes) throws IOException {
+        try (var in = Files.newInputStream(file)) {
+            return bytes(file.toString(), in, maxBytes);
+        }
+    }
+
+    /**
+     * Reads a stream to its end.
+     *
+     * @throws BadInput if the stream is longer than {@code maxBytes} or {@link #MAX_BYTES}
+     */
+    public static byte[] bytes(String name, InputStream in, long maxBytes) throws IOException {
+        int limit = (int) Math.min(maxBytes, MAX_BYTES);
+        var bytes = in.readNBytes(limit);
+        if (in.read() >= 0) {
+            throw BadInput.in(name, "exceeds the limit of " + limit + " bytes", "specify another file");
+        }
+        return bytes;
+    }
+
+    /**
+     * Returns this source, after checking the limits of a parser.
+     *
+     * @throws BadInput if the text is longer than {@code maxCharacters}, or a line is longer than {@code maxLineLength}
+     */
+    public Source limitedTo(long maxCharacters, int maxLineLength) {
+        if (text.length() > maxCharacters) {
+            throw BadInput.in(name, "exceeds the limit of " + maxCharacters + " characters", "specify another file");
+        }
+        for (int line = 0; line < lines.size(); line++) {
+            if (lines.get(line).length() > maxLineLength) {
+                throw BadInput.at(
+                        name,
+                        line + 1,
+                        "the line is longer than " + maxLineLength + " characters",
+                        "specify another file, or break the line");
+            }
+        }
+        return this;
     }
 
     /** Decodes bytes by the same rules as {@link #read(Path)}. */

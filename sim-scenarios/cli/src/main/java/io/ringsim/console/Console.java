@@ -6,10 +6,10 @@ import io.ringsim.console.Target.Settings;
 import io.ringsim.console.Target.Trace;
 import io.ringsim.cql.syntax.CqlScript;
 import io.ringsim.cql.syntax.CqlSecrets;
+import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -209,7 +209,7 @@ public final class Console {
             throw new CommandException("SOURCE: " + name + " is nested too deeply; check whether it includes itself");
         }
         try {
-            var text = Files.readString(Path.of(name));
+            var text = Source.text(Path.of(name), Source.MAX_BYTES);
             sourceDepth++;
             processScript(text);
             sourceDepth--;

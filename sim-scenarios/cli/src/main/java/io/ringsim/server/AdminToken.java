@@ -1,5 +1,6 @@
 package io.ringsim.server;
 
+import io.ringsim.input.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ final class AdminToken {
             return Optional.empty();
         }
         var path = file.get();
-        var token = Files.readString(path, StandardCharsets.UTF_8).strip();
+        var token = Source.text(path, Source.MAX_SETTINGS_BYTES).strip();
         if (token.length() < MIN_LENGTH) {
             throw new IOException(
                     path + ": the token has fewer than " + MIN_LENGTH + " characters; use a longer token");

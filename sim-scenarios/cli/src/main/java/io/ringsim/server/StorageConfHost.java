@@ -25,7 +25,6 @@ import io.ringsim.storage.table.MemtableLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +75,7 @@ public final class StorageConfHost {
 
     private static Source source(Path file) {
         try {
-            return Source.of(file.toString(), Files.readString(file));
+            return Source.of(file.toString(), Source.text(file, Source.MAX_SETTINGS_BYTES));
         } catch (IOException unreadable) {
             throw BadInput.in(file.toString(), "cannot be read", "specify the path of a storage-conf.xml");
         }

@@ -13,11 +13,16 @@ import java.util.regex.Pattern;
 final class PastedOutput {
     private static final Pattern EMPHASIS = Pattern.compile("\\*\\*|`|\\u001B\\[[0-9;]*[A-Za-z]");
 
+    /** Far above the longest line of nodetool, and low enough for patterns that need quadratic time. */
+    private static final int MAX_LINE_LENGTH = 16 << 10;
+
     private PastedOutput() {}
 
     static Source plain(Source pasted) {
         var lines = new ArrayList<String>(pasted.lines().size());
-        pasted.lines().forEach(line -> lines.add(ascii(withoutEmphasis(line))));
+        pasted.limitedTo(Source.MAX_BYTES, MAX_LINE_LENGTH)
+                .lines()
+                .forEach(line -> lines.add(ascii(withoutEmphasis(line))));
         String prefix = prefix(lines);
         if (!prefix.isBlank()) {
             lines.replaceAll(line -> withoutPrefix(line, prefix));

@@ -41,6 +41,8 @@ public final class StorageConf {
     private static final List<StorageConfElement> REQUIRED_BY_CASSANDRA =
             List.of(StorageConfElement.DISK_ACCESS, StorageConfElement.COMMIT_LOG_SYNC);
 
+    private static final int MAX_DEPTH = 50;
+
     private final Source source;
     private final Problems problems;
     private final SortedMap<StorageConfElement, Yaml.Scalar> values = new TreeMap<>();
@@ -60,11 +62,12 @@ public final class StorageConf {
      * @throws BadInput if the file has errors
      */
     public static NodeConfig read(Source source, Problems problems) {
-        return new StorageConf(source, problems).read();
+        return new StorageConf(source.limitedTo(Source.MAX_SETTINGS_BYTES, Source.MAX_SETTINGS_BYTES), problems).read();
     }
 
     private NodeConfig read() {
         var factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         try {

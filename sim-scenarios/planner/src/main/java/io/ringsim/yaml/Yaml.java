@@ -1,5 +1,6 @@
 package io.ringsim.yaml;
 
+import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.SourceSpan;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -57,12 +58,14 @@ public sealed interface Yaml {
                 .setCodePointLimit((int) Source.MAX_BYTES)
                 .build();
         try {
-            Optional<Node> root = new Compose(settings).composeString(source.text());
+            Optional<Node> root = new Composer(settings, new LimitedYamlParser(settings, source)).getSingleNode();
             if (root.isEmpty()) {
                 problems.error(source, "contains no YAML document", "add the missing content");
                 return Optional.empty();
             }
             return Optional.of(new Reader(source, problems).convert(root.get(), 0));
+        } catch (BadInput tooLarge) {
+            tooLarge.problems().forEach(problems::add);
         } catch (MarkedYamlEngineException invalid) {
             Mark mark = invalid.getProblemMark().or(invalid::getContextMark).orElseThrow();
             String problem = invalid.getProblem() == null ? invalid.getContext() : invalid.getProblem();
@@ -82,7 +85,7 @@ public sealed interface Yaml {
     /** Converts SnakeYAML nodes into {@link Yaml} nodes. */
     final class Reader {
         static final int MAX_ALIASES = 50;
-        private static final int MAX_DEPTH = 50;
+        static final int MAX_DEPTH = 50;
 
         private final Source source;
         private final Problems problems;

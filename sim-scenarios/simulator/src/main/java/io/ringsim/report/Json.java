@@ -5,10 +5,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
@@ -28,6 +31,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.ringsim.check.CheckResult;
+import io.ringsim.input.Source;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
@@ -62,7 +66,14 @@ public final class Json {
             Map.entry(Duration.class, "an ISO-8601 duration"),
             Map.entry(NodeId.class, "a node name"));
 
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
+    /** The limits for files. A token of a parsed tree uses up to 100 bytes of heap. */
+    private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
+            .maxNestingDepth(100)
+            .maxTokenCount(Source.MAX_BYTES / 32)
+            .build();
+
+    private static final ObjectMapper MAPPER = JsonMapper.builder(
+                    JsonFactory.builder().streamReadConstraints(LIMITS).build())
             .addModules(new Jdk8Module(), scalars())
             .withConfigOverride(
                     TokenRange.class, type -> type.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY)))
@@ -101,6 +112,11 @@ public final class Json {
     static JsonNode parse(String place, String text) {
         try {
             return MAPPER.readValue(text, JsonNode.class);
+        } catch (StreamConstraintsException tooLarge) {
+            throw RunFolderException.badInput(
+                    place,
+                    "exceeds a limit for JSON: " + tooLarge.getOriginalMessage().replaceFirst(", from `.*`", ""),
+                    RESTORE);
         } catch (JsonProcessingException malformed) {
             throw RunFolderException.badInput(place, "invalid or truncated JSON", "run the scenario again");
         }

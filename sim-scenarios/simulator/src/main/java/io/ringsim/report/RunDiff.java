@@ -1,5 +1,6 @@
 package io.ringsim.report;
 
+import io.ringsim.input.Source;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ public record RunDiff(long events, Optional<Divergence> first, Optional<Divergen
 
     private static @Nullable String lock(StoredRun run) {
         try {
-            return Files.isRegularFile(run.lock()) ? Files.readString(run.lock()) : null;
+            return Files.isRegularFile(run.lock()) ? Source.text(run.lock(), Source.MAX_BYTES) : null;
         } catch (IOException unreadable) {
             throw RunFolderException.of(run.lock(), unreadable);
         }

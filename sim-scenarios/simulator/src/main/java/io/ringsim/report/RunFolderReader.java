@@ -1,9 +1,12 @@
 package io.ringsim.report;
 
+import io.ringsim.input.Source;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.log.RunResult;
 import java.io.BufferedReader;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +20,8 @@ import java.util.Optional;
  */
 final class RunFolderReader {
     private static final String REMEDY = "specify a run folder, such as out/latest";
+
+    private static final long MAX_LINE_BYTES = Source.MAX_BYTES / 8;
 
     private final Path file;
     private final List<RunResult.NodeRun> before = new ArrayList<>();
@@ -55,7 +60,9 @@ final class RunFolderReader {
                 return path.resolveSibling(Files.readSymbolicLink(path)).normalize();
             }
             if (path.endsWith(FolderFiles.LATEST) && Files.isRegularFile(path)) {
-                return path.resolveSibling(Files.readString(path).strip()).normalize();
+                return path.resolveSibling(
+                                Source.text(path, Source.MAX_SETTINGS_BYTES).strip())
+                        .normalize();
             }
         } catch (IOException | IllegalArgumentException unreadable) {
             throw RunFolderException.badInput(path.toString(), "cannot be resolved", REMEDY);
@@ -75,7 +82,7 @@ final class RunFolderReader {
             throw RunFolderException.badInput(file.toString(), "does not exist", REMEDY);
         }
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return new String(Source.bytes(file, Source.MAX_BYTES), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw RunFolderException.of(file, unreadable);
         }
@@ -85,8 +92,8 @@ final class RunFolderReader {
         if (!Files.isRegularFile(file)) {
             return;
         }
-        try (var lines =
-                new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+        try (var lines = new BufferedReader(
+                new InputStreamReader(new LineLimit(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
             int number = 1;
             for (String line = lines.readLine(); line != null; number++) {
                 String next = lines.readLine();
@@ -95,6 +102,31 @@ final class RunFolderReader {
             }
         } catch (IOException unreadable) {
             throw RunFolderException.of(file, unreadable);
+        }
+    }
+
+    /** Fails at an overlong line, which {@link BufferedReader} would read into memory whole. */
+    private final class LineLimit extends FilterInputStream {
+        private int line = 1;
+        private long length;
+
+        private LineLimit(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int count) throws IOException {
+            int read = super.read(bytes, offset, count);
+            for (int i = offset; i < offset + read; i++) {
+                if (bytes[i] == '\n') {
+                    line++;
+                    length = 0;
+                } else if (++length > MAX_LINE_BYTES) {
+                    throw RunFolderException.badInput(
+                            file + ":" + line, "the line is longer than " + MAX_LINE_BYTES + " bytes", REMEDY);
+                }
+            }
+            return read;
         }
     }
 

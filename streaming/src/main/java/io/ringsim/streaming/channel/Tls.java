@@ -1,7 +1,7 @@
 package io.ringsim.streaming.channel;
 
+import io.ringsim.input.Source;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -159,7 +159,7 @@ public final class Tls {
     }
 
     private static PrivateKey key(Path path) throws IOException, GeneralSecurityException {
-        var found = PRIVATE_KEY.matcher(Files.readString(path, StandardCharsets.US_ASCII));
+        var found = PRIVATE_KEY.matcher(Source.text(path, Source.MAX_SETTINGS_BYTES));
         if (!found.find()) {
             throw new IOException(
                     path + " has no PRIVATE KEY block; convert the key with: openssl pkcs8 -topk8 -nocrypt");

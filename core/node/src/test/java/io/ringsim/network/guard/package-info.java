@@ -1,4 +1,4 @@
-/** What is written is read again, and nothing else is. */
+/** Tests the bounds on unauthenticated connections. */
 @NullMarked
 package io.ringsim.network.guard;
 

@@ -8,11 +8,11 @@ import io.ringsim.cli.terminal.HostAdminClient;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -188,7 +188,7 @@ public final class AdminCommand implements Callable<Integer> {
 
     private String token() {
         try {
-            return Files.readString(tokenFile).strip();
+            return Source.text(tokenFile, Source.MAX_SETTINGS_BYTES).strip();
         } catch (IOException unreadable) {
             throw BadInput.in(
                     "--token-file",

@@ -26,7 +26,7 @@ public record Shell(
             return Source.read(Path.of(file));
         }
         try {
-            return Source.decoded("standard input", in.readAllBytes());
+            return Source.decoded("standard input", Source.bytes("standard input", in, Source.MAX_BYTES));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

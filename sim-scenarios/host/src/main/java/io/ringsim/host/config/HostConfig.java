@@ -3,7 +3,6 @@ package io.ringsim.host.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
@@ -69,10 +68,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
             throw BadInput.in(file.toString(), "cannot be read", "specify a readable HOCON file that contains " + ROOT);
         }
         try {
-            var written = ConfigFactory.parseFile(
-                    file.toAbsolutePath().toFile(), // includes are resolved relative to the file
-                    ConfigParseOptions.defaults().setOriginDescription(file.toString()));
-            return of(file, written);
+            return of(file, HoconFile.parse(file));
         } catch (ConfigException invalid) {
             throw problem(file, line(invalid), plain(invalid), "correct the syntax");
         }
@@ -89,9 +85,8 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         warnOfUnknown(file, written, problems);
         Config whole;
         try {
-            whole = written.withFallback(RECOMMENDED)
-                    .withFallback(ConfigFactory.load())
-                    .resolve();
+            whole = HoconExpansion.resolve(
+                    file, written.withFallback(RECOMMENDED).withFallback(ConfigFactory.load()));
         } catch (ConfigException unresolved) {
             throw problem(file, line(unresolved), plain(unresolved), "give it a value");
         }
@@ -160,14 +155,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     }
 
     private static BadInput problem(Path file, int line, String what, String remedy) {
-        var problems = new Problems();
-        problems.add(new Problem(file.toString(), Math.max(0, line), 1, 0, false, what, remedy, ""));
-        try {
-            problems.throwIfAny();
-        } catch (BadInput bad) {
-            return bad;
-        }
-        throw new IllegalStateException("throwIfAny() did not throw although a configuration error was recorded");
+        return BadInput.at(file.toString(), line, what, remedy);
     }
 
     private static int line(ConfigException invalid) {

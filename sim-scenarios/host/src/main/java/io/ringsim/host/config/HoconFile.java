@@ -1,0 +1,172 @@
+package io.ringsim.host.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses a HOCON file and its includes, with limits on their number, total size and nesting. The library has no such
+ * limits, so each file is checked before the library reads it.
+ */
+final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
+    static final int MAX_DEPTH = 50;
+
+    private static final int MAX_INCLUDES = 100;
+
+    /** The maximum length of all files together. The parser uses up to 200 bytes of heap for a character. */
+    private static final long MAX_CHARACTERS = Math.min(Source.MAX_SETTINGS_BYTES, Source.MAX_BYTES / 64);
+
+    /** The suffixes with which the library looks for an included name. */
+    private static final List<String> SUFFIXES = List.of("", ".conf", ".json", ".properties");
+
+    /** Matches a string, a comment or a bracket. The quantifiers are possessive, so that the match needs no stack. */
+    private static final Pattern TOKEN = Pattern.compile(
+            "\"\"\"(?:[^\"]++|\"(?!\"\"))*+\"*+|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|(?:#|//)[^\\n]*+|[\\[\\]{}]");
+
+    private final Path root;
+    private @Nullable ConfigIncluder library;
+    private int includes;
+    private long characters;
+
+    private HoconFile(Path root) {
+        this.root = root;
+    }
+
+    /**
+     * Parses a file without resolving its substitutions.
+     *
+     * @throws BadInput if a file cannot be read or exceeds a limit
+     * @throws com.typesafe.config.ConfigException if the syntax is invalid
+     */
+    static Config parse(Path file) {
+        var includer = new HoconFile(file);
+        var text = includer.check(file);
+        var options = ConfigParseOptions.defaults()
+                .setOriginDescription(file.toString())
+                .setIncluder(includer);
+        try {
+            // Includes are resolved relative to the file. A pipe can be read only once.
+            return Files.isRegularFile(file)
+                    ? ConfigFactory.parseFile(file.toAbsolutePath().toFile(), options)
+                    : ConfigFactory.parseString(text, options);
+        } catch (StackOverflowError longPath) {
+            throw tooDeep(file.toString(), 0);
+        }
+    }
+
+    static BadInput tooDeep(String file, int line) {
+        return BadInput.at(file, line, "is nested too deeply", "the maximum is " + MAX_DEPTH + " levels");
+    }
+
+    private String check(Path file) {
+        String text;
+        try {
+            text = new String(Source.bytes(file, Source.MAX_SETTINGS_BYTES), StandardCharsets.UTF_8);
+        } catch (IOException unreadable) {
+            throw BadInput.in(file.toString(), "cannot be read", "specify a readable HOCON file");
+        }
+        characters += text.length();
+        if (characters > MAX_CHARACTERS) {
+            throw BadInput.in(
+                    file.toString(),
+                    "makes the configuration longer than " + MAX_CHARACTERS + " characters",
+                    "use fewer or smaller files");
+        }
+        int depth = 0;
+        for (var token = TOKEN.matcher(text); token.find(); ) {
+            char first = text.charAt(token.start());
+            depth += first == '{' || first == '[' ? 1 : first == '}' || first == ']' ? -1 : 0;
+            if (depth > MAX_DEPTH) {
+                throw tooDeep(file.toString(), (int)
+                        text.substring(0, token.end()).lines().count());
+            }
+        }
+        return text;
+    }
+
+    /** Counts an include, and checks each file that its name can stand for. */
+    private void checkInclude(String name, UnaryOperator<String> locate) {
+        if (++includes > MAX_INCLUDES) {
+            throw BadInput.in(
+                    root.toString(),
+                    "has more than " + MAX_INCLUDES + " includes, the last of " + name,
+                    "check whether files include each other");
+        }
+        for (var suffix : SUFFIXES) {
+            var file = new File(locate.apply(name + suffix));
+            if (file.exists() && !file.isDirectory()) {
+                if (!file.isFile()) {
+                    throw BadInput.in(
+                            root.toString(), "includes " + file + ", which is not a regular file", "include a file");
+                }
+                check(file.toPath());
+            }
+        }
+    }
+
+    @Override
+    public ConfigIncluder withFallback(ConfigIncluder fallback) {
+        if (library == null) {
+            library = fallback;
+        }
+        return this;
+    }
+
+    @Override
+    public ConfigObject include(ConfigIncludeContext context, String name) {
+        if (name.matches("(?is)\\s*(url:)?(https?|ftp|file|jar|jrt|jmod|mailto):.*")) {
+            throw urlInclude(name);
+        }
+        checkInclude(name, each -> {
+            var found = context.relativeTo(each);
+            return found == null
+                    ? ""
+                    : Objects.requireNonNullElse(found.origin().filename(), "");
+        });
+        return Objects.requireNonNull(library).include(context, name);
+    }
+
+    @Override
+    public ConfigObject includeFile(ConfigIncludeContext context, File file) {
+        checkInclude(file.getPath(), each -> each);
+        return ConfigFactory.parseFileAnySyntax(file, context.parseOptions()).root();
+    }
+
+    @Override
+    public ConfigObject includeResources(ConfigIncludeContext context, String resource) {
+        checkInclude(resource, each -> "");
+        return ConfigFactory.parseResourcesAnySyntax(resource, context.parseOptions())
+                .root();
+    }
+
+    @Override
+    public ConfigObject includeURL(ConfigIncludeContext context, URL url) {
+        throw urlInclude(url.toString());
+    }
+
+    private BadInput urlInclude(String url) {
+        return BadInput.in(
+                root.toString(),
+                "includes the URL " + url + ", whose size cannot be limited",
+                "include a local file by its path");
+    }
+}
