@@ -12,6 +12,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.ring.NodeId;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,9 @@ final class CqlListeners {
     /** The ports that nodes have listened on. A node keeps its port across restarts. The CQL servers read this map. */
     private final SortedMap<NodeId, Integer> bound = new ConcurrentSkipListMap<>();
 
+    /** The last address that each host name resolved to. The CQL servers read and update this map. */
+    private final SortedMap<String, InetAddress> resolved = new ConcurrentSkipListMap<>();
+
     /**
      * Creates the servers as children of the host's actor.
      *
@@ -58,8 +62,7 @@ final class CqlListeners {
                 cluster,
                 node -> hosts.hostOf(node)
                         .filter(there -> portOf(node) != 0)
-                        .map(there ->
-                                new InetSocketAddress(there.getHost().orElse(ports.bindAddress()), portOf(node))));
+                        .flatMap(there -> resolve(there.getHost().orElse(ports.bindAddress()), portOf(node))));
         this.interceptor = interceptor;
         this.owner = owner;
         var first = new InetSocketAddress(ports.bindAddress(), ports.first());
@@ -71,6 +74,18 @@ final class CqlListeners {
                             ports.first(),
                             ports.bindAddress());
         }
+    }
+
+    /**
+     * Returns the current address of a host, or else its last known one. The name of a container that is stopped does
+     * not resolve, although its nodes remain members of the ring.
+     */
+    private Optional<InetSocketAddress> resolve(String name, int port) {
+        var current = new InetSocketAddress(name, port);
+        if (!current.isUnresolved()) {
+            resolved.put(name, current.getAddress());
+        }
+        return Optional.ofNullable(resolved.get(name)).map(address -> new InetSocketAddress(address, port));
     }
 
     /** Returns the port of a node, or 0 if the node takes any free port and has not listened yet. */
