@@ -1,227 +1,304 @@
 package io.ringsim.server;
 
+import static io.ringsim.server.RoundsLoad.PERMANENT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.datastax.oss.driver.api.core.DriverException;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.server.ClientHistory.Outcome;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs three hosts in separate processes under QUORUM writes through all of them. Each round kills, stops or freezes
- * some or all of the hosts, and restarts them in random order, each with its seed list reordered. After each round,
- * every acknowledged write must be readable at QUORUM, and the hosts must form one ring. A round takes about a minute,
- * so the test is not part of the build:
- * <pre>{@code mvn verify -pl sim-scenarios/cli -am -Dtest=DeployedRoundsTest -Dsurefire.failIfNoSpecifiedTests=false -Dringsim.rounds=50}</pre>
- * {@code -Dringsim.seed=N} generates different rounds. The seed does not control the timing of the processes.
+ * Runs three {@code ringsim node} processes under DDL and QUORUM writes through all of them. Each round cuts a host off
+ * from its peers, but not from its clients, and kills hosts. Later rounds also keep the partition until the host is
+ * downed, and stop or freeze hosts. After each round, the hosts must have one ring and one schema, and what each host
+ * returns must agree with the {@link ClientHistory}. The build runs one round:
+ *
+ * <pre>mvn verify -Pprocesses -pl sim-scenarios/cli -am -Dtest=DeployedRoundsTest -Dringsim.rounds=10</pre>
+ *
+ * <p>{@code -Dringsim.seed=N} generates different rounds. The seed does not control the timing of the processes.
  */
-@EnabledIfSystemProperty(named = "ringsim.rounds", matches = "\\d+", disabledReason = "takes a minute for each round")
+@Tag("processes")
 class DeployedRoundsTest {
     private static final int NODES = 2;
+    private static final int ROWS = 20;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final List<Integer> FREEZES = List.of(3, 8, 30);
+    private static final List<Integer> PAUSES = List.of(3, 8, 30);
 
-    /**
-     * Kept after a failure. It contains the acknowledged writes, all data directories, the output of each host, and the
-     * rounds.
-     */
+    /** Kept after a failure. It contains the history, all data directories and the log of each host. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     private final Randomness random = Randomness.of(Long.getLong("ringsim.seed", 1));
     private final TestLan lan = new TestLan();
+    private final ClientHistory history = new ClientHistory();
     private final List<TestLan.Place> places = new ArrayList<>();
     private final List<TestHost> hosts = new ArrayList<>();
+    private final List<RoundsClient> clients = new ArrayList<>();
+    private final long began = System.nanoTime();
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         hosts.forEach(TestHost::end);
+        clients.forEach(RoundsClient::close);
         lan.close();
+        Files.write(
+                folder.resolve("history"),
+                history.entries().stream().map(Object::toString).toList());
     }
 
     @Test
-    void noAcknowledgedWriteIsLostAndTheHostsFormOneRingAfterEveryRound(TestReporter reporter) throws Exception {
+    void nothingAcknowledgedIsLostAndNothingDeletedReturnsUnderKillsAndPartitions() throws Exception {
+        assumeThat(lan.disconnectUnsupportedReason())
+                .as("the reason why no host can be cut off")
+                .isEmpty();
         for (int i = 1; i <= 3; i++) {
             places.add(lan.place("h" + i));
         }
-        for (int i = 1; i <= 3; i++) {
+        for (int i = 0; i < 3; i++) {
             hosts.add(configured(i, places));
-        }
-        for (var host : hosts) {
-            host.start();
+            hosts.get(i).option("-Dringsim.host.cql-port=" + RoundsClient.PORT);
+            hosts.get(i).startCommand();
         }
         awaitOneRing();
-        for (var host : hosts) { // not earlier: with a partial ring view, a host picks the wrong replicas
-            host.tell("write");
-        }
+        places.forEach(place -> clients.add(new RoundsClient(place.address(), history)));
+        ensure(clients.get(0), PERMANENT, true);
 
         for (int round = 1; round <= Integer.getInteger("ringsim.rounds", 1); round++) {
-            long began = System.nanoTime();
-            var trouble = trouble();
-            tell("round " + round + ": " + trouble);
-            long over = System.nanoTime();
+            report("round " + round);
+            run(round);
+            check(round);
+        }
+    }
+
+    @SuppressWarnings("try") // the load only has to run while the block does
+    private void run(int round) throws Exception {
+        var recreated = "recreated" + round;
+        var truncated = "truncated" + round;
+        for (var table : List.of(recreated, truncated)) {
+            ensure(random.pick(clients), table, true);
+            fill(random.pick(clients), table);
+        }
+        assertThat(alterAtOnce(clients, PERMANENT)).contains(Outcome.ACKNOWLEDGED);
+        try (var load = new RoundsLoad(round, List.of(recreated, truncated), clients, random.fork("load " + round))) {
+            partition(recreated, round == 1 ? 0 : random.pick(PAUSES));
+            var targets = round == 1 ? List.of(random.pick(hosts)) : someHosts();
+            report("killing " + names(targets));
+            for (var host : targets) {
+                host.kill();
+            }
+            restart(targets, round == 1 ? 1 : 10);
+            if (round > 1) {
+                awaitOneRing();
+                stopOrFreeze();
+            }
             awaitOneRing();
-            long whole = System.nanoTime();
-            int read = readAll();
-            tell("  trouble for " + seconds(over - began) + " s, one ring " + seconds(whole - over) + " s later, "
-                    + read + " writes there, read in " + seconds(System.nanoTime() - whole) + " s");
-        }
-        reporter.publishEntry("rounds", Files.readString(folder.resolve("rounds")));
-    }
-
-    private static long seconds(long nanos) {
-        return TimeUnit.NANOSECONDS.toSeconds(nanos);
-    }
-
-    private void tell(String what) throws IOException {
-        Files.writeString(folder.resolve("rounds"), what + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    }
-
-    private TestHost configured(int number, List<TestLan.Place> seeds) throws IOException {
-        var host = TestHost.of(folder, "h" + number, "r" + number, places.get(number - 1), seeds, NODES);
-        host.option("-Dringsim.pause-millis=100");
-        return host;
-    }
-
-    private void start(TestHost host) {
-        try {
-            host.start();
-            host.tell("write");
-        } catch (IOException ended) { // the host is restarted
-            assertThat(host.isAlive()).as("%s runs: %s", host.name(), ended).isFalse();
+            var client = random.pick(clients);
+            acknowledged(() -> client.truncate(truncated)); // while hints for the table are still stored
+            fill(client, truncated);
         }
     }
 
-    private String trouble() throws Exception {
-        var hit = new ArrayList<>(hosts);
-        random.shuffle(hit);
-        var first = hit.get(0);
-        int seconds = random.pick(FREEZES);
-        switch (random.nextInt(5)) {
+    /** Cuts a host off. The others replace a table, while the host tries to alter the table's previous version. */
+    private void partition(String table, int seconds) throws Exception {
+        int minority = random.nextInt(3);
+        var name = hosts.get(minority).name();
+        var majority = clients.get((minority + 1) % 3);
+        report("cutting off " + name + ", for " + seconds + " s longer than the changes take");
+        lan.isolate(places.get(minority), places);
+        var minorityChanges = CompletableFuture.supplyAsync(
+                () -> alterAtOnce(List.of(clients.get(minority), clients.get(minority)), table),
+                task -> new Thread(task).start());
+        TestHost.await(
+                "the majority marks " + name + " down",
+                () -> hosts.get((minority + 1) % 3).nodesUp() <= 2 * NODES);
+        ensure(majority, table, false);
+        ensure(majority, table, true);
+        fill(majority, table);
+        assertThat(clients.get(minority).addColumn(table, "c" + RoundsLoad.nextId()))
+                .as("an ALTER through a host that is cut off")
+                .isNotEqualTo(Outcome.ACKNOWLEDGED);
+        assertThat(minorityChanges.join()).doesNotContain(Outcome.ACKNOWLEDGED);
+        pause(seconds);
+        lan.reconnectAll();
+        if (seconds == 0 || random.nextBoolean()) { // otherwise the next fault hits a ring that is still healing
+            awaitOneRing();
+        }
+    }
+
+    private static List<Outcome> alterAtOnce(List<RoundsClient> through, String table) {
+        var sent = through.stream()
+                .map(client -> CompletableFuture.supplyAsync(
+                        () -> client.addColumn(table, "c" + RoundsLoad.nextId()), task -> new Thread(task).start()))
+                .toList();
+        return sent.stream().map(CompletableFuture::join).toList();
+    }
+
+    private static void fill(RoundsClient client, String table) {
+        for (int i = 0; i < ROWS; i++) {
+            acknowledged(() -> client.insert(table, RoundsLoad.nextId()));
+        }
+    }
+
+    private static void acknowledged(Supplier<Outcome> statement) {
+        TestHost.await("a statement is acknowledged", () -> statement.get() == Outcome.ACKNOWLEDGED);
+    }
+
+    /** Repeats CREATE or DROP until it is acknowledged, or an attempt with an unknown outcome has taken effect. */
+    private static void ensure(RoundsClient client, String table, boolean exists) {
+        TestHost.await(table + (exists ? " is created" : " is dropped"), () -> {
+            var outcome = exists ? client.create(table) : client.drop(table);
+            return outcome == Outcome.ACKNOWLEDGED || read(() -> client.hasTable(table)) == exists;
+        });
+    }
+
+    private void stopOrFreeze() throws Exception {
+        var targets = someHosts();
+        int seconds = random.pick(PAUSES);
+        switch (random.nextInt(3)) {
             case 0 -> {
-                var some = some(hit);
-                for (var host : some) {
-                    host.kill();
+                report("stopping " + names(targets));
+                for (var host : targets) {
+                    assertThat(host.terminate())
+                            .as("exit code of %s", host.name())
+                            .isZero();
                 }
-                startAgain(some);
-                return "killed " + names(some);
+                restart(targets, 10);
             }
             case 1 -> {
-                var some = some(hit);
-                for (var host : some) {
-                    host.stop();
-                }
-                startAgain(some);
-                return "stopped " + names(some);
-            }
-            case 2 -> {
-                var some = some(hit);
-                freeze(some, seconds);
-                return "froze " + names(some) + " for " + seconds + " s";
-            }
-            case 3 -> {
-                first.kill();
-                restartWhileOthersAreFrozen(first, hit.subList(1, hit.size()), seconds);
-                return "killed " + first.name() + ", and started it while the others were frozen for " + seconds + " s";
+                report("freezing " + names(targets) + " for " + seconds + " s");
+                signal(targets, "STOP");
+                pause(seconds);
+                signal(targets, "CONT");
             }
             default -> {
-                first.stop();
-                restartWhileOthersAreFrozen(first, hit.subList(1, hit.size()), seconds);
-                return "stopped " + first.name() + ", and started it while the others were frozen for " + seconds
-                        + " s";
+                var first = targets.get(0);
+                var others = hosts.stream().filter(host -> host != first).toList();
+                report("killing " + first.name() + ", and starting it while the others are frozen for " + seconds
+                        + " s");
+                first.kill();
+                signal(others, "STOP");
+                restart(List.of(first), 1);
+                pause(seconds);
+                signal(others, "CONT");
             }
         }
     }
 
-    /** Picks the target hosts: usually one, sometimes two, sometimes all. */
-    private List<TestHost> some(List<TestHost> hit) {
-        return List.copyOf(hit.subList(0, random.pick(List.of(1, 1, 2, 3, 3))));
+    /** Picks one, two or all hosts, in random order. */
+    private List<TestHost> someHosts() {
+        var shuffled = new ArrayList<>(hosts);
+        random.shuffle(shuffled);
+        return shuffled.subList(0, random.pick(List.of(1, 1, 2, 3, 3)));
     }
 
     private static List<String> names(List<TestHost> some) {
         return some.stream().map(TestHost::name).toList();
     }
 
-    private void startAgain(List<TestHost> some) throws IOException {
-        var order = new ArrayList<>(some);
-        random.shuffle(order);
-        for (var host : order) {
-            pause(random.nextInt(10));
-            shuffleSeeds(host);
-            start(host);
+    private static void signal(List<TestHost> some, String signal) throws Exception {
+        for (var host : some) {
+            host.signal(signal);
         }
     }
 
-    private void restartWhileOthersAreFrozen(TestHost first, List<TestHost> others, int seconds) throws Exception {
-        shuffleSeeds(first);
-        for (var host : others) {
-            host.signal("STOP");
+    /** Starts hosts one at a time, each with its seeds in another order. */
+    private void restart(List<TestHost> some, int secondsMax) throws IOException {
+        for (var host : some) {
+            pause(random.nextInt(secondsMax));
+            var seeds = new ArrayList<>(places);
+            random.shuffle(seeds);
+            configured(hosts.indexOf(host), seeds);
+            host.startCommand();
         }
-        first.start();
-        pause(seconds);
-        for (var host : others) {
-            host.signal("CONT");
-        }
-        first.tell("write");
     }
 
-    private void freeze(List<TestHost> some, int seconds) throws Exception {
-        for (var host : some) {
-            host.signal("STOP");
-        }
-        pause(seconds);
-        for (var host : some) {
-            host.signal("CONT");
-        }
+    private TestHost configured(int index, List<TestLan.Place> seeds) throws IOException {
+        return TestHost.of(folder, "h" + (index + 1), "r" + (index + 1), places.get(index), seeds, NODES);
     }
 
     private static void pause(int seconds) {
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(seconds));
     }
 
-    private void shuffleSeeds(TestHost host) throws IOException {
-        var seeds = new ArrayList<>(places);
-        random.shuffle(seeds);
-        configured(hosts.indexOf(host) + 1, seeds);
-    }
-
-    /** Restarts the hosts that exited because they were downed or had to rejoin, as a service manager would. */
     private void awaitOneRing() {
         TestHost.await("the hosts are one ring", TIMEOUT, () -> {
-            hosts.stream().filter(host -> !host.isAlive()).forEach(this::start);
-            return hosts.stream().allMatch(host -> host.isReady() && host.nodesUp() == 3L * NODES);
+            assertThat(hosts).as("no host exits on its own").allMatch(TestHost::isAlive);
+            return hosts.stream().allMatch(host -> host.isReady() && host.nodesUp() == 3L * NODES)
+                    && clients.stream().allMatch(client -> client.nodes().size() == NODES);
         });
-        assertThat(hosts.stream().map(host -> host.page("/ring")).distinct())
-                .as("the ring as each host sees it")
-                .hasSize(1);
+        report("one ring");
     }
 
-    private int readAll() {
-        int read = 0;
-        for (int i = 0; i < hosts.size(); i++) {
-            var writer = hosts.get(i);
-            var reader = hosts.get((i + 1) % hosts.size());
+    private void check(int round) {
+        awaitOneRing();
+        assertThat(hosts.stream().map(host -> read(() -> ring(host))).distinct())
+                .as("the ring as each host sees it")
+                .hasSize(1);
+        TestHost.await(
+                "all nodes have one schema",
+                () -> read(() -> clients.stream()
+                                .flatMap(client -> client.schemas().stream())
+                                .distinct()
+                                .count())
+                        == 1);
+        for (var client : clients) {
+            var verdict = history.check(read(client::readAll));
+            assertThat(verdict.violations()).as("see %s", folder).isEmpty();
+            assertThat(verdict.present())
+                    .anyMatch(item -> item.startsWith(PERMANENT + "/row/"))
+                    .anyMatch(item -> item.startsWith(PERMANENT + "/column/"));
+            assertThat(verdict.removed()).anyMatch(item -> item.startsWith("truncated" + round + "/row/"));
+            report("present as required: " + count(verdict.present()) + "; absent: " + count(verdict.removed()));
+        }
+    }
+
+    private static String ring(TestHost host) {
+        var ring = host.page("/ring");
+        assertThat(ring).isNotEmpty();
+        return ring;
+    }
+
+    /** Repeats a read until it succeeds, because a read that fails is inconclusive. */
+    private static <T> T read(Supplier<T> read) {
+        for (int attempt = 1; ; attempt++) {
             try {
-                var verified = reader.tell("verify " + writer.acknowledged());
-                assertThat(verified).matches("verified (\\d+) of \\1");
-                read += Integer.parseInt(verified.replaceAll(".* ", ""));
-            } catch (IOException ended) {
-                throw new UncheckedIOException(reader.name() + " ended while it read", ended);
+                return read.get();
+            } catch (DriverException failed) {
+                if (attempt == 30) {
+                    throw failed;
+                }
+                pause(1);
             }
         }
-        return read;
+    }
+
+    /** Counts items by table and kind, over all rounds. */
+    private static TreeMap<String, Integer> count(Set<String> items) {
+        var counts = new TreeMap<String, Integer>();
+        items.forEach(
+                item -> counts.merge(item.replaceAll("\\d*/(\\w*).*", " $1").strip(), 1, Integer::sum));
+        return counts;
+    }
+
+    private void report(String step) {
+        System.out.println(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began) + " s: " + step);
     }
 }

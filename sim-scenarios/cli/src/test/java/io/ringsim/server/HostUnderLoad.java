@@ -54,8 +54,7 @@ final class HostUnderLoad {
     private static final int READERS = 16;
     private static final int LEVEL = 4;
     /** The pause between two writes, which keeps their number small enough to read all of them at the end. */
-    private static final long PAUSE_NANOS =
-            Duration.ofMillis(Long.getLong("ringsim.pause-millis", 5)).toNanos();
+    private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
 
     private static final TableId ORDERS = new TableId("shop", "orders");
 

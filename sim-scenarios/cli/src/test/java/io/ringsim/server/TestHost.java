@@ -3,6 +3,7 @@ package io.ringsim.server;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.cli.Main;
 import io.ringsim.runtime.OtherJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -99,19 +100,24 @@ final class TestHost {
         return folder.resolve(name);
     }
 
+    /** Starts a {@link HostUnderLoad}. */
     void start() throws IOException {
         lives++;
+        launch(HostUnderLoad.class, config().toString(), acknowledged().toString(), name + "-" + lives);
+    }
+
+    /** Starts {@code ringsim node}, which takes no commands on its standard input. */
+    void startCommand() throws IOException {
+        launch(Main.class, "node", "--config", config().toString());
+    }
+
+    private void launch(Class<?> main, String... arguments) throws IOException {
         var command = new ArrayList<>(place.command());
         command.addAll(List.of(ProcessHandle.current().info().command().orElse("java"), "-Xmx384m"));
         command.addAll(OtherJvm.QUICK);
         command.addAll(options);
-        command.addAll(List.of(
-                "-cp",
-                System.getProperty("java.class.path"),
-                HostUnderLoad.class.getName(),
-                config().toString(),
-                acknowledged().toString(),
-                name + "-" + lives));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of(arguments));
         var started = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(
                         folder.resolve(name + ".err").toFile()))
@@ -136,6 +142,12 @@ final class TestHost {
 
     void kill() throws InterruptedException {
         running().destroyForcibly().waitFor();
+    }
+
+    /** Sends SIGTERM, and returns the exit code. */
+    int terminate() throws InterruptedException {
+        running().toHandle().destroy();
+        return end("").code();
     }
 
     void signal(String which) throws IOException, InterruptedException {

@@ -88,6 +88,31 @@ final class TestLan implements AutoCloseable {
         ip("-n " + name + " link set " + host + " up");
     }
 
+    /**
+     * Cuts a host off from the other hosts, but not from the test. Both sides send their packets to a hardware address
+     * that no interface has, so the packets are dropped, and no connection is closed.
+     */
+    void isolate(Place isolated, List<Place> all) throws IOException {
+        for (var other : all) {
+            if (!other.equals(isolated)) {
+                misdirect(isolated, other);
+                misdirect(other, isolated);
+            }
+        }
+    }
+
+    private static void misdirect(Place from, Place to) throws IOException {
+        ip("-n " + from.command().get(from.command().size() - 1) + " neigh replace " + to.address()
+                + " lladdr 02:00:00:00:00:01 dev eth0 nud permanent");
+    }
+
+    /** Ends the effect of {@link #isolate}. */
+    void reconnectAll() throws IOException {
+        for (var space : namespaces.subList(1, namespaces.size())) {
+            ip("-n " + space + " neigh flush dev eth0 nud permanent");
+        }
+    }
+
     static int freePort() throws IOException {
         try (var socket = new ServerSocket(0)) {
             return socket.getLocalPort();
