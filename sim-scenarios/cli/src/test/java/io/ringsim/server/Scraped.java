@@ -23,7 +23,7 @@ record Scraped(Map<String, String> types, Map<String, Double> values) {
         return of(PrometheusExporter.of(hosts.ring(number).orElseThrow(), requests));
     }
 
-    private static Scraped of(String text) {
+    static Scraped of(String text) {
         var scraped = new Scraped(new TreeMap<>(), new TreeMap<>());
         for (var line : text.lines().toList()) {
             var type = TYPE.matcher(line);

@@ -10,6 +10,7 @@ spec:
   publishNotReadyAddresses: true
   selector: { app: ringsim }
   ports:
+    - { name: cql, port: 9042 }
     - { name: messages, port: 25520 }
     - { name: streams, port: 25521 }
     - { name: admin, port: 7180 }

@@ -7,7 +7,7 @@ metadata:
 spec:
   serviceName: ringsim
   replicas: 3
-  # Start all pods together, because the seeds wait for each other.
+  # Start all pods together: no seed is ready before all seeds have met and founded the ring.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app: ringsim }
@@ -17,7 +17,17 @@ spec:
     spec:
       # Allows time to drain (at most 90 s) and then leave the cluster.
       terminationGracePeriodSeconds: 180
-      securityContext: { runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001, runAsNonRoot: true }
+      automountServiceAccountToken: false
+      # The variables of service links start with RINGSIM_, like those of the command.
+      enableServiceLinks: false
+      securityContext:
+        runAsUser: 10001
+        runAsGroup: 10001
+        runAsNonRoot: true
+        fsGroup: 10001
+        # Otherwise each mount would make the data files readable by the group.
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -25,14 +35,18 @@ spec:
               labelSelector:
                 matchLabels: { app: ringsim }
       initContainers:
-        # Copies the admin token, which must be readable only by its owner. A mounted secret is also group-readable.
-        - name: token
+        # Copies the secrets, which must be readable only by their owner. A mounted secret is also group-readable.
+        - name: secrets
           image: ringsim:latest
           imagePullPolicy: IfNotPresent
-          command: ["install", "-m", "600", "/run/secrets/ringsim/token", "/run/ringsim/token"]
+          command: ["sh", "-c", "install -m 600 /run/secrets/ringsim/* /run/ringsim"]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: secret, mountPath: /run/secrets/ringsim, readOnly: true }
-            - { name: token, mountPath: /run/ringsim }
+            - { name: private, mountPath: /run/ringsim }
       containers:
         - name: ringsim
           image: ringsim:latest
@@ -43,41 +57,56 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: POD_NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
+            # The certificate authority for ringsim status and ringsim admin.
+            - name: RINGSIM_TRUST
+              value: /run/ringsim/ca.pem
           ports:
+            - { name: cql, containerPort: 9042 }
             - { name: messages, containerPort: 25520 }
             - { name: streams, containerPort: 25521 }
             - { name: admin, containerPort: 7180 }
           # A host may need to replay its commit logs before it responds.
           startupProbe:
-            httpGet: { path: /alive, port: admin }
+            httpGet: { path: /alive, port: admin, scheme: HTTPS }
+            timeoutSeconds: 5
             periodSeconds: 5
             failureThreshold: 60
           livenessProbe:
-            httpGet: { path: /alive, port: admin }
+            httpGet: { path: /alive, port: admin, scheme: HTTPS }
+            timeoutSeconds: 5
             periodSeconds: 10
             failureThreshold: 6
-          # A host is ready when all of its nodes are members of the ring.
+          # A host is ready when the ring has formed, its nodes serve clients, and enough replicas are up for QUORUM.
           readinessProbe:
-            httpGet: { path: /ready, port: admin }
+            httpGet: { path: /ready, port: admin, scheme: HTTPS }
+            timeoutSeconds: 5
             periodSeconds: 5
           lifecycle:
             preStop:
               exec:
-                command: ["ringsim", "admin", "drain", "--live", "127.0.0.1:7180", "--token-file", "/run/ringsim/token"]
+                command: ["ringsim", "admin", "drain", "--live", "https://127.0.0.1:7180", "--token-file", "/run/ringsim/token"]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
           resources:
             requests: { cpu: "1", memory: 2Gi }
             limits: { memory: 2Gi }
           volumeMounts:
             - { name: config, mountPath: /etc/ringsim, readOnly: true }
-            - { name: token, mountPath: /run/ringsim, readOnly: true }
+            - { name: private, mountPath: /run/ringsim, readOnly: true }
             - { name: data, mountPath: /var/lib/ringsim }
+            - { name: tmp, mountPath: /tmp }
       volumes:
         - name: config
           configMap: { name: ringsim }
         - name: secret
           secret: { secretName: ringsim }
-        - name: token
+        - name: private
           emptyDir: { medium: Memory }
+        # The JVM unpacks the native compression libraries here.
+        - name: tmp
+          emptyDir: {}
   volumeClaimTemplates:
     - metadata:
         name: data

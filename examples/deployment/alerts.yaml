@@ -1,0 +1,108 @@
+# Prometheus alert rules for hosts that are scraped by the job "ringsim".
+# docs/reference/metrics.md describes the metrics, and "Troubleshoot" in docs/guides/operate.md the remedies.
+groups:
+  - name: ringsim
+    rules:
+      - alert: RingSimHostDown
+        expr: up{job="ringsim"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} does not respond."
+          description: Restart the host. After three hours, its peers stop storing hints, and its nodes need a repair.
+
+      - alert: RingSimHostNotReady
+        expr: ringsim_ready == 0
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} cannot serve requests at QUORUM."
+          description: The host's /ready page gives the reason. A new host is not ready until it has bootstrapped.
+
+      - alert: RingSimNodesDown
+        expr: ringsim_ring_nodes - ringsim_ring_nodes_up > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} marks {{ $value }} nodes down."
+          description: ringsim status names the nodes. If their hosts are running, check the network between the hosts.
+
+      - alert: RingSimRingViewsDiffer
+        expr: max by (job) (ringsim_ring_nodes) != min by (job) (ringsim_ring_nodes)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The hosts disagree about the number of nodes in the ring.
+          description: Compare the output of ringsim status on all hosts.
+
+      - alert: RingSimCqlServerClosed
+        expr: ringsim_cql_servers_closed > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Clients cannot reach {{ $value }} nodes of {{ $labels.instance }}."
+          description: The CQL port is in use, or the server failed. ringsim info gives the reason.
+
+      - alert: RingSimRequestsFailing
+        expr: >-
+          sum by (job, instance) (rate(ringsim_requests_total{outcome=~"timeout|unavailable|failure"}[5m]))
+          / sum by (job, instance) (rate(ringsim_requests_total[5m])) > 0.01
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail."
+          description: Too few replicas are up, or they respond too slowly.
+
+      - alert: RingSimRequestsSlow
+        expr: >-
+          histogram_quantile(0.99, sum by (job, instance, kind, le)
+          (rate(ringsim_request_duration_seconds_bucket{kind=~"read|write"}[5m]))) > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The 99th percentile of {{ $labels.kind }} latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}."
+          description: Check the disks and the load of the hosts.
+
+      - alert: RingSimDiskNearlyFull
+        expr: ringsim_disk_free_bytes < ringsim_disk_used_bytes or ringsim_disk_free_bytes < 2 ^ 30
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} has {{ $value | humanize1024 }}B of free disk space."
+          description: A compaction can need as much free space as the data takes. Free up space, or add a host.
+
+      - alert: RingSimDiskFailing
+        expr: increase(ringsim_disk_failures_total[10m]) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "The disk of {{ $labels.node }} rejects writes."
+          description: The disk is full, read-only or broken. After a failed fsync, restart the host.
+
+      - alert: RingSimDiskSlow
+        expr: ringsim_commitlog_slowest_sync_seconds > 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Commit log fsyncs of {{ $labels.node }} take up to {{ $value | humanizeDuration }}."
+          description: Check what else uses the disk.
+
+      - alert: RingSimTableQuarantined
+        expr: ringsim_tables_quarantined > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.node }} does not serve {{ $value }} tables, because an SSTable is corrupt."
+          description: ringsim info names the file. Restore it from a backup, or delete the table's directory and repair the node.
+
+      - alert: RingSimStreamsFailing
+        expr: increase(ringsim_streams_total{outcome="failed"}[30m]) > 2
+        labels: { severity: warning }
+        annotations:
+          summary: "Stream sessions of {{ $labels.instance }} fail repeatedly."
+          description: Check that the other hosts reach its stream-port, and trust its certificate.
+
+      - alert: RingSimHintsDiscarded
+        expr: increase(ringsim_discarded_writes_total{reason=~"expired|overflow|undeliverable|unreadable"}[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} discarded writes that another replica still lacks ({{ $labels.reason }})."
+          description: Run ringsim admin repair on the nodes that were down.

@@ -1,0 +1,66 @@
+# The configuration shared by all hosts. Per-host values come from the pod's environment variables.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: ringsim
+  labels: { app: ringsim }
+data:
+  host.conf: |
+    include required(file("/run/ringsim/key-password.conf"))
+
+    ringsim.host {
+      cluster-name = "Shop"
+      name = ${POD_NAME}
+      # Drivers find the pod's current IP address in system.peers.
+      listen-address = ${POD_NAME}".ringsim."${POD_NAMESPACE}".svc.cluster.local"
+      bind-address = "0.0.0.0"
+      port = 25520
+      stream-port = 25521
+      # Each further node of a pod would use the next port, which the NetworkPolicy would have to allow.
+      cql-port = 9042
+      nodes = 1
+      # The ring is founded when the first three pods have met. Later pods bootstrap.
+      seeds = [
+        "ringsim-0.ringsim."${POD_NAMESPACE}".svc.cluster.local:25520"
+        "ringsim-1.ringsim."${POD_NAMESPACE}".svc.cluster.local:25520"
+        "ringsim-2.ringsim."${POD_NAMESPACE}".svc.cluster.local:25520"
+      ]
+      # A subdirectory, because the root of a volume can contain other files, such as lost+found.
+      data-directory = "/var/lib/ringsim/data"
+      # One rack per host, so that no pod holds two replicas of the same data.
+      rack = ${POD_NAME}
+      commitlog-sync = group
+      keyspaces.shop { replication { class = NetworkTopologyStrategy, dc1 = 3 }, tables = [orders] }
+
+      cql-users = "/run/ringsim/users.properties"
+      cql-tls { key-store = "/run/ringsim/host.p12", key-store-password = ${RINGSIM_KEY_PASSWORD} }
+      stream-tls {
+        key-store = "/run/ringsim/host.p12"
+        key-store-password = ${RINGSIM_KEY_PASSWORD}
+        trust-store = "/run/ringsim/trust.p12"
+        trust-store-password = ${RINGSIM_KEY_PASSWORD}
+      }
+      admin {
+        address = "0.0.0.0"
+        port = 7180
+        token-file = "/run/ringsim/token"
+        tls { key-store = "/run/ringsim/host.p12", key-store-password = ${RINGSIM_KEY_PASSWORD} }
+      }
+    }
+
+    akka.remote.artery {
+      transport = tls-tcp
+      ssl.config-ssl-engine {
+        key-store = "/run/ringsim/host.p12"
+        key-store-password = ${RINGSIM_KEY_PASSWORD}
+        key-password = ${RINGSIM_KEY_PASSWORD}
+        trust-store = "/run/ringsim/trust.p12"
+        trust-store-password = ${RINGSIM_KEY_PASSWORD}
+        protocol = "TLSv1.3"
+        enabled-algorithms = [TLS_AES_256_GCM_SHA384]
+        hostname-verification = on
+      }
+    }
+
+    # Suitable for up to five hosts; see "Network partitions" in docs/guides/operate.md.
+    akka.cluster.split-brain-resolver.stable-after = 7s
