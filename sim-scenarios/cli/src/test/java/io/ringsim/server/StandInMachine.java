@@ -132,6 +132,7 @@ final class StandInMachine {
     /** Starts the main process. */
     void start(List<String> command) throws IOException {
         main = process(command).redirectOutput(file("/log").toFile()).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(main::destroyForcibly)); // if the build is interrupted
     }
 
     /** Runs a command, which must succeed, and returns its output. */

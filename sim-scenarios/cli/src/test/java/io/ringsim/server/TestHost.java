@@ -122,6 +122,7 @@ final class TestHost {
                 .redirectError(ProcessBuilder.Redirect.appendTo(
                         folder.resolve(name + ".err").toFile()))
                 .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly)); // if the build is interrupted
         process = started;
         output = new BufferedReader(new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8));
     }
