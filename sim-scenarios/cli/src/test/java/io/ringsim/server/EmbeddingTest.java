@@ -223,6 +223,13 @@ class EmbeddingTest {
             return state.nodes().stream().allMatch(HostedNode::isSettled)
                     && state.endpoints().size() == 3;
         });
+        TestHost.await(
+                "the first node has marked the others up",
+                () -> ask(system, host, Node.State.class, Node.GetState::new)
+                                .knowledge()
+                                .up()
+                                .size()
+                        == 2);
     }
 
     private static ActorRef<Node.Command> node(ActorSystem<?> system, ActorRef<RingHost.Command> host) {

@@ -3,16 +3,20 @@ package io.ringsim.sim;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.host.config.HostConfig;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +77,35 @@ class OtherRingTest {
 
             assertThat(hosts.refusal(1).orElseThrow()).contains("ringsim.host.replace");
             assertThat(writes.missing(3)).isEmpty();
+
+            List.of(2, 3).forEach(hosts::kill);
+            List.of(2, 3).forEach(hosts::start);
+            assertThat(hosts.awaitServing(List.of(2, 3), MINUTES)).isTrue();
+            hosts.runFor(Duration.ofSeconds(5));
+
+            assertThat(writes.write(5, 3)).as("writes without any seed").isEqualTo(5);
+        }
+    }
+
+    @Test
+    void inAnApplicationsClusterTheFirstSeedNodeFoundsNoRingAlone() {
+        var seeds = ConfigFactory.parseString(
+                "akka.cluster.seed-nodes = [\"akka://ringsim@10.0.0.1:25520\", \"akka://ringsim@10.0.0.2:25520\"]");
+        var configurations = Stream.of(1, 2)
+                .map(number -> HostConfig.of(
+                        Path.of("host.conf"), ConfigFactory.parseString(SimulatedHostsTest.configuration(number))))
+                .map(read -> new HostConfig(
+                        read.name(), read.settings(), read.admin(), seeds.withFallback(read.akka()), List.of()))
+                .toList();
+        try (var hosts = SimulatedHosts.of(SimulationSettings.defaults().seed(5).strict(true), configurations)) {
+            hosts.start(1);
+            hosts.runFor(Duration.ofSeconds(20));
+            assertThat(problem(hosts, 1)).startsWith("1 of 2 hosts have met");
+
+            hosts.start(2);
+
+            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            assertThat(hosts.ringIdentity(2)).isPresent().isEqualTo(hosts.ringIdentity(1));
         }
     }
 

@@ -478,8 +478,10 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     }
 
     private void refuse(String message) {
-        getContext().getLog().error("{}", message);
-        CoordinatedShutdown.get(getContext().getSystem()).runAll(new OtherRing(message));
+        if (refusal(getContext().getSystem()).isEmpty()) {
+            getContext().getLog().error("{}", message);
+            CoordinatedShutdown.get(getContext().getSystem()).runAll(new OtherRing(message));
+        }
     }
 
     /** Starts the nodes once this host is up, and has had the time to notice a member that belongs to another ring. */
