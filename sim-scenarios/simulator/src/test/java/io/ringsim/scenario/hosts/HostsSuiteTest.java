@@ -70,15 +70,10 @@ class HostsSuiteTest {
         return LongStream.of(BuildSeeds.upTo(10));
     }
 
-    /** The kinds of step that are left out here run into the known defects. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void hostsSurviveRestartsPausesAndPartitions(long seed) {
-        var scenario = suite(
-                "hosts",
-                "hosts.random.mix=[crash, kill, stop, restart-all, pause, partition]",
-                "hosts.random.until=2m",
-                "hosts.clients.for=2m30s");
+    void hostsSurviveRandomFaultsOperationsAndSchemaChanges(long seed) {
+        var scenario = suite("hosts", "hosts.random.until=2m", "hosts.clients.for=2m30s");
 
         var run = run(scenario, seed);
 
