@@ -127,7 +127,7 @@ final class PortAttacks implements AutoCloseable {
         return frame(version, flags, opcode, body.length, body);
     }
 
-    private static byte[] startup(int version, boolean compresses) {
+    static byte[] startup(int version, boolean compresses) {
         var options = (compresses ? "\0\2\0\13COMPRESSION\0\3lz4" : "\0\1") + "\0\13CQL_VERSION\0\0053.0.0";
         return frame(version, 0, STARTUP, ascii(options));
     }

@@ -51,6 +51,9 @@ class PortFuzzTest {
     /** More than a port keeps open for clients that have not authenticated. */
     private static final int IDLE_CONNECTIONS = 550;
 
+    /** The same for the ports between hosts. */
+    private static final int IDLE_PEERS = 270;
+
     private static final long MIB = 1 << 20;
     private static final int TIMEOUT_MILLIS = 60_000;
 
@@ -108,13 +111,9 @@ class PortFuzzTest {
             long before = usedHeap();
 
             try (var attacks = new PortAttacks(SEED)) {
-                for (int port : List.of(
-                        ports.cql(),
-                        ports.artery(),
-                        ports.stream(),
-                        sweepPort,
-                        page.address().getPort())) {
-                    attacks.hold(port, IDLE_CONNECTIONS, new byte[0]);
+                attacks.hold(ports.cql(), IDLE_CONNECTIONS, PortAttacks.startup(4, false));
+                for (int port : List.of(ports.artery(), ports.stream(), sweepPort)) {
+                    attacks.hold(port, IDLE_PEERS, new byte[0]);
                 }
                 attacks.hold(ports.cql(), 40, PortAttacks.partialCqlFrame(4 << 20));
                 attacks.hold(ports.artery(), 40, PortAttacks.partialArteryFrame(3 << 20));
@@ -150,7 +149,7 @@ class PortFuzzTest {
             }
 
             // The allowance is for Artery's associations with the few unknown peers that it admits at a time.
-            TestHost.await("the heap is back at its level", () -> usedHeap() - before < 48 * MIB);
+            TestHost.await("the heap is back at its level", () -> usedHeap() - before < 24 * MIB);
 
             // Akka also reports its first failed connection to each of those peers.
             assertThat(warnings)

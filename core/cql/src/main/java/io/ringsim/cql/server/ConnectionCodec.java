@@ -24,6 +24,12 @@ final class ConnectionCodec {
 
     private static final int COMPRESSED = 1;
 
+    /** The codec of compressed connections, loaded on first use. Codecs are shared because each uses 140 KiB of heap. */
+    private static final class Lz4 {
+        private static final FrameCodec<WireBuffer> CODEC =
+                FrameCodec.defaultServer(new BufferCodec(), new Lz4FrameCompressor());
+    }
+
     private final int maxFrameSize;
     private final FrameSplitter splitter = new FrameSplitter();
     private volatile FrameCodec<WireBuffer> codec = PLAIN;
@@ -137,14 +143,14 @@ final class ConnectionCodec {
 
     /** Encodes the response to STARTUP, and switches the connection to the negotiated compression and framing. */
     ByteString start(int version, int stream, CqlResponse response, Optional<String> compression) {
-        Compressor<WireBuffer> compressor = compression.isPresent() ? new Lz4FrameCompressor() : Compressor.none();
         if (version >= SEGMENTED) {
+            Compressor<WireBuffer> compressor = compression.isPresent() ? new Lz4FrameCompressor() : Compressor.none();
             var first = plain(version, stream, response);
             segments = Optional.of(new SegmentFraming(compressor));
             add(splitter.takeAll()); // what the client sent after STARTUP is already segmented
             return first;
         }
-        codec = FrameCodec.defaultServer(new BufferCodec(), compressor);
+        codec = compression.isPresent() ? Lz4.CODEC : PLAIN;
         return encode(version, stream, response);
     }
 }

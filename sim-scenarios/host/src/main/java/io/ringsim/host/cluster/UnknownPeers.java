@@ -42,7 +42,7 @@ final class UnknownPeers implements FrameGuard.Screen {
     static final Duration TICK = Duration.ofSeconds(2);
 
     /** The maximum number of peers that have not responded to a handshake. */
-    private static final int MAX_SILENT = 32;
+    private static final int MAX_SILENT = 16;
 
     /** The maximum number of peers that have responded, such as hosts that wait for the founding of a ring. */
     private static final int MAX_RESPONSIVE = 64;

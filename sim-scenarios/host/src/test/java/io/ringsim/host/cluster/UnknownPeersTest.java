@@ -79,7 +79,7 @@ class UnknownPeersTest {
     @Test
     void aHostThatRetriesIsAdmittedDuringAFloodOfHandshakes() {
         assertThat(IntStream.range(100, 1000).filter(number -> shakesHands(peer(number), false)))
-                .hasSize(32);
+                .hasSize(16);
 
         tick(3);
 
