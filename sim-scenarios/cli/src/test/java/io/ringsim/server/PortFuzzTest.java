@@ -151,9 +151,9 @@ class PortFuzzTest {
             // The allowance is for Artery's associations with the few unknown peers that it admits at a time.
             TestHost.await("the heap is back at its level", () -> usedHeap() - before < 24 * MIB);
 
-            // Akka also reports its first failed connection to each of those peers.
+            // Akka also reports the first failure and the end of its connections to each of those peers.
             assertThat(warnings)
-                    .filteredOn(line -> !line.contains("outbound connection to"))
+                    .filteredOn(line -> !line.matches("(?is).*outbound (connection|\\w+ stream) to.*"))
                     .hasSizeLessThan(30 + ROUNDS)
                     .noneMatch(line -> line.contains("bug") || line.contains("internal error"));
             assertThat(sweep.resultsOfWorkers()).isZero();

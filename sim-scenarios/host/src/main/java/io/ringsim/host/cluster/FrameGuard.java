@@ -116,7 +116,7 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
         private final ByteQueue unscreened = new ByteQueue();
         private ConnectionSlots.@Nullable Slot slot;
         private int bytesToSkip;
-        private boolean isControl;
+        private int stream;
         private boolean isRetry;
         private boolean isTrusted;
         private boolean hasPassedFrame;
@@ -190,11 +190,19 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
                     }
                 }
             }
-            var passed = isTrusted ? bytes : bytes.take(header).concat(screen(bytes.drop(header)));
+            var passed = isTrusted ? bytes : screen(bytes.drop(header));
             if (passed.isEmpty()) {
                 pull(in);
             } else {
-                push(out, passed);
+                // The header waits for the first frame, because Akka logs a stack trace if a connection ends within it.
+                push(
+                        out,
+                        hasPassedFrame
+                                ? passed
+                                : ByteString.fromArray(MAGIC)
+                                        .concat(ByteString.fromInts(stream))
+                                        .concat(passed));
+                hasPassedFrame = true;
             }
         }
 
@@ -207,7 +215,6 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
                 int size = LENGTH + start.iterator().getInt(ByteOrder.LITTLE_ENDIAN);
                 if (screen.isTrusted(ArteryEnvelope.uidOf(start.drop(LENGTH)))) {
                     isTrusted = true;
-                    hasPassedFrame = true;
                     releaseSlot();
                     return passed.concat(unscreened.take(unscreened.size()));
                 } else if (size > MAX_SCREENED_BYTES) {
@@ -216,8 +223,7 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
                     break;
                 } else {
                     var frame = unscreened.take(size);
-                    if (screen.admits(frame.drop(LENGTH), isControl, isRetry)) {
-                        hasPassedFrame = true;
+                    if (screen.admits(frame.drop(LENGTH), stream == CONTROL_STREAM, isRetry)) {
                         passed = passed.concat(frame);
                     }
                 }
@@ -234,7 +240,7 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         private boolean isHeaderByte(byte next) {
             int place = headerBytesRead++;
-            isControl = next == CONTROL_STREAM;
+            stream = next; // the last byte of the header
             return place < MAGIC.length ? next == MAGIC[place] : next >= 1 && next <= streams;
         }
 

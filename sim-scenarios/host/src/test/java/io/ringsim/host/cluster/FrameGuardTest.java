@@ -52,6 +52,11 @@ class FrameGuardTest {
     }
 
     @Test
+    void akkaSeesNothingOfAConnectionThatEndsBeforeItsFirstFrame() {
+        assertThat(through(Source.single(greeting().take(2))).join().size()).isZero();
+    }
+
+    @Test
     void anIdleConnectionTimesOut() {
         var silent = through(Source.maybe());
         var headerOnly = through(Source.single(greeting()).concat(Source.maybe()));
