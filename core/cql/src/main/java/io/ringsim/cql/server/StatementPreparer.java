@@ -54,9 +54,12 @@ public final class StatementPreparer {
         return new SchemaCatalog(state.schema(), state.knowledge().view().ring().partitioner());
     }
 
-    /** Sets the node state against which later statements are prepared. */
-    public void updateState(Node.State state) {
+    /** Sets the node state against which later statements are prepared. Ignores a state that was overtaken. */
+    public synchronized void updateState(Node.State state) {
         var before = latest;
+        if (state.record().metadata().epoch() < before.state().record().metadata().epoch()) {
+            return;
+        }
         latest = new Snapshot(state, before.state().schema().equals(state.schema()) ? before.schema() : catalog(state));
     }
 
