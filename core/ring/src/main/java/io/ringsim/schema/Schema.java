@@ -30,8 +30,6 @@ public record Schema(String configured, List<Entry> entries) {
      */
     public record Entry(Definition.Name name, int version, Optional<Definition> definition) {}
 
-    private static final int UUID_LENGTH = 36;
-
     /**
      * Creates the schema with an immutable copy of the list.
      *
@@ -194,15 +192,6 @@ public record Schema(String configured, List<Entry> entries) {
     /** {@return an immutable list of the keyspaces, sorted by name} */
     public List<KeyspaceDefinition> keyspaces() {
         return all(KeyspaceDefinition.class);
-    }
-
-    /**
-     * {@return whether a schema version belongs to a schema that differs from the initial one}
-     *
-     * @param version a result of {@link #version()}
-     */
-    public static boolean isChanged(String version) {
-        return version.length() == UUID_LENGTH;
     }
 
     /**

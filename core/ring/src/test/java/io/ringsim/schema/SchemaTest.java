@@ -13,11 +13,9 @@ class SchemaTest {
     @Test
     void keepsTheConfiguredVersionUntilTheFirstChange() {
         assertThat(CONFIGURED.version()).isEqualTo("5ca1ab1e");
-        assertThat(Schema.isChanged(CONFIGURED.version())).isFalse();
 
         var changed = CONFIGURED.with(Definitions.table("shop", "t", ""));
 
-        assertThat(Schema.isChanged(changed.version())).isTrue();
         assertThat(changed.version()).isEqualTo(CONFIGURED.with(Definitions.table("shop", "t", "")).version());
         assertThat(changed.changes()).hasSize(1);
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class WireNamesTest {
     /** The serialized types that are not messages between nodes. */
     private static final List<String> OTHER_ROOTS = List.of(
-            "io.ringsim.schema.Schema",
+            "io.ringsim.metadata.SavedMetadata",
             "io.ringsim.data.Mutation",
             "io.ringsim.coordinator.PaxosTask$Stored",
             "io.ringsim.coordinator.BatchlogEntry$Batch",

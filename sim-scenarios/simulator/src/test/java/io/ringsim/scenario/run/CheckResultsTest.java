@@ -132,7 +132,7 @@ class CheckResultsTest {
 
     @Test
     void aPaxosBugIsStillFoundAfterACompletedRemoval() {
-        var scenario = rows(SLOW_NETWORK, "mix: { adds: 100% }, for: 70s") + """
+        var scenario = rows(SLOW_NETWORK, "mix: { adds: 100% }, for: 85s") + """
             timeline:
               - { at: 0s, fault: crash, node: n4 }
               - { at: 25s, do: remove, node: n4 }
