@@ -206,8 +206,8 @@ final class MetadataLog {
             if (agreed.version().equals(local.schemaVersion())) {
                 setup.owner().onSchemaAgreement(agreed.nodes());
             }
-        } else {
-            sendIfLater(peer, ((Fetch) message).epoch());
+        } else if (message instanceof Fetch fetch) {
+            sendIfLater(peer, fetch.epoch());
         }
     }
 
