@@ -1,5 +1,7 @@
 package io.ringsim.node;
 
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.metadata.Voter;
@@ -37,6 +39,8 @@ final class MembershipRecords {
         ANNOUNCE_REMOVALS
     }
 
+    private record Candidacy(long epoch, SortedSet<NodeId> leaving, ClusterMetadata result) {}
+
     private final MetadataLog.Setup setup;
     private final NodeId self;
     private final LocalNodeState local;
@@ -48,6 +52,7 @@ final class MembershipRecords {
     /** The removed nodes that gossip still shows as members, each with its generation. */
     private final SortedMap<NodeId, Integer> lingering = new TreeMap<>();
 
+    private @Nullable Candidacy candidacy;
     private boolean isProposing;
     private int attempts;
 
@@ -199,7 +204,7 @@ final class MembershipRecords {
             if (local.mode() != Mode.NORMAL) {
                 return entry;
             }
-            var joined = entry.withCandidate(asVoter(), local.knowledge().view().leaving());
+            var joined = withSelf(entry);
             return joined.hasMajority(local.knowledge().alive(self)) ? joined : entry;
         }
         var next = entry;
@@ -212,6 +217,15 @@ final class MembershipRecords {
             }
         }
         return next;
+    }
+
+    /** Remembers the last result, because each node of a large ring asks for every peer that comes up. */
+    private ClusterMetadata withSelf(ClusterMetadata entry) {
+        var leaving = local.knowledge().view().leaving();
+        if (candidacy == null || candidacy.epoch() != entry.epoch() || !candidacy.leaving().equals(leaving)) {
+            candidacy = new Candidacy(entry.epoch(), leaving, entry.withCandidate(asVoter(), leaving));
+        }
+        return candidacy.result();
     }
 
     void on(Timer timer) {

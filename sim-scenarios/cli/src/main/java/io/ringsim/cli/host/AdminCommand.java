@@ -41,6 +41,8 @@ import picocli.CommandLine.Spec;
             "",
             "cancel stops the bootstrap or replacement of --node, or of all joining nodes of the host. resume starts the join of --node again.",
             "",
+            "unsafe-recover lets a ring change its schema and remove nodes again, after it has lost a majority of its hosts for good. It needs --node and --force.",
+            "",
             "Examples:",
             "  ringsim admin decommission --live 127.0.0.1:7180 --node host1-1 --token-file token",
             "  ringsim admin move --token 42 --live 127.0.0.1:7180 --node host1-1 --token-file token",
@@ -78,7 +80,8 @@ public final class AdminCommand implements Callable<Integer> {
     @Option(
             names = "--force",
             description = "With decommission or leave: proceeds even if fewer nodes remain than the replication factor."
-                    + " With remove: completes the removal in progress without waiting for streaming.")
+                    + " With remove: completes the removal in progress without waiting for streaming."
+                    + " With unsafe-recover: confirms that the missing voters will never return.")
     private boolean force;
 
     @Option(
@@ -177,7 +180,7 @@ public final class AdminCommand implements Callable<Integer> {
         }
         for (var form : RequestForms.ALL) {
             for (var field : form.fields()) {
-                boolean isOwn = field.name().equals(FORCE)
+                boolean isOwn = (field.name().equals(FORCE) && List.of("leave", "remove").contains(operation))
                         || own.stream().anyMatch(known -> known.name().equals(field.name()));
                 if (!isOwn && spec.commandLine().getParseResult().hasMatchedOption(field.option())) {
                     throw BadInput.in(field.option(), operation + " does not have this option", "omit it");
