@@ -1,7 +1,5 @@
 package io.ringsim.node;
 
-import java.util.SortedSet;
-import org.jspecify.annotations.Nullable;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.metadata.Voter;
@@ -14,8 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the metadata log and the ring's membership consistent with each other, on the node's actor.
@@ -222,7 +222,9 @@ final class MembershipRecords {
     /** Remembers the last result, because each node of a large ring asks for every peer that comes up. */
     private ClusterMetadata withSelf(ClusterMetadata entry) {
         var leaving = local.knowledge().view().leaving();
-        if (candidacy == null || candidacy.epoch() != entry.epoch() || !candidacy.leaving().equals(leaving)) {
+        if (candidacy == null
+                || candidacy.epoch() != entry.epoch()
+                || !candidacy.leaving().equals(leaving)) {
             candidacy = new Candidacy(entry.epoch(), leaving, entry.withCandidate(asVoter(), leaving));
         }
         return candidacy.result();

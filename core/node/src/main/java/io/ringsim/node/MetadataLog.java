@@ -406,8 +406,7 @@ final class MetadataLog {
 
     /** Asks the peers that are ahead, in turn. A starting node does not know yet which of them are up. */
     private void fetch() {
-        var up =
-                ahead.keySet().stream().filter(local.knowledge().alive(self)).toList();
+        var up = ahead.keySet().stream().filter(local.knowledge().alive(self)).toList();
         var peers = up.isEmpty() && !local.knowledge().ringDiscovered() ? List.copyOf(ahead.keySet()) : up;
         if (peers.isEmpty() || local.mode().hasLeft()) {
             return;

@@ -261,7 +261,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         this.watcher = watcher;
         this.operations = new OperationSlot(context);
         var kept = subsystems.resumesJoinAfterRestart() ? last : last.withDone(List.of());
-        var record = founded(kept, settings).startedAt(Clock.of(context.getSystem()).instant());
+        var record =
+                founded(kept, settings).startedAt(Clock.of(context.getSystem()).instant());
         this.network = subsystems.network();
         this.generation = record.generation();
         this.store = store;

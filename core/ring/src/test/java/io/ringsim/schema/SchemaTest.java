@@ -16,7 +16,9 @@ class SchemaTest {
 
         var changed = CONFIGURED.with(Definitions.table("shop", "t", ""));
 
-        assertThat(changed.version()).isEqualTo(CONFIGURED.with(Definitions.table("shop", "t", "")).version());
+        assertThat(changed.version())
+                .isNotEqualTo("5ca1ab1e")
+                .isEqualTo(CONFIGURED.with(Definitions.table("shop", "t", "")).version());
         assertThat(changed.changes()).hasSize(1);
     }
 

@@ -57,7 +57,8 @@ public final class StatementPreparer {
     /** Sets the node state against which later statements are prepared. Ignores a state that was overtaken. */
     public synchronized void updateState(Node.State state) {
         var before = latest;
-        if (state.record().metadata().epoch() < before.state().record().metadata().epoch()) {
+        if (state.record().metadata().epoch()
+                < before.state().record().metadata().epoch()) {
             return;
         }
         latest = new Snapshot(state, before.state().schema().equals(state.schema()) ? before.schema() : catalog(state));

@@ -180,7 +180,8 @@ public final class AdminCommand implements Callable<Integer> {
         }
         for (var form : RequestForms.ALL) {
             for (var field : form.fields()) {
-                boolean isOwn = (field.name().equals(FORCE) && List.of("leave", "remove").contains(operation))
+                boolean isOwn = (field.name().equals(FORCE)
+                                && List.of("leave", "remove").contains(operation))
                         || own.stream().anyMatch(known -> known.name().equals(field.name()));
                 if (!isOwn && spec.commandLine().getParseResult().hasMatchedOption(field.option())) {
                     throw BadInput.in(field.option(), operation + " does not have this option", "omit it");
