@@ -11,8 +11,8 @@ import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class MembershipRecords {
         ANNOUNCE_REMOVALS
     }
 
-    private record Candidacy(long epoch, SortedSet<NodeId> leaving, ClusterMetadata result) {}
+    private record Candidacy(long epoch, Set<NodeId> leaving, ClusterMetadata result) {}
 
     private final MetadataLog.Setup setup;
     private final NodeId self;
@@ -189,7 +189,7 @@ final class MembershipRecords {
                 .removeIf(left -> local.knowledge().view().knows(left.getKey())
                         || isRecorded(entry, left.getKey(), left.getValue()));
         return (state().vote().accepted().isPresent() || !corrected(entry).equals(entry))
-                && entry.hasMajority(local.knowledge().alive(self).or(departed::containsKey));
+                && entry.hasMajority(local.knowledge().alive(self).or(voter -> departed.containsKey(voter)));
     }
 
     private boolean isRecorded(ClusterMetadata entry, NodeId node, long epochOfNode) {

@@ -262,7 +262,7 @@ final class MetadataProposer {
             return;
         }
         open.answers().put(voter, answer);
-        if (!open.base().hasMajority(open.answers()::containsKey)) {
+        if (!open.base().hasMajority(each -> open.answers().containsKey(each))) {
             return;
         }
         var task = tasks.element();
@@ -433,7 +433,11 @@ final class MetadataProposer {
     }
 
     private static void giveUp(Push push, List<NodeId> nodes) {
-        nodes.stream().filter(push.waitingFor()::remove).forEach(push.late()::add);
+        for (var node : nodes) {
+            if (push.waitingFor().remove(node)) {
+                push.late().add(node);
+            }
+        }
     }
 
     private void endCompletedPushes() {
