@@ -75,13 +75,22 @@ public final class SweepSecret {
                 .getEncoded();
         var generator = KeyPairGenerator.getInstance(ALGORITHM);
         // An Ed25519 private key is 32 random bytes, and only the generator computes the public key for them.
-        generator.initialize(NamedParameterSpec.ED25519, new SecureRandom() {
-            @Override
-            public void nextBytes(byte[] bytes) {
-                System.arraycopy(seed, 0, bytes, 0, bytes.length);
-            }
-        });
+        generator.initialize(NamedParameterSpec.ED25519, new FixedBytes(seed));
         return generator.generateKeyPair();
+    }
+
+    @RealWorld("the JDK takes a private key's bytes only from a SecureRandom")
+    private static final class FixedBytes extends SecureRandom {
+        private final byte[] seed;
+
+        FixedBytes(byte[] seed) {
+            this.seed = seed;
+        }
+
+        @Override
+        public void nextBytes(byte[] bytes) {
+            System.arraycopy(seed, 0, bytes, 0, bytes.length);
+        }
     }
 
     private static SSLContext context(KeyPair keys) throws GeneralSecurityException, IOException {
