@@ -71,7 +71,12 @@ public record Join(NodeId node, Location location, List<Token> tokens) implement
     public Behavior<Operation.Command> steps(OperationContext operation, RingKnowledge now) {
         return Steps.begin(
                 operation,
-                steps -> steps.discoverRing(now, known -> steps.checkForCollision(known, free -> joined(steps))));
+                steps -> steps.discoverRing(
+                        now,
+                        known -> known.view().ring().nodes().isEmpty()
+                                ? joined(steps)
+                                : steps.requireAgreedView(
+                                        known, agreed -> steps.checkForCollision(agreed, free -> joined(steps)))));
     }
 
     private Behavior<Operation.Command> joined(Steps steps) {

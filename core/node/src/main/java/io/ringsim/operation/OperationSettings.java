@@ -19,7 +19,7 @@ import org.apiguardian.api.API;
  * @param resumable whether a retry skips the ranges that were received before a failure, as in Cassandra 2.2 and later
  *     (default true)
  * @param legacyDelays the delays specific to Cassandra 0.6; empty for later versions (the default)
- * @param removalByMajority whether removals, replacements, decommissions and cleanups require a majority of the metadata
+ * @param removalByMajority whether joins, removals, replacements, decommissions and cleanups require a majority of the metadata
  *     log's voters, and departures are recorded in that log; otherwise only gossip spreads them, as in Cassandra 5.0 and
  *     older (default true)
  */

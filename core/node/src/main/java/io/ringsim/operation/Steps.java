@@ -253,6 +253,14 @@ final class Steps {
     }
 
     /**
+     * Like {@link #requireMajority}, but that majority must also have the node's view of the ring. A new node that knows
+     * only a part of the ring could otherwise announce the name or the tokens of a member, and so evict it.
+     */
+    Behavior<Command> requireAgreedView(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        return operation.settings().removalByMajority() ? confirm(true, now, next) : next.apply(now);
+    }
+
+    /**
      * Rejects the operation unless a majority of the voters confirms the node's metadata.
      *
      * @param includingView whether they must also confirm its view of the ring

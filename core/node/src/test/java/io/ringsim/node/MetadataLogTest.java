@@ -184,6 +184,23 @@ class MetadataLogTest {
     }
 
     @Test
+    void aNodeThatKnowsOnlyAPartOfTheRingDoesNotJoinUnderTheNameOfAMember() {
+        try (var ring = ringOf(4)) {
+            ring.crash("n4");
+            ring.loseDisk("n4");
+            ring.membership.hide(id("n4"));
+            ring.start("n4");
+
+            var outcome = ring.bootstrap("n4", 350);
+            ring.runFor(LONG);
+
+            assertThat(outcome).singleElement().isInstanceOf(Operation.Refused.class);
+            assertThat(ring.state("n1").knowledge().view().ring().tokensOf(id("n4")))
+                    .isEqualTo(SmallRing.tokens(300));
+        }
+    }
+
+    @Test
     void aRingThatLostItsMajorityRecoversOnlyByForce() {
         try (var ring = ringOf(5)) {
             assertThat(ring.operate("n1", new UnsafeRecover(id("n1"), true)))

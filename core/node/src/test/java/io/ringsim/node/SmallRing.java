@@ -44,6 +44,7 @@ import io.ringsim.spi.FakeStore;
 import io.ringsim.spi.FakeStreamer;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -163,9 +164,8 @@ public final class SmallRing implements AutoCloseable {
                 .toList();
         founding = Optional.of(new Founding("small", founders));
         for (int i = 1; i <= count; i++) {
+            disk("n" + i).record(NodeRecord.NEW.with(NodeRecord.Stage.COMPLETED).withTokens(tokens((i - 1) * 100L)));
             start("n" + i);
-            var join = new Join(new NodeId("n" + i), RACK, tokens((i - 1) * 100L));
-            tell("n" + i, new Node.Operate(join, system.ignoreRef()));
         }
         founding = Optional.empty();
         settle();

@@ -219,4 +219,9 @@ public final class FakeMembership {
             world.publish(self);
         }
     }
+
+    /** Withholds a node's state from the nodes that start later, without telling the running ones. */
+    public synchronized void hide(NodeId node) {
+        endpoints.remove(node);
+    }
 }
