@@ -329,6 +329,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private void start(NodeRecord record) {
         if (record.stage() == Stage.DECOMMISSIONED || record.stage() == Stage.REMOVED) {
+            logRemoval();
             become(record.stage() == Stage.REMOVED ? Mode.DRAINED : Mode.DECOMMISSIONED);
             return;
         }
@@ -554,9 +555,19 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     /** Takes this node out of service permanently, after another node removed it as dead. */
     private void onRemovedByPeer() {
+        logRemoval();
         drain();
         localState.save(localState.record().with(Stage.REMOVED));
         operations.tell(new Operation.Cancel(settings.node() + " was removed from the ring by another node"));
+    }
+
+    private void logRemoval() {
+        getContext()
+                .getLog()
+                .warn(
+                        "{} is no longer a member of the ring, and cannot rejoin with its data. To join as a new node, move"
+                                + " its directory aside and restart it",
+                        settings.node());
     }
 
     private Behavior<Command> onOperation(Operation.Event event) {

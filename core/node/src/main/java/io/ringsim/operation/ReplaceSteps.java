@@ -50,7 +50,11 @@ final class ReplaceSteps {
             if (operation.isJoining()) {
                 return replace.resume(now);
             }
-            return steps.discoverRing(now, replace.isSameName() ? replace::hibernate : replace::checkForCollision);
+            return steps.discoverRing(
+                    now,
+                    replace.isSameName()
+                            ? known -> steps.requireAgreedView(known, replace::hibernate)
+                            : replace::checkForCollision);
         });
     }
 
@@ -102,7 +106,7 @@ final class ReplaceSteps {
         }
         var delay = operation.settings().replaceDelay();
         steps.report("JOINING: sleeping " + delay.toMillis() + " ms to ensure that " + dead + " is not alive");
-        return steps.sleep(delay, now, later -> steps.requireMajority(later, this::announce));
+        return steps.sleep(delay, now, later -> steps.requireAgreedView(later, this::announce));
     }
 
     private Behavior<Command> announce(RingKnowledge now) {
