@@ -87,8 +87,7 @@ public final class HostProcess implements AutoCloseable {
      */
     public static HostProcess start(HostConfig config) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
-        var directory = HostDirectory.take(
-                config.settings().directory(), config.settings().ring());
+        var directory = HostDirectory.take(config.settings());
         try {
             var stopped = new CompletableFuture<Done>();
             var requests = new RequestMetrics();

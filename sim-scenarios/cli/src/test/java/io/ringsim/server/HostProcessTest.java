@@ -57,7 +57,6 @@ class HostProcessTest {
     }
 
     private static HostDirectory takeDirectory(HostConfig config) throws IOException {
-        return HostDirectory.take(
-                config.settings().directory(), config.settings().ring());
+        return HostDirectory.take(config.settings());
     }
 }

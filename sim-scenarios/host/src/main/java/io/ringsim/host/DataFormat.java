@@ -31,11 +31,11 @@ public final class DataFormat {
     /** The entries that are no data: those of the file system, and those that an interrupted first start leaves. */
     private static final List<String> NO_DATA = List.of("lost+found", "lock", FILE + ".tmp");
 
-    /** A directory that this release cannot use. The message includes the remedy. */
+    /** A directory that this release or this configuration cannot use. The message includes the remedy. */
     public static final class Unsupported extends IOException {
         private static final long serialVersionUID = 1;
 
-        private Unsupported(String message) {
+        public Unsupported(String message) {
             super(message);
         }
     }

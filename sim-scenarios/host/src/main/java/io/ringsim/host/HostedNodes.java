@@ -102,7 +102,10 @@ final class HostedNodes {
         boolean isNew = record.stage() == Stage.NEEDS_BOOTSTRAP || record.stage() == Stage.IN_PROGRESS;
         if (isNew && cancelling.contains(node)) {
             cancelled.add(node);
-            problem(node, Optional.of("its join was cancelled; run ringsim admin resume, or restart the host"));
+            problem(
+                    node,
+                    Optional.of("its join was cancelled; run ringsim admin resume --node " + node
+                            + ", or restart the host"));
         } else if (isNew && !added.contains(node)) {
             newNodes.add(node);
         }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         description = "Runs an admin operation on a running host.",
         footer = {
             "",
-            "Operations on one node, selected with --node: flush, compact, decommission, move, rebuild, cleanup and drain. Operations on a dead NODE, which a node of the host coordinates: remove and"
+            "Operations on one node, selected with --node: flush, compact, decommission, move, rebuild, repair, cleanup and drain. Operations on a dead NODE, which a node of the host coordinates: remove and"
                     + " assassinate. Operations on the whole host: init, leave, drain and"
                     + " stop. init founds a new ring with the hosts that have met. leave decommissions all nodes of the host one at a time, and"
                     + " then the process exits. Progress is printed to standard error, and the outcome as JSON to"

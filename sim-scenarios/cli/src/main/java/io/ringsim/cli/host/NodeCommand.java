@@ -6,6 +6,7 @@ import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.host.DataFormat;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.config.HostDirectory;
 import io.ringsim.input.BadInput;
 import io.ringsim.server.HostProcess;
 import io.ringsim.server.StorageConfHost;
@@ -137,7 +138,11 @@ public final class NodeCommand implements Callable<Integer> {
         var read = configuration.read();
         shell.warn(read.warnings());
         if (check) {
-            checkFormat(read.settings().directory());
+            try {
+                HostDirectory.check(read.settings());
+            } catch (IOException refused) {
+                throw new UncheckedIOException(refused.getMessage(), refused);
+            }
             shell.out().print(read.rendered());
             return ExitCode.OK;
         }

@@ -3,10 +3,14 @@ package io.ringsim.host.config;
 import io.ringsim.host.DataFormat;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.cluster.LinesFile;
-import io.ringsim.storage.disk.Disk;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.storage.NodeRecordFile;
+import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.RealDisk;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.LoggerFactory;
@@ -28,14 +32,18 @@ public final class HostDirectory implements Closeable {
     /**
      * Locks the directory, and checks that it belongs to the ring.
      *
-     * @throws IOException if another process has locked it, it has another {@link DataFormat}, it belongs to another ring, or it cannot be written
+     * @throws IOException if another process has locked it, {@link #check} fails, or it cannot be written
      */
-    public static HostDirectory take(Path directory, HostSettings.RingSettings ring) throws IOException {
+    public static HostDirectory take(HostSettings settings) throws IOException {
+        var directory = settings.directory();
         DataFormat.claim(directory); // before the lock, which writes to the directory
         var disk = RealDisk.at(directory);
         var lock = disk.lock();
         try {
-            check(disk, directory, List.of(ring.cluster(), ring.partitioner().name()));
+            check(settings);
+            if (!disk.exists(FILE)) {
+                new LinesFile(disk, FILE).write(linesOf(settings.ring()));
+            }
             makePrivate(disk, directory);
             return new HostDirectory(lock);
         } catch (IOException refused) {
@@ -56,14 +64,63 @@ public final class HostDirectory implements Closeable {
         }
     }
 
-    private static void check(Disk disk, Path directory, List<String> wanted) throws IOException {
-        var file = new LinesFile(disk, FILE);
-        var found = file.read();
-        if (found.isEmpty()) {
-            file.write(wanted);
-        } else if (!found.equals(wanted)) {
-            throw new IOException(directory + " belongs to the ring " + found + ", not to " + wanted
+    private static List<String> linesOf(HostSettings.RingSettings ring) {
+        return List.of(ring.cluster(), ring.partitioner().name());
+    }
+
+    /**
+     * Checks that a host may start on its directory. Changes nothing, and needs no lock.
+     *
+     * @throws IOException if the directory has another {@link DataFormat}, belongs to another ring, or holds a member that
+     *     the settings omit or place elsewhere
+     */
+    public static void check(HostSettings settings) throws IOException {
+        var directory = settings.directory();
+        DataFormat.check(directory);
+        if (!Files.exists(directory.resolve(FILE))) {
+            return;
+        }
+        var found = new LinesFile(RealDisk.at(directory), FILE).read();
+        var wanted = linesOf(settings.ring());
+        if (!found.equals(wanted)) {
+            throw new DataFormat.Unsupported(directory + " belongs to the ring " + found + ", not to " + wanted
                     + "; use another data-directory, or restore the previous cluster-name and partitioner");
+        }
+        try (var entries = Files.list(directory)) {
+            for (var entry : entries.filter(each -> Files.isDirectory(each) && Files.isReadable(each))
+                    .sorted()
+                    .toList()) {
+                checkNode(entry, settings);
+            }
+        }
+    }
+
+    /** A member that changed its datacenter or rack would own other ranges without having their data. */
+    private static void checkNode(Path directory, HostSettings settings) throws IOException {
+        NodeRecord record;
+        try {
+            record = new NodeRecordFile(RealDisk.at(directory), settings.ring().partitioner()).read();
+        } catch (CorruptFile reportedByTheNode) {
+            return;
+        }
+        var name = String.valueOf(directory.getFileName());
+        for (var saved : record.isMember() ? record.peers() : List.<Endpoint>of()) {
+            var node = saved.node();
+            if (!node.value().equals(name)) {
+                continue;
+            }
+            if (!settings.nodes().containsKey(node)) {
+                throw new DataFormat.Unsupported(directory
+                        + " holds a member of the ring, but the configuration starts only "
+                        + settings.nodes().keySet() + ". Restore the previous name and nodes, and decommission " + node
+                        + " first. If it has already been removed, move its directory aside");
+            }
+            var location = settings.locations().getOrDefault(node, settings.location());
+            if (!location.equals(saved.location())) {
+                throw new DataFormat.Unsupported(
+                        node + " joined the ring in " + saved.location() + ", but the configuration says " + location
+                                + ". Restore the previous datacenter and rack. To move a host, decommission it and join it again");
+            }
         }
     }
 

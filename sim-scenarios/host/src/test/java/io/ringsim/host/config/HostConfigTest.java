@@ -6,8 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.commitlog.ReplayPolicy;
+import io.ringsim.storage.disk.RealDisk;
 import io.ringsim.storage.engine.SyncMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -253,21 +258,43 @@ class HostConfigTest {
 
     @Test
     void aDirectoryBelongsToOneRing() throws IOException {
-        var text = "ringsim.host { name = h1, seeds = [\"127.0.0.1:1\"], cluster-name = %s }";
-        var mine = read(text.formatted("Mine")).settings().ring();
-        var yours = read(text.formatted("Yours")).settings().ring();
-        var directory = folder.resolve("data");
+        var text = "ringsim.host { name = h1, seeds = [\"127.0.0.1:1\"], cluster-name = %s, data-directory = \"%s\" }";
+        var mine = read(text.formatted("Mine", folder.resolve("data"))).settings();
+        var yours = read(text.formatted("Yours", folder.resolve("data"))).settings();
 
-        HostDirectory.take(directory, mine).close();
+        HostDirectory.take(mine).close();
 
         assertThatExceptionOfType(IOException.class)
-                .isThrownBy(() -> HostDirectory.take(directory, yours))
+                .isThrownBy(() -> HostDirectory.take(yours))
                 .withMessageContaining("belongs to the ring [Mine, Murmur3Partitioner]");
-        try (var taken = HostDirectory.take(directory, mine)) {
+        try (var taken = HostDirectory.take(mine)) {
             assertThatExceptionOfType(IOException.class)
-                    .isThrownBy(() -> HostDirectory.take(directory, mine))
+                    .isThrownBy(() -> HostDirectory.take(mine))
                     .withMessageContaining("is already locked by this process");
             assertThat(taken).isNotNull();
+        }
+    }
+
+    @Test
+    void aDirectoryRefusesAConfigurationThatMovesOrOmitsOneOfItsMembers() throws IOException {
+        var text = "ringsim.host { name = h1, nodes = 2, rack = r1, seeds = [\"127.0.0.1:1\"], data-directory = \""
+                + folder.resolve("data") + "\" }\nringsim.host.";
+        var settings = read(text + "rack = r1").settings();
+        HostDirectory.take(settings).close();
+        var member =
+                new Endpoint(new NodeId("h1-2"), settings.location(), 1, 0, Status.NORMAL, List.of(), List.of(), "", 0);
+        new NodeRecordFile(
+                        RealDisk.at(settings.directory().resolve("h1-2")),
+                        settings.ring().partitioner())
+                .write(NodeRecord.NEW.with(NodeRecord.Stage.COMPLETED).withPeers(List.of(member)));
+
+        HostDirectory.check(settings);
+        for (var change : List.of("rack = r2", "datacenter = other", "nodes = 1", "name = h2")) {
+            var changed = read(text + change).settings();
+            assertThatExceptionOfType(IOException.class)
+                    .as(change)
+                    .isThrownBy(() -> HostDirectory.take(changed))
+                    .withMessageContainingAll("h1-2", "Restore the previous");
         }
     }
 }
