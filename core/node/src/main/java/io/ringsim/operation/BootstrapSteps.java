@@ -49,12 +49,11 @@ final class BootstrapSteps {
 
     private Behavior<Command> checkForCollision(RingKnowledge now) {
         return steps.checkForCollision(
-                now, free -> steps.awaitRing(free, known -> steps.requireAgreedView(known, this::checkAgain)));
-    }
-
-    /** Repeats the check, because the ring may have been known only in part until the voters confirmed it. */
-    private Behavior<Command> checkAgain(RingKnowledge now) {
-        return steps.checkForCollision(now, request.tokens().isEmpty() ? this::awaitLoads : this::announce);
+                now,
+                free -> steps.awaitRing(
+                        free,
+                        known -> steps.confirmNoCollision(
+                                known, request.tokens().isEmpty() ? this::awaitLoads : this::announce)));
     }
 
     /** Waits for the members to gossip their load, then requests a token from the most loaded member. */

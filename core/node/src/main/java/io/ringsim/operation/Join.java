@@ -75,8 +75,7 @@ public record Join(NodeId node, Location location, List<Token> tokens) implement
                         now,
                         known -> known.view().ring().nodes().isEmpty()
                                 ? joined(steps)
-                                : steps.requireAgreedView(
-                                        known, agreed -> steps.checkForCollision(agreed, free -> joined(steps)))));
+                                : steps.confirmNoCollision(known, free -> joined(steps))));
     }
 
     private Behavior<Operation.Command> joined(Steps steps) {

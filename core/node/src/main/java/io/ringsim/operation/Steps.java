@@ -107,6 +107,21 @@ final class Steps {
                 : next.apply(now);
     }
 
+    /** Like {@link #checkForCollision}, on a view that is {@linkplain #requireAgreedView agreed}. */
+    Behavior<Command> confirmNoCollision(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
+        if (!operation.settings().removalByMajority()) {
+            return checkForCollision(now, next);
+        }
+        return askMetadata(
+                replyTo -> new MetadataRequest.Confirm(true, replyTo),
+                now,
+                (later, outcome) -> checkForCollision(
+                        later,
+                        free -> outcome instanceof SchemaOutcome.Failure failure
+                                ? refused(failure.reason())
+                                : next.apply(free)));
+    }
+
     /** Waits for a live peer and for schema agreement. Fails after the ring delay or 10 s, whichever is longer. */
     Behavior<Command> awaitRing(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         report("JOINING: waiting for ring information");
