@@ -1,12 +1,14 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.Refusal;
+import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Membership.Announce;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +52,7 @@ final class ReplaceSteps {
             if (operation.isJoining()) {
                 return replace.resume(now);
             }
-            return steps.discoverRing(
-                    now,
-                    replace.isSameName()
-                            ? known -> steps.requireAgreedView(known, replace::hibernate)
-                            : replace::checkForCollision);
+            return steps.discoverRing(now, replace.isSameName() ? replace::hibernate : replace::checkForCollision);
         });
     }
 
@@ -138,8 +136,17 @@ final class ReplaceSteps {
         return plan instanceof Refusal refusal ? Optional.of(refusal.reason()) : Optional.empty();
     }
 
+    /** A node of the same name learns the ring only after it has announced hibernate, so it confirms its view now. */
     private Behavior<Command> stream(RingKnowledge now) {
-        return steps.awaitSchema(now, this::fetch);
+        if (!isSameName() || !operation.settings().removalByMajority()) {
+            return steps.awaitSchema(now, this::fetch);
+        }
+        return steps.askMetadata(
+                replyTo -> new MetadataRequest.Confirm(true, replyTo),
+                now,
+                (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
+                        ? steps.failed(failure.reason())
+                        : steps.awaitSchema(later, this::fetch));
     }
 
     private Behavior<Command> fetch(RingKnowledge now) {

@@ -95,6 +95,22 @@ class MetadataLogTest {
     }
 
     @Test
+    void aNodeDoesNotReplaceItselfFromAMinority() {
+        try (var ring = ringOf(3)) {
+            ring.crash("n2");
+            ring.crash("n3");
+            ring.loseDisk("n3");
+            ring.start("n3");
+
+            var outcome = ring.replace("n3", "n3");
+            ring.runFor(LONG);
+
+            assertThat(outcome).singleElement().isInstanceOf(Operation.Failed.class);
+            assertThat(ring.streams.asked()).isEmpty();
+        }
+    }
+
+    @Test
     void theVotersFollowTheRingFromOneNodeToAnother() {
         try (var ring = ringOf(1)) {
             create(ring, "n1", "first");

@@ -11,6 +11,6 @@ public final class BuildSeeds {
 
     /** Returns the seeds to run. Override them with {@code -Dringsim.seed=7} or {@code -Dringsim.seeds=100..900}. */
     public static long[] upTo(int all) {
-        return Seeds.upTo(Boolean.getBoolean("ringsim.all-seeds") ? all : all / 10);
+        return Seeds.upTo(Boolean.getBoolean("ringsim.all-seeds") ? all : Math.max(1, all / 10));
     }
 }

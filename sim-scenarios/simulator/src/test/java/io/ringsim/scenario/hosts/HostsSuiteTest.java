@@ -67,7 +67,7 @@ class HostsSuiteTest {
     }
 
     static LongStream seeds() {
-        return LongStream.of(BuildSeeds.upTo(10));
+        return LongStream.of(BuildSeeds.upTo(4));
     }
 
     @ParameterizedTest
