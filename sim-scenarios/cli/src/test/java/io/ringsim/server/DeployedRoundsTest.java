@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -291,7 +292,7 @@ class DeployedRoundsTest {
     }
 
     /** Counts items by table and kind, over all rounds. */
-    private static TreeMap<String, Integer> count(Set<String> items) {
+    private static Map<String, Integer> count(Set<String> items) {
         var counts = new TreeMap<String, Integer>();
         items.forEach(
                 item -> counts.merge(item.replaceAll("\\d*/(\\w*).*", " $1").strip(), 1, Integer::sum));
