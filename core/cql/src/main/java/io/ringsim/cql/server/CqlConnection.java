@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -201,6 +202,8 @@ final class CqlConnection {
                     : CqlResponse.of(response);
         } else if (cause instanceof SyntaxError syntaxError) {
             return error(ErrorCode.SYNTAX_ERROR, String.valueOf(syntaxError.getMessage()));
+        } else if (cause instanceof TimeoutException) { // A running node always replies. Cassandra uses this code too.
+            return error(ErrorCode.OVERLOADED, "Server is shutting down");
         }
         LOG.error("Unexpected exception during request; this is a bug in RingSim", cause);
         return error(ErrorCode.SERVER_ERROR, String.valueOf(cause));

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +76,14 @@ class ErrorResponsesTest {
         bugs.add(() -> CompletableFuture.completedFuture(CqlResponse.of(new Query("not a response"))));
 
         assertIsReportedAsABug(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aRequestToANodeThatHasStoppedIsNoBug() {
+        bugs.add(() -> CompletableFuture.failedFuture(new TimeoutException("Recipient had already been terminated")));
+
+        assertThat(client.error(SELECT).code).isEqualTo(ErrorCode.OVERLOADED);
+        assertThat(log.list).isEmpty();
     }
 
     private void assertIsReportedAsABug(Class<?> bug) {
