@@ -4,6 +4,7 @@ import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Key;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
+import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.fault.Verb;
@@ -80,7 +81,7 @@ final class TraceFilter {
         }
     }
 
-    /** Matches the messages between the two ends of a session while it lasted, except storage messages. */
+    /** Matches the messages between the two ends of a session while it lasted, except storage and metadata messages. */
     private Predicate<Sent> session(String subject, Matcher name) {
         int operation = Integer.parseInt(name.group(1));
         int number = Integer.parseInt(name.group(2));
@@ -96,6 +97,7 @@ final class TraceFilter {
         return sent -> sent.at().compareTo(whole.started()) >= 0
                 && sent.at().compareTo(session.ended()) <= 0
                 && !(sent.message() instanceof StorageMessage)
+                && !(sent.message() instanceof MetadataMessage)
                 && ends.contains(sent.from())
                 && ends.contains(sent.to());
     }
