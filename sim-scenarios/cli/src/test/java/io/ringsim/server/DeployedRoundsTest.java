@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,13 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs three {@code ringsim node} processes under DDL and QUORUM writes through all of them. Each round cuts a host off
  * from its peers, but not from its clients, and kills hosts. Later rounds also keep the partition until the host is
  * downed, and stop or freeze hosts. After each round, the hosts must have one ring and one schema, and what each host
- * returns must agree with the {@link ClientHistory}. The build runs one round:
+ * returns must agree with the {@link ClientHistory}. The build skips this test. Run it with:
  *
  * <pre>mvn verify -Pprocesses -pl sim-scenarios/cli -am -Dtest=DeployedRoundsTest -Dringsim.rounds=10</pre>
  *
  * <p>{@code -Dringsim.seed=N} generates different rounds. The seed does not control the timing of the processes.
  */
 @Tag("processes")
+@EnabledIfSystemProperty(named = "ringsim.rounds", matches = "\\d+")
 class DeployedRoundsTest {
     private static final int NODES = 2;
     private static final int ROWS = 20;

@@ -92,7 +92,7 @@ class ReplayCommandTest {
                 run(1).toString(),
                 "n4",
                 "--last",
-                "5",
+                "30",
                 "-o",
                 folder.resolve("x.svg").toString());
 
