@@ -25,7 +25,7 @@ class TlsGuideTest {
     private static final String INTRUDERS = """
         ringsim node --config host3.conf 2> plain.log & echo $! > plain.pid
         until grep -q "1 of 3 hosts have met" plain.log; do sleep 1; done
-        until grep -q "outbound connection to" plain.log; do sleep 1; done
+        until grep -q "Rejected traffic on the Artery port" plain.log; do sleep 1; done
         kill -9 "$(cat plain.pid)"
         keytool -genkeypair -alias host -keystore foreign.p12 -storetype PKCS12 -storepass:env RINGSIM_KEY_PASSWORD \\
           -dname "CN=foreign" -keyalg EC -groupname secp256r1 -validity 2 -ext san=ip:127.0.0.3
