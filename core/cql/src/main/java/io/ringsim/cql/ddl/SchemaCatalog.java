@@ -1,9 +1,9 @@
 package io.ringsim.cql.ddl;
 
 import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
 import io.ringsim.cql.schema.IndexedColumn;
-import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.TableId;
@@ -22,7 +22,7 @@ public final class SchemaCatalog {
 
     private final Schema schema;
     private final Partitioner partitioner;
-    private final ConcurrentSkipListMap<TableId, Table> tables = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<TableId, CqlTable> tables = new ConcurrentSkipListMap<>();
 
     public SchemaCatalog(Schema schema, Partitioner partitioner) {
         this.schema = schema;
@@ -56,7 +56,7 @@ public final class SchemaCatalog {
                 .toList();
     }
 
-    public Optional<Table> table(TableId id) {
+    public Optional<CqlTable> table(TableId id) {
         var cached = Optional.ofNullable(tables.get(id));
         if (cached.isPresent()) {
             return cached;
@@ -66,7 +66,7 @@ public final class SchemaCatalog {
         return found;
     }
 
-    private Table tableOf(TableDefinition definition) {
+    private CqlTable tableOf(TableDefinition definition) {
         var indexes = definition.indexes().stream()
                 .map(index -> new IndexedColumn(
                         index.name(),
@@ -75,7 +75,8 @@ public final class SchemaCatalog {
                         index.kind().equals("CUSTOM")))
                 .toList();
         boolean hasDroppedColumns = !DroppedColumn.of(definition.properties()).isEmpty();
-        return new Table(definition.metadata(), columnsOf(schema, definition), indexes, partitioner, hasDroppedColumns);
+        return new CqlTable(
+                definition.metadata(), columnsOf(schema, definition), indexes, partitioner, hasDroppedColumns);
     }
 
     /**

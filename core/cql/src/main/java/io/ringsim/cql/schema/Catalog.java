@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 public interface Catalog {
     boolean hasKeyspace(String name);
 
-    Optional<Table> table(TableId id);
+    Optional<CqlTable> table(TableId id);
 
     CqlTypeResolver types(String keyspace);
 
     /** Returns the row supplier of a virtual table, or empty if the table is a regular stored table. */
-    Optional<Supplier<List<Partition>>> virtualRows(Table table);
+    Optional<Supplier<List<Partition>>> virtualRows(CqlTable table);
 
     /** Returns the keyspace of a qualified name, or the connection's current keyspace if the name is unqualified. */
     static String keyspaceOf(QualifiedName name, Optional<String> currentKeyspace) {
@@ -33,7 +33,7 @@ public interface Catalog {
         return new TableId(keyspace, name);
     }
 
-    default Table table(QualifiedName name, Optional<String> currentKeyspace) {
+    default CqlTable table(QualifiedName name, Optional<String> currentKeyspace) {
         var keyspace = keyspaceOf(name, currentKeyspace);
         CqlError.check(hasKeyspace(keyspace), "keyspace " + keyspace + " does not exist");
         var table = table(idOf(keyspace, name.name()))

@@ -5,8 +5,8 @@ import io.ringsim.cql.ddl.PreparedSchemaStatement;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.ddl.TopologySummary;
 import io.ringsim.cql.schema.Catalog;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
-import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.StatementPlanner;
 import io.ringsim.cql.statement.StatementStep;
@@ -156,7 +156,7 @@ public final class StatementPreparer {
         }
 
         @Override
-        public Optional<Table> table(TableId id) {
+        public Optional<CqlTable> table(TableId id) {
             return SystemTables.isSystemKeyspace(id.keyspace())
                     ? systemTables.table(id)
                     : snapshot.schema().table(id);
@@ -168,7 +168,7 @@ public final class StatementPreparer {
         }
 
         @Override
-        public Optional<Supplier<List<Partition>>> virtualRows(Table table) {
+        public Optional<Supplier<List<Partition>>> virtualRows(CqlTable table) {
             return SystemTables.isSystemKeyspace(table.id().keyspace())
                     ? Optional.of(() -> systemTables.rows(table, latest.state(), latest.schema(), traces))
                     : Optional.empty();

@@ -2,7 +2,7 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.response.CqlError.check;
 
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -33,7 +33,7 @@ final class BatchSize {
      *
      * @throws io.ringsim.cql.response.CqlError if the batch exceeds the failure threshold
      */
-    static List<String> warnings(List<Mutation> batch, Function<TableId, Table> tables) {
+    static List<String> warnings(List<Mutation> batch, Function<TableId, CqlTable> tables) {
         if (batch.size() < 2) {
             return List.of();
         }
@@ -52,7 +52,7 @@ final class BatchSize {
                         + WARN_THRESHOLD_BYTES + " by " + (size - WARN_THRESHOLD_BYTES) + ".");
     }
 
-    private static long sizeOf(Partition partition, Table table) {
+    private static long sizeOf(Partition partition, CqlTable table) {
         long size = PARTITION_OVERHEAD + sizeOf(partition.staticRow(), table);
         for (var row : partition.rows()) {
             size += sizeOf(row, table)
@@ -61,7 +61,7 @@ final class BatchSize {
         return size + (long) DELETION_OVERHEAD * partition.rangeTombstones().size();
     }
 
-    private static long sizeOf(Row row, Table table) {
+    private static long sizeOf(Row row, CqlTable table) {
         long size = (long) ROW_OVERHEAD + (row.liveness().isExpiring() ? DELETION_OVERHEAD : 0);
         for (var column : table.columns()) {
             var cells = row.cells(column.id());

@@ -4,7 +4,7 @@ import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Relation.Part;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.Statement.Change;
@@ -32,10 +32,10 @@ final class ColumnOperations {
      */
     record Operation(Column column, boolean requiresRead, Consumer<RowBuilder> change) {}
 
-    private final Table table;
+    private final CqlTable table;
     private final TermCompiler terms;
 
-    ColumnOperations(Table table, TermCompiler terms) {
+    ColumnOperations(CqlTable table, TermCompiler terms) {
         this.table = table;
         this.terms = terms;
     }

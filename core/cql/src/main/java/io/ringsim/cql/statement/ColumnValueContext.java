@@ -2,7 +2,7 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.response.CqlError.invalid;
 
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.TermCompiler;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * The term context for values in WHERE, SET, VALUES and IF clauses. It allows {@code token(...)}, but not column
  * references or aggregates.
  */
-record ColumnValueContext(Table table) implements TermCompiler.Context {
+record ColumnValueContext(CqlTable table) implements TermCompiler.Context {
 
     @Override
     public Expression column(String name) {

@@ -7,7 +7,7 @@ import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.statement.WriteExecution.Part;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.SimpleType;
@@ -39,7 +39,7 @@ final class ConditionalWriteExecution {
 
     private final List<Part> parts;
     private final ExecutionOptions request;
-    private final Table table;
+    private final CqlTable table;
     private final boolean isBatch;
     private volatile Optional<RuntimeException> deferredError = Optional.empty();
 

@@ -3,7 +3,7 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.TermCompiler;
@@ -44,7 +44,7 @@ final class KeyTokens {
     }
 
     /** Decorates a partition key with its token. Throws an invalid request error if the partitioner rejects the key. */
-    static Key decorate(Table table, Bytes key) {
+    static Key decorate(CqlTable table, Bytes key) {
         try {
             return Key.of(table.partitioner(), key);
         } catch (IllegalArgumentException e) {
@@ -52,12 +52,12 @@ final class KeyTokens {
         }
     }
 
-    static List<Bytes> partsOf(Bytes key, Table table) {
+    static List<Bytes> partsOf(Bytes key, CqlTable table) {
         return table.partitionKey().size() == 1 ? List.of(key) : CompositeType.split(key);
     }
 
     /** Prepares a {@code token(...)} call, which takes one argument per partition key column. */
-    static Expression of(Table table, TermCompiler terms, List<Term> arguments) {
+    static Expression of(CqlTable table, TermCompiler terms, List<Term> arguments) {
         var columns = table.partitionKey();
         check(
                 arguments.size() == columns.size(),

@@ -4,8 +4,8 @@ import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Column.Kind;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.IndexedColumn;
-import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.statement.ColumnOperations.Operation;
 import io.ringsim.cql.statement.RowBuilder.WriteTime;
 import io.ringsim.cql.term.EvaluationScope;
@@ -33,7 +33,7 @@ import java.util.SortedMap;
  */
 record Modification(
         Verb verb,
-        Table table,
+        CqlTable table,
         PrimaryKeyRestrictions restrictions,
         List<Operation> operations,
         Optional<Expression> timestamp,

@@ -6,8 +6,8 @@ import static io.ringsim.cql.response.CqlError.invalid;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
-import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.statement.ColumnOperations.Operation;
 import io.ringsim.cql.statement.Modification.Verb;
 import io.ringsim.cql.syntax.Relation;
@@ -29,11 +29,11 @@ import java.util.TreeMap;
 
 /** Validates and prepares INSERT, UPDATE and DELETE statements. */
 final class ModificationPlanner {
-    private final Table table;
+    private final CqlTable table;
     private final TermCompiler terms;
     private final ColumnOperations operations;
 
-    ModificationPlanner(Table table, CqlTypeResolver types, Variables variables) {
+    ModificationPlanner(CqlTable table, CqlTypeResolver types, Variables variables) {
         this.table = table;
         this.terms = new TermCompiler(types, variables, new ColumnValueContext(table));
         this.operations = new ColumnOperations(table, terms);
@@ -201,14 +201,14 @@ final class ModificationPlanner {
         var others = rules.columns(Kind.STATIC, Kind.REGULAR);
         check(
                 others.isEmpty(),
-                "Non PRIMARY KEY columns found in where clause: " + Table.names(others, Column::name) + " ");
+                "Non PRIMARY KEY columns found in where clause: " + CqlTable.names(others, Column::name) + " ");
         return PrimaryKeyRestrictions.of(table, where);
     }
 
     private void checkAllRestricted(WhereRules rules, Kind kind, String words) {
         var missing = new ArrayList<>(table.columns(kind));
         missing.removeAll(rules.columns(kind));
-        check(missing.isEmpty(), "Some " + words + " are missing: " + Table.names(missing, Column::name));
+        check(missing.isEmpty(), "Some " + words + " are missing: " + CqlTable.names(missing, Column::name));
     }
 
     private Modification update(Statement.Update update) {

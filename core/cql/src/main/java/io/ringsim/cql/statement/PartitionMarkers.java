@@ -1,6 +1,6 @@
 package io.ringsim.cql.statement;
 
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Relation;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Variables;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
 final class PartitionMarkers {
     private PartitionMarkers() {}
 
-    static List<Integer> of(Table table, List<Relation> where, Variables variables) {
+    static List<Integer> of(CqlTable table, List<Relation> where, Variables variables) {
         var byColumn = new TreeMap<String, Term>();
         for (var relation : where) {
             if (relation instanceof Relation.ColumnComparison compares
@@ -28,7 +28,7 @@ final class PartitionMarkers {
         return of(table, byColumn, variables);
     }
 
-    static List<Integer> of(Table table, SortedMap<String, Term> byColumn, Variables variables) {
+    static List<Integer> of(CqlTable table, SortedMap<String, Term> byColumn, Variables variables) {
         var indexes = new ArrayList<Integer>();
         for (var column : table.partitionKey()) {
             if (byColumn.get(column.name()) instanceof Term.Marker marker) {

@@ -1,7 +1,7 @@
 package io.ringsim.cql.statement;
 
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.CompositeType;
@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  * @param tuples the multi-column range restrictions that start at the first clustering column after the prefix
  */
 record PrimaryKeyRestrictions(
-        Table table,
+        CqlTable table,
         List<Restriction> keys,
         List<Restriction> prefix,
         Optional<Restriction> range,
         List<Restriction> tuples) {
-    static PrimaryKeyRestrictions of(Table table, WhereClause where) {
+    static PrimaryKeyRestrictions of(CqlTable table, WhereClause where) {
         var keys = new ArrayList<Restriction>();
         for (var column : table.partitionKey()) {
             where.of(column).filter(restriction -> !restriction.isRange()).ifPresent(keys::add);

@@ -2,7 +2,7 @@ package io.ringsim.cql.statement;
 
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.SimpleType;
@@ -34,7 +34,7 @@ final class RowScope implements EvaluationScope {
         this.row = row;
     }
 
-    static RowScope of(EvaluationScope request, long nowSeconds, Table table, Partition partition, Row row) {
+    static RowScope of(EvaluationScope request, long nowSeconds, CqlTable table, Partition partition, Row row) {
         var clustering = table.clusteringCodec().split(row.clustering());
         var key = KeyTokens.partsOf(partition.key().bytes(), table);
         return new RowScope(request, nowSeconds, key, clustering, partition.staticRow(), row);

@@ -1,7 +1,7 @@
 package io.ringsim.cql.statement;
 
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.EvaluationScope;
@@ -17,7 +17,7 @@ import java.util.List;
 /** The prepared selection of a SELECT, which computes the result values for a row or a group of rows. */
 record SelectClause(List<ResultColumn> columns, List<Expression> expressions, List<Aggregate> aggregates) {
     static SelectClause of(
-            Table table, List<Statement.Selector> selectors, TermCompiler terms, SelectionContext context) {
+            CqlTable table, List<Statement.Selector> selectors, TermCompiler terms, SelectionContext context) {
         var columns = new ArrayList<ResultColumn>();
         var expressions = new ArrayList<Expression>();
         if (selectors.isEmpty()) {
@@ -42,7 +42,7 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
     }
 
     /** Returns the selection for SELECT JSON, which combines all columns into one JSON object. */
-    SelectClause asJson(Table table) {
+    SelectClause asJson(CqlTable table) {
         var json = Expression.of(SimpleType.TEXT, scope -> {
             var texts = new ArrayList<String>();
             for (int i = 0; i < columns.size(); i++) {

@@ -1,7 +1,7 @@
 package io.ringsim.cql.statement;
 
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Variables.Variable;
 import io.ringsim.data.Partition;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * @param virtual the row supplier of a virtual table; empty for a stored table
  */
 record SelectPlan(
-        Table table,
+        CqlTable table,
         SelectClause selection,
         PrimaryKeyRestrictions restrictions,
         WhereClause where,

@@ -5,8 +5,8 @@ import static io.ringsim.cql.response.CqlError.check;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
-import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
@@ -24,14 +24,14 @@ import java.util.function.Supplier;
 /** Validates a SELECT statement and plans the reads, filters, grouping and ordering that execute it. */
 final class SelectPlanner {
     private final Statement.Select select;
-    private final Table table;
+    private final CqlTable table;
     private final Variables variables = new Variables();
     private final TermCompiler values;
     private final WhereRules rules;
     private final WhereClause where;
     private final PrimaryKeyRestrictions restrictions;
 
-    private SelectPlanner(Statement.Select select, Table table, CqlTypeResolver types, boolean isVirtual) {
+    private SelectPlanner(Statement.Select select, CqlTable table, CqlTypeResolver types, boolean isVirtual) {
         this.select = select;
         this.table = table;
         this.values = new TermCompiler(types, variables, new ColumnValueContext(table));
@@ -41,7 +41,10 @@ final class SelectPlanner {
     }
 
     static SelectPlan plan(
-            Statement.Select select, Table table, CqlTypeResolver types, Optional<Supplier<List<Partition>>> virtual) {
+            Statement.Select select,
+            CqlTable table,
+            CqlTypeResolver types,
+            Optional<Supplier<List<Partition>>> virtual) {
         var planner = new SelectPlanner(select, table, types, virtual.isPresent());
         var context = new SelectionContext(table);
         var terms = new TermCompiler(types, planner.variables, context);

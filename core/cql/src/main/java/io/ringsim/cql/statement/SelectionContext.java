@@ -5,7 +5,7 @@ import static io.ringsim.cql.response.CqlError.invalid;
 
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Expression;
@@ -30,10 +30,10 @@ import java.util.Optional;
  * fields, {@code writetime} and {@code ttl}, and aggregates.
  */
 final class SelectionContext implements TermCompiler.Context {
-    private final Table table;
+    private final CqlTable table;
     private final List<Aggregate> aggregates = new ArrayList<>();
 
-    SelectionContext(Table table) {
+    SelectionContext(CqlTable table) {
         this.table = table;
     }
 

@@ -6,7 +6,7 @@ import com.datastax.oss.protocol.internal.response.result.SetKeyspace;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.schema.Catalog;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.QualifiedName;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.term.Receiver;
@@ -58,7 +58,7 @@ public final class StatementPlanner {
         return Optional.empty();
     }
 
-    private static Prepared truncate(Table table) {
+    private static Prepared truncate(CqlTable table) {
         return request -> new StatementStep.Ask<>(
                 WriteOutcome.class, replyTo -> new ClientCommand.Truncate(table.id(), replyTo), outcome -> {
                     if (!(outcome instanceof WriteOutcome.Written)) {
@@ -69,7 +69,7 @@ public final class StatementPlanner {
     }
 
     /** Resolves a table for writing, and rejects virtual tables. */
-    private Table writableTable(QualifiedName name) {
+    private CqlTable writableTable(QualifiedName name) {
         var table = catalog.table(name, currentKeyspace);
         check(catalog.virtualRows(table).isEmpty(), "Modification is not supported by table " + table);
         return table;

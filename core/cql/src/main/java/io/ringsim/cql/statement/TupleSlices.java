@@ -1,7 +1,7 @@
 package io.ringsim.cql.statement;
 
 import io.ringsim.cql.response.CqlError;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.type.Elements;
 import io.ringsim.data.Bytes;
@@ -19,11 +19,11 @@ final class TupleSlices {
     /** A bound of the range. The bound may have fewer values than the table has clustering columns. */
     private record TupleBound(List<Bytes> values, boolean isInclusive) {}
 
-    private final Table table;
+    private final CqlTable table;
     private final int begin;
     private final List<Slice> slices = new ArrayList<>();
 
-    private TupleSlices(Table table, int begin) {
+    private TupleSlices(CqlTable table, int begin) {
         this.table = table;
         this.begin = begin;
     }
@@ -33,7 +33,7 @@ final class TupleSlices {
      *
      * @param ranges the multi-column ranges, and any single-column range on their first column
      */
-    static List<Slice> of(Table table, List<Bytes> prefix, List<Restriction> ranges, EvaluationScope scope) {
+    static List<Slice> of(CqlTable table, List<Bytes> prefix, List<Restriction> ranges, EvaluationScope scope) {
         var all = new TupleSlices(table, prefix.size());
         all.add(prefix, end(ranges, true, scope), end(ranges, false, scope));
         var order = table.order();

@@ -5,7 +5,7 @@ import static io.ringsim.cql.response.CqlError.invalid;
 
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Relation;
 import io.ringsim.cql.syntax.Relation.Comparison;
 import io.ringsim.cql.syntax.Term;
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * row filters.
  */
 final class WhereClause {
-    private final Table table;
+    private final CqlTable table;
     private final TermCompiler terms;
     private final Map<String, Restriction> byColumn = new LinkedHashMap<>();
     private final List<Filter> filters = new ArrayList<>();
@@ -44,7 +44,7 @@ final class WhereClause {
     private final List<Restriction> tuples = new ArrayList<>();
     private Optional<Restriction> token = Optional.empty();
 
-    WhereClause(Table table, TermCompiler terms, List<Relation> relations, WhereRules rules) {
+    WhereClause(CqlTable table, TermCompiler terms, List<Relation> relations, WhereRules rules) {
         this.rules = rules;
         this.table = table;
         this.terms = terms;

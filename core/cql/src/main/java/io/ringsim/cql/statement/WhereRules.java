@@ -6,8 +6,8 @@ import static io.ringsim.cql.response.CqlError.invalid;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.IndexedColumn;
-import io.ringsim.cql.schema.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,23 +21,23 @@ final class WhereRules {
             "Cannot execute this query as it might involve data filtering and thus may have unpredictable performance."
                     + " If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING";
 
-    private final Table table;
+    private final CqlTable table;
     private final List<IndexedColumn> indexes;
     private final boolean allowsFiltering;
     private final List<RelationShape> relations = new ArrayList<>();
     private boolean hasToken;
 
-    private WhereRules(Table table, List<IndexedColumn> indexes, boolean allowsFiltering) {
+    private WhereRules(CqlTable table, List<IndexedColumn> indexes, boolean allowsFiltering) {
         this.table = table;
         this.indexes = indexes;
         this.allowsFiltering = allowsFiltering;
     }
 
-    static WhereRules ofSelect(Table table, boolean allowsFiltering) {
+    static WhereRules ofSelect(CqlTable table, boolean allowsFiltering) {
         return new WhereRules(table, table.indexes(), allowsFiltering);
     }
 
-    static WhereRules ofWrite(Table table) {
+    static WhereRules ofWrite(CqlTable table) {
         return new WhereRules(table, List.of(), false);
     }
 

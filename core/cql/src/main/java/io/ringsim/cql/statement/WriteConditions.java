@@ -4,7 +4,7 @@ import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Relation;
 import io.ringsim.cql.syntax.Relation.Comparison;
 import io.ringsim.cql.syntax.Statement;
@@ -48,7 +48,7 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
         return existence.isEmpty() && tests.isEmpty();
     }
 
-    static WriteConditions of(Table table, TermCompiler terms, Statement.Condition condition) {
+    static WriteConditions of(CqlTable table, TermCompiler terms, Statement.Condition condition) {
         if (condition.ifExists()) {
             return new WriteConditions(Optional.of(true), List.of(), List.of());
         }

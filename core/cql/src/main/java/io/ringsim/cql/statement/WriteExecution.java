@@ -3,7 +3,7 @@ package io.ringsim.cql.statement;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.cql.response.CqlResponse;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -117,7 +117,7 @@ final class WriteExecution {
                 });
     }
 
-    private Table table(TableId id) {
+    private CqlTable table(TableId id) {
         return parts.stream()
                 .map(part -> part.modification().table())
                 .filter(table -> table.id().equals(id))

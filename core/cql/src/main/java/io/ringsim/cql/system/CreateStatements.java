@@ -3,7 +3,7 @@ package io.ringsim.cql.system;
 import io.ringsim.cql.ddl.DroppedColumn;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.TableProperties;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.UserType;
@@ -77,7 +77,7 @@ final class CreateStatements {
                 + index.options().get("target") + ")" + (using == null ? "" : " USING " + text(using)) + ";";
     }
 
-    static String of(Table table, SortedMap<String, String> properties) {
+    static String of(CqlTable table, SortedMap<String, String> properties) {
         return of(table, properties, List.of(), "");
     }
 
@@ -85,7 +85,7 @@ final class CreateStatements {
      * Returns the output of DESCRIBE WITH INTERNALS: a CREATE TABLE that includes the table id, and ALTER TABLE
      * statements that reproduce its dropped columns.
      */
-    static String withInternals(Table table, TableDefinition definition) {
+    static String withInternals(CqlTable table, TableDefinition definition) {
         var properties = definition.properties();
         var dropped = DroppedColumn.of(properties);
         var id = properties.getOrDefault("id", definition.id().toString());
@@ -111,7 +111,7 @@ final class CreateStatements {
      * @param leadingOptions the text to insert before the other table options
      */
     private static String of(
-            Table table,
+            CqlTable table,
             SortedMap<String, String> properties,
             List<DroppedColumn> droppedColumns,
             String leadingOptions) {
@@ -132,8 +132,8 @@ final class CreateStatements {
                 column -> lines.append("    " + declared(column.name(), column.type(), column.kind()) + ",\n"));
         lines.setLength(lines.length() - 2);
         if (!isSimple) {
-            var partition = Table.names(table.partitionKey(), Column::toString);
-            var clustering = Table.names(table.clustering(), Column::toString);
+            var partition = CqlTable.names(table.partitionKey(), Column::toString);
+            var clustering = CqlTable.names(table.clustering(), Column::toString);
             lines.append(",\n    PRIMARY KEY (")
                     .append(table.partitionKey().size() > 1 ? "(" + partition + ")" : partition)
                     .append(clustering.isEmpty() ? "" : ", " + clustering)
@@ -142,7 +142,7 @@ final class CreateStatements {
         lines.append("\n) WITH ").append(leadingOptions);
         if (!table.clustering().isEmpty()) {
             lines.append("CLUSTERING ORDER BY (")
-                    .append(Table.names(
+                    .append(CqlTable.names(
                             table.clustering(), column -> column + (column.isDescending() ? " DESC" : " ASC")))
                     .append(")\n    AND ");
         }

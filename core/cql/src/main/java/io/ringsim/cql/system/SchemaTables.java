@@ -3,7 +3,7 @@ package io.ringsim.cql.system;
 import io.ringsim.cql.ddl.DroppedColumn;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.schema.Column;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.TableProperties;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.UserType;
@@ -40,7 +40,7 @@ final class SchemaTables {
      * Adds the rows that describe the system tables themselves. Drivers know only the tables listed here, and cqlsh
      * cannot select from any other.
      */
-    static void fill(String table, List<Table> systemTables, VirtualTableBuilder rows) {
+    static void fill(String table, List<CqlTable> systemTables, VirtualTableBuilder rows) {
         for (var each : systemTables) {
             var id = each.id();
             if (table.equals("tables")) {

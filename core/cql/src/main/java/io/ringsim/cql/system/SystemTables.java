@@ -3,8 +3,8 @@ package io.ringsim.cql.system;
 import io.ringsim.client.TracedRequest;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.ddl.SystemKeyspaceNames;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
-import io.ringsim.cql.schema.Table;
 import io.ringsim.cql.schema.TableColumns;
 import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.syntax.Statement;
@@ -34,7 +34,7 @@ public final class SystemTables {
     /** The CREATE TABLE statement of each table, which is parsed on first use. */
     private static final SortedMap<TableId, String> DEFINITIONS = texts();
 
-    private static final ConcurrentSkipListMap<TableId, Table> TABLES = new ConcurrentSkipListMap<>();
+    private static final ConcurrentSkipListMap<TableId, CqlTable> TABLES = new ConcurrentSkipListMap<>();
 
     private final CqlClusterInfo clusterInfo;
 
@@ -51,10 +51,10 @@ public final class SystemTables {
         return Collections.unmodifiableSortedMap(texts);
     }
 
-    private static Table read(TableId id, String text) {
+    private static CqlTable read(TableId id, String text) {
         var create = (Statement.CreateTable) CqlStatementParser.parse(text);
         var columns = TableColumns.of(create, new CqlTypeResolver(id.keyspace(), name -> Optional.empty()));
-        return new Table(
+        return new CqlTable(
                 TableMetadata.standard(id, TableColumns.orderOf(columns)),
                 columns,
                 List.of(),
@@ -77,12 +77,12 @@ public final class SystemTables {
         return SystemKeyspaceNames.ALL.contains(name);
     }
 
-    public Optional<Table> table(TableId id) {
+    public Optional<CqlTable> table(TableId id) {
         return Optional.ofNullable(DEFINITIONS.get(id)).map(text -> cached(id, text));
     }
 
     /** Returns the system tables that Cassandra stores on disk, as opposed to its virtual tables. */
-    public static List<Table> stored() {
+    public static List<CqlTable> stored() {
         return SystemKeyspaceNames.ALL.stream()
                 .filter(keyspace -> !SystemKeyspaceNames.isVirtual(keyspace))
                 .flatMap(keyspace -> of(keyspace).stream())
@@ -90,14 +90,14 @@ public final class SystemTables {
     }
 
     /** Returns the tables of a system keyspace, sorted by name, or an empty list for any other keyspace. */
-    static List<Table> of(String keyspace) {
+    static List<CqlTable> of(String keyspace) {
         return DEFINITIONS.entrySet().stream()
                 .filter(text -> text.getKey().keyspace().equals(keyspace))
                 .map(text -> cached(text.getKey(), text.getValue()))
                 .toList();
     }
 
-    private static Table cached(TableId id, String text) {
+    private static CqlTable cached(TableId id, String text) {
         return TABLES.computeIfAbsent(id, any -> read(id, text));
     }
 
@@ -135,7 +135,7 @@ public final class SystemTables {
      *
      * @param traces the recorded traces; used only for the {@code system_traces} tables
      */
-    public List<Partition> rows(Table table, Node.State node, SchemaCatalog schema, List<TracedRequest> traces) {
+    public List<Partition> rows(CqlTable table, Node.State node, SchemaCatalog schema, List<TracedRequest> traces) {
         var builder = new VirtualTableBuilder(table);
         switch (table.id().keyspace()) {
             case "system" -> {

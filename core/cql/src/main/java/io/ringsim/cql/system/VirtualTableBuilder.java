@@ -3,7 +3,7 @@ package io.ringsim.cql.system;
 import io.ringsim.cql.ddl.SystemKeyspaceNames;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
-import io.ringsim.cql.schema.Table;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.Elements;
 import io.ringsim.cql.type.ListType;
@@ -30,10 +30,10 @@ import java.util.TreeMap;
 
 /** Builds the rows of a virtual system table from Java strings, numbers and collections. */
 final class VirtualTableBuilder {
-    private final Table table;
+    private final CqlTable table;
     private final SortedMap<Bytes, List<Row>> rows = new TreeMap<>();
 
-    VirtualTableBuilder(Table table) {
+    VirtualTableBuilder(CqlTable table) {
         this.table = table;
     }
 

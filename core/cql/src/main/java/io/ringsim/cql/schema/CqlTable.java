@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * @param metadata the table's metadata in the storage engine
  * @param hasDroppedColumns whether stored rows may contain cells of dropped columns
  */
-public record Table(
+public record CqlTable(
         TableMetadata metadata,
         List<Column> columns,
         List<IndexedColumn> indexes,
@@ -33,7 +33,7 @@ public record Table(
     private static final Comparator<Column> ORDER =
             Comparator.comparing(Column::kind).thenComparing(Column::position).thenComparing(Column::name);
 
-    public Table {
+    public CqlTable {
         columns = columns.stream().sorted(ORDER).toList();
         indexes = List.copyOf(indexes);
     }
