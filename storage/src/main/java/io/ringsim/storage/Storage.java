@@ -1,7 +1,6 @@
 package io.ringsim.storage;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -10,6 +9,7 @@ import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.schema.Schema;
+import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
@@ -98,7 +98,7 @@ public final class Storage {
         this.context = context;
         this.setup = setup;
         var system = context.getSystem();
-        this.executor = system.dispatchers().lookup(DispatcherSelector.blocking());
+        this.executor = system.dispatchers().lookup(BlockingIo.DISPATCHER);
         this.io = io();
         this.records = new NodeRecordFile(setup.disk(), setup.partitioner());
     }

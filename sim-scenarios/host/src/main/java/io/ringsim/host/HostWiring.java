@@ -2,7 +2,6 @@ package io.ringsim.host;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
 import io.ringsim.gossip.cluster.ClusterLayer;
@@ -13,6 +12,7 @@ import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
@@ -71,7 +71,7 @@ final class HostWiring implements Subsystems {
     }
 
     private Storage.Setup store(ActorSystem<?> system, NodeId self) {
-        var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+        var blocking = system.dispatchers().lookup(BlockingIo.DISPATCHER);
         var disk = diskOf(self);
         return new Storage.Setup(
                 disk.disk(),

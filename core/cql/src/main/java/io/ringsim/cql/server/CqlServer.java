@@ -4,7 +4,6 @@ import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -21,6 +20,7 @@ import akka.util.ByteString;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.network.guard.ConnectionSlots;
 import io.ringsim.node.Node;
+import io.ringsim.spi.BlockingIo;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -154,7 +154,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         var authenticator = new CqlAuthenticator(
                 access.passwords(),
                 () -> first.refresh().thenApply(Node.State::schema),
-                getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking()),
+                getContext().getSystem().dispatchers().lookup(BlockingIo.DISPATCHER),
                 failedLoginLog(getContext().getSystem(), state));
         var authorizer = new Authorizer(() -> first.state().schema(), access);
         var bound = connections()

@@ -6,7 +6,6 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -31,6 +30,7 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.spi.BlockingIo;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.time.Duration;
@@ -233,7 +233,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         this.isApplication = !akkaSeeds.isEmpty() || ownSeeds.isEmpty();
         this.seeds = new SeedList(isApplication ? akkaSeeds : ownSeeds, self);
         if (seeds.needsLookups()) {
-            context.spawn(lookingUp(seeds, context.getSelf()), "dns", DispatcherSelector.blocking());
+            context.spawn(lookingUp(seeds, context.getSelf()), "dns", BlockingIo.DISPATCHER);
         }
         subscribe();
         timers.startTimerWithFixedDelay(Tick.INSTANCE, INTERVAL);

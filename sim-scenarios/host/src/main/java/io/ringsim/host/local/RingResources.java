@@ -23,6 +23,7 @@ final class RingResources extends ClassLoader {
             "akka/actor/typed/ActorSystem.class",
             "akka/stream/Materializer.class",
             "com/typesafe/sslconfig/ssl/SSLConfigSettings.class",
+            "io/ringsim/node/Node.class",
             "io/ringsim/streaming/Streamer.class");
 
     private static final List<String> LIMITED = List.of("reference.conf", "META-INF/MANIFEST.MF");

@@ -1,0 +1,10 @@
+package io.ringsim.spi;
+
+import akka.actor.typed.DispatcherSelector;
+
+/** RingSim's dispatcher for blocking I/O, which keeps its disk operations off the dispatchers of an application. */
+public final class BlockingIo {
+    public static final DispatcherSelector DISPATCHER = DispatcherSelector.fromConfig("ringsim.blocking-io-dispatcher");
+
+    private BlockingIo() {}
+}
