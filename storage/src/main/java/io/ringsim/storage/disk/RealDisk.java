@@ -25,6 +25,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * A {@link Disk} backed by a directory of the local file system. Thread-safe.
@@ -39,8 +40,13 @@ import java.util.Set;
 @RealWorld("accesses the real file system")
 public final class RealDisk implements Disk {
     private static final String LOCK = "lock";
+    private static final String LOCKED_HERE =
+            ": the data directory is already locked by this process; give each node its own directory";
     private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> PRIVATE_DIRECTORY = PosixFilePermissions.fromString("rwx------");
+
+    /** The directories that this process has locked. On POSIX, closing a second channel of a file would release its lock. */
+    private static final Set<Path> LOCKED = new ConcurrentSkipListSet<>();
 
     private final Path root;
 
@@ -203,6 +209,25 @@ public final class RealDisk implements Disk {
 
     @Override
     public Closeable lock() throws IOException {
+        var directory = root.toRealPath();
+        if (!LOCKED.add(directory)) {
+            throw new IOException(root.resolve(LOCK) + LOCKED_HERE);
+        }
+        try {
+            var channel = lockFile();
+            return () -> {
+                if (channel.isOpen()) {
+                    channel.close();
+                    LOCKED.remove(directory);
+                }
+            };
+        } catch (IOException failed) {
+            LOCKED.remove(directory);
+            throw failed;
+        }
+    }
+
+    private FileChannel lockFile() throws IOException {
         var file = root.resolve(LOCK);
         FileChannel channel;
         try {
@@ -220,9 +245,7 @@ public final class RealDisk implements Disk {
             }
         } catch (OverlappingFileLockException held) {
             channel.close();
-            throw new IOException(
-                    file + ": the data directory is already locked by this process; give each node its own directory",
-                    held);
+            throw new IOException(file + LOCKED_HERE, held);
         } catch (IOException failed) {
             channel.close();
             throw failure(file.toString(), failed);
