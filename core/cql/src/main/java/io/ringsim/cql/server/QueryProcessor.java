@@ -6,10 +6,12 @@ import akka.actor.typed.javadsl.AskPattern;
 import io.ringsim.client.RequestTrace;
 import io.ringsim.client.TracedRequest;
 import io.ringsim.cql.response.CqlResponse;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
 import io.ringsim.runtime.Clock;
@@ -57,6 +59,14 @@ final class QueryProcessor {
 
     Node.State state() {
         return statements.state();
+    }
+
+    /** Returns a table. If it is unknown, first lets the node catch up, because the table may have just been created. */
+    CompletionStage<Optional<CqlTable>> table(TableId id) {
+        var known = statements.table(id);
+        return known.isPresent()
+                ? CompletableFuture.completedFuture(known)
+                : catchUp().thenApply(state -> statements.table(id));
     }
 
     Statement parse(String text) {

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -273,6 +274,26 @@ final class RequestExecutor {
                                         withChangedMetadata(response, entry.resultId(), execute.resultMetadataId))));
     }
 
+    /** Executes a statement that is cached under its text, with options that depend on its bind variables. */
+    CompletionStage<CqlResponse> prepareAndExecute(
+            String text, Function<List<Variables.Variable>, QueryOptions> options) {
+        var id = Bytes.utf8(text);
+        return cache.get(id)
+                .map(entry -> renewed(id, entry))
+                .orElseGet(() -> {
+                    var parsed = node.parse(text);
+                    CqlError.check(
+                            !(parsed instanceof Statement.Use),
+                            "USE is not supported without a connection; qualify table names with their keyspace");
+                    return cached(id, text, parsed, Optional.empty());
+                })
+                .thenCompose(entry -> run(
+                        entry.parsed(),
+                        entry.prepared(),
+                        options.apply(entry.prepared().variables()),
+                        Optional.empty()));
+    }
+
     /** Looks up a prepared statement by id, and authorizes it. Any user may have prepared it. */
     private CompletionStage<PreparedCache.Entry> lookUpPrepared(byte[] queryId) {
         var id = Bytes.of(queryId);
@@ -290,15 +311,20 @@ final class RequestExecutor {
 
     /** Prepares a cached statement again if the schema has changed since. */
     private CompletionStage<PreparedCache.Entry> renewed(Bytes id, PreparedCache.Entry entry) {
-        var schema = node.state().schema();
-        if (entry.schema().equals(schema)) {
+        if (entry.schema().equals(node.state().schema())) {
             login.ifPresent(user -> authorizer.checkPrepare(user, entry.parsed(), entry.currentKeyspace()));
             return CompletableFuture.completedFuture(entry);
         }
-        return prepared(entry.parsed(), entry.currentKeyspace()).thenApply(statement -> {
-            var renewed = entry(entry.text(), entry.parsed(), entry.currentKeyspace(), statement, schema);
-            cache.put(id, renewed);
-            return renewed;
+        return cached(id, entry.text(), entry.parsed(), entry.currentKeyspace());
+    }
+
+    private CompletionStage<PreparedCache.Entry> cached(
+            Bytes id, String text, Statement parsed, Optional<String> keyspace) {
+        var schema = node.state().schema();
+        return prepared(parsed, keyspace).thenApply(statement -> {
+            var entry = entry(text, parsed, keyspace, statement, schema);
+            cache.put(id, entry);
+            return entry;
         });
     }
 

@@ -124,6 +124,11 @@ public final class StatementPreparer {
         return statement;
     }
 
+    /** Returns a table of the latest schema. */
+    Optional<CqlTable> table(TableId id) {
+        return latest.schema().table(id);
+    }
+
     private Schema schema() {
         return latest.state().schema();
     }

@@ -23,7 +23,10 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
     private long lastTime;
 
     public TimestampGenerator(ActorSystem<?> system, String name) {
-        this(Clock.of(system), Randomness.of(system, "cql " + name));
+        // Without the time, a node that restarts within its actor system would repeat its UUIDs.
+        this(
+                Clock.of(system),
+                Randomness.of(system, "cql " + name + " " + Clock.of(system).nanos()));
     }
 
     public TimestampGenerator(Clock clock, Randomness random) {

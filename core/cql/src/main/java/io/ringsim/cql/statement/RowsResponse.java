@@ -10,10 +10,25 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** Builds ROWS responses. */
 public final class RowsResponse {
+    /** A ROWS message that keeps the CQL types of its columns, for clients in the same process. */
+    public static final class TypedRows extends DefaultRows {
+        private final List<ResultColumn> columns;
+
+        private TypedRows(List<ResultColumn> columns, Optional<ByteBuffer> next, Queue<List<ByteBuffer>> data) {
+            super(metadata(columns, next), data);
+            this.columns = columns;
+        }
+
+        public List<ResultColumn> columns() {
+            return columns;
+        }
+    }
+
     private RowsResponse() {}
 
     /**
@@ -28,7 +43,7 @@ public final class RowsResponse {
             List<String> warnings) {
         var data = new ArrayDeque<List<ByteBuffer>>(rows.size());
         rows.forEach(row -> data.add(buffers(row)));
-        return new CqlResponse(new DefaultRows(metadata(columns, next), data), warnings);
+        return new CqlResponse(new TypedRows(columns, next, data), warnings);
     }
 
     @SuppressWarnings("NullAway") // a null paging state means that this is the last page

@@ -1,0 +1,138 @@
+package io.ringsim.cql.server;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import com.datastax.oss.protocol.internal.request.query.QueryOptions;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.CqlResponse;
+import io.ringsim.cql.schema.CqlTable;
+import io.ringsim.cql.statement.ConsistencyCodes;
+import io.ringsim.cql.statement.ResultColumn;
+import io.ringsim.cql.statement.RowsResponse;
+import io.ringsim.cql.syntax.SyntaxError;
+import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.cql.term.Variables;
+import io.ringsim.cql.type.CqlValue;
+import io.ringsim.cql.type.InvalidValueException;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.TableId;
+import io.ringsim.node.Node;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Executes CQL statements on a node of this process, without a socket and without a login. Thread-safe. */
+public final class DirectSession {
+    /**
+     * The bound values and the options of one execution.
+     *
+     * @param timestamp the default write timestamp, in microseconds
+     * @param pagingState {@link Page#next} of the previous page, or empty for the first page
+     */
+    public record Parameters(
+            List<CqlValue> values, ConsistencyLevel level, long timestamp, int pageSize, Optional<Bytes> pagingState) {}
+
+    /**
+     * One page of a result. A statement that returns no rows has one empty page.
+     *
+     * @param next the paging state of the next page, or empty on the last page
+     */
+    public record Page(List<String> columns, List<List<CqlValue>> rows, Optional<Bytes> next, List<String> warnings) {}
+
+    private final QueryProcessor node;
+    private final RequestExecutor requests;
+
+    public DirectSession(
+            ActorSystem<?> system, ActorRef<Node.Command> actor, CqlClusterInfo cluster, Node.State state) {
+        var processor = new QueryProcessor(system, actor, cluster, state);
+        this.node = processor;
+        this.requests = new RequestExecutor(
+                processor,
+                new PreparedCache(),
+                new TimestampGenerator(system, "direct " + state.node()),
+                Interceptor.NONE,
+                new Authorizer(() -> processor.state().schema(), CqlAccessSettings.OPEN));
+    }
+
+    /** Sets the node state against which later statements are prepared. */
+    public void updateState(Node.State state) {
+        node.updateState(state);
+    }
+
+    /** Returns a table of the live schema, or empty if it does not exist. */
+    public CompletionStage<Optional<CqlTable>> table(TableId id) {
+        return node.table(id);
+    }
+
+    /** Executes a statement. The stage fails with a {@link CqlError} if the statement is invalid or fails. */
+    public CompletionStage<Page> execute(String statement, Parameters parameters) {
+        try {
+            return requests.prepareAndExecute(statement, variables -> options(variables, parameters))
+                    .thenApply(DirectSession::page);
+        } catch (SyntaxError malformed) {
+            return CompletableFuture.failedFuture(CqlError.syntax(String.valueOf(malformed.getMessage())));
+        } catch (CqlError rejected) {
+            return CompletableFuture.failedFuture(rejected);
+        }
+    }
+
+    @SuppressWarnings("NullAway") // the native-protocol library uses null for absent values and options
+    private static QueryOptions options(List<Variables.Variable> variables, Parameters parameters) {
+        var given = parameters.values();
+        if (given.size() != variables.size()) {
+            throw CqlError.invalid("the statement has " + variables.size() + " bind markers, but " + given.size()
+                    + " values were given");
+        }
+        var values = new ArrayList<ByteBuffer>(given.size());
+        for (var variable : variables) {
+            try {
+                values.add(given.get(values.size())
+                        .serialize(variable.type())
+                        .map(Bytes::toBuffer)
+                        .orElse(null));
+            } catch (InvalidValueException mismatch) {
+                throw CqlError.invalid("invalid value for " + variable.name() + ": " + mismatch.getMessage());
+            }
+        }
+        var serial = parameters.level().isLocal() ? ConsistencyLevel.LOCAL_SERIAL : ConsistencyLevel.SERIAL;
+        return new QueryOptions(
+                ConsistencyCodes.codeOf(parameters.level()),
+                values,
+                Collections.emptyMap(),
+                false,
+                parameters.pageSize(),
+                parameters.pagingState().map(Bytes::toBuffer).orElse(null),
+                ConsistencyCodes.codeOf(serial),
+                parameters.timestamp(),
+                null,
+                QueryOptions.NO_NOW_IN_SECONDS);
+    }
+
+    private static Page page(CqlResponse response) {
+        if (!(response.message() instanceof RowsResponse.TypedRows result)) {
+            return new Page(List.of(), List.of(), Optional.empty(), response.warnings());
+        }
+        var rows = new ArrayList<List<CqlValue>>();
+        for (var cells : result.getData()) {
+            var row = new ArrayList<CqlValue>(cells.size());
+            result.columns()
+                    .forEach(column -> row.add(CqlValue.deserialize(column.type(), bytes(cells.get(row.size())))));
+            rows.add(row);
+        }
+        return new Page(
+                result.columns().stream().map(ResultColumn::name).toList(),
+                rows,
+                bytes(result.getMetadata().pagingState),
+                response.warnings());
+    }
+
+    private static Optional<Bytes> bytes(@Nullable ByteBuffer buffer) {
+        return buffer == null ? Optional.empty() : Optional.of(Bytes.read(buffer.duplicate(), buffer.remaining()));
+    }
+}
