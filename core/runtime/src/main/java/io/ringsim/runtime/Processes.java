@@ -36,6 +36,7 @@ final class Processes {
     private final List<Started<?>> all = new ArrayList<>();
     private final Map<String, Integer> generations = new LinkedHashMap<>();
     private final List<VirtualProcess> known = new ArrayList<>();
+    private final Map<String, VirtualDevice> devices = new LinkedHashMap<>();
     private int hosts;
 
     Processes(World world) {
@@ -119,6 +120,12 @@ final class Processes {
         return start(started.name, started.guardian, started.config);
     }
 
+    VirtualDevice open(VirtualProcess process, String name, Supplier<? extends VirtualDevice> factory) {
+        var device = devices.computeIfAbsent(process.host() + " " + name, any -> factory.get());
+        process.devices().add(device);
+        return device;
+    }
+
     String host(ActorSystem<?> system) {
         return find(system).process.host();
     }
@@ -140,6 +147,8 @@ final class Processes {
         process.crash();
         world.events.cancelAllOf(process, never -> {});
         world.network.closePortsOf(process);
+        process.devices().forEach(device -> device.processDied(isPowerLoss));
+        process.devices().clear();
         try {
             for (var socket : List.copyOf(process.sockets())) {
                 socket.abort(!isPowerLoss);

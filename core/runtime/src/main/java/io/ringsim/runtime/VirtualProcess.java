@@ -22,6 +22,7 @@ final class VirtualProcess {
     private final int generation;
     private final Map<Object, Runnable> defer = new LinkedHashMap<>();
     private final Set<VirtualSocketChannel> sockets = new LinkedHashSet<>();
+    private final Set<VirtualDevice> devices = new LinkedHashSet<>();
     private State state = State.RUNNING;
 
     /**
@@ -94,5 +95,10 @@ final class VirtualProcess {
     /** Returns the process's open connections. */
     Set<VirtualSocketChannel> sockets() {
         return sockets;
+    }
+
+    /** Returns the devices of the host that the process has opened. */
+    Set<VirtualDevice> devices() {
+        return devices;
     }
 }
