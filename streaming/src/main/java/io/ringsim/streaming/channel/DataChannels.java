@@ -53,6 +53,7 @@ public final class DataChannels implements Closeable {
     private final SecureRandom random = new SecureRandom();
     private final Map<Bytes, Consumer<InboundChannel>> expected = new ConcurrentHashMap<>();
     private final ThreadPoolExecutor handshakeExecutor;
+    private final Thread acceptor = daemon(this::accept, "ringsim-data-accept");
     private final ConnectionSlots handshakes;
     private final ThrottledLog rejections = new ThrottledLog(LOG::warn);
 
@@ -100,7 +101,7 @@ public final class DataChannels implements Closeable {
             server.bind(new InetSocketAddress(settings.bind(), settings.port()), BACKLOG);
             int port = ((InetSocketAddress) server.getLocalAddress()).getPort();
             var channels = new DataChannels(settings, server, port);
-            daemon(channels::accept, "ringsim-data-accept").start();
+            channels.acceptor.start();
             return channels;
         } catch (IOException failed) {
             server.close();
@@ -260,7 +261,9 @@ public final class DataChannels implements Closeable {
     }
 
     private void reject(SocketChannel socket, String from, String reason) {
-        rejections.warn("rejected a data channel connection from " + from + " at " + address + ": " + reason);
+        if (server.isOpen()) {
+            rejections.warn("rejected a data channel connection from " + from + " at " + address + ": " + reason);
+        }
         try {
             socket.close();
         } catch (IOException gone) {
@@ -268,10 +271,20 @@ public final class DataChannels implements Closeable {
         }
     }
 
-    /** Stops listening and cancels all registrations. Established channels stay open. */
+    /**
+     * Stops listening, aborts unfinished handshakes and cancels all registrations. Established channels stay open. The
+     * port can be bound again as soon as this method returns.
+     */
     @Override
     public void close() throws IOException {
         server.close();
+        try {
+            // The operating system keeps the port bound until the blocked accept has returned.
+            acceptor.join();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        handshakes.evictAll();
         handshakeExecutor.shutdown();
         expected.clear();
     }

@@ -93,6 +93,25 @@ class DataChannelsTest {
     }
 
     @Test
+    void closingFreesThePortImmediatelyAndAbortsHandshakes() throws IOException {
+        var settings = PLAIN.withHandshakeTimeout(Duration.ofHours(1));
+        try (var sender = DataChannels.open(PLAIN)) {
+            for (int i = 0; i < 20; i++) {
+                var channels = DataChannels.open(settings);
+                settings = settings.withPort(channels.port());
+                try (var silent = new Socket(InetAddress.getLoopbackAddress(), channels.port())) {
+                    assertThat(send(sender, channels, "hello")).isEqualTo("hello");
+
+                    channels.close();
+
+                    silent.setSoTimeout(60_000);
+                    assertThat(silent.getInputStream().read()).isNegative();
+                }
+            }
+        }
+    }
+
+    @Test
     void bytesArriveInTheOrderInWhichTheyWereSent() throws IOException {
         try (var here = DataChannels.open(PLAIN);
                 var there = DataChannels.open(PLAIN)) {

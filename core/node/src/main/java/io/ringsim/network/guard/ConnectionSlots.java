@@ -3,6 +3,7 @@ package io.ringsim.network.guard;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,6 +49,17 @@ public final class ConnectionSlots {
         var slot = new Slot(address, close);
         insert(slot).ifPresent(evicted -> evicted.close.run());
         return slot;
+    }
+
+    /** Evicts all connections. */
+    public void evictAll() {
+        removeAll().forEach(evicted -> evicted.close.run());
+    }
+
+    private synchronized List<Slot> removeAll() {
+        var all = byAddress.values().stream().flatMap(LinkedHashSet::stream).toList();
+        all.forEach(this::remove);
+        return all;
     }
 
     private synchronized Optional<Slot> insert(Slot slot) {

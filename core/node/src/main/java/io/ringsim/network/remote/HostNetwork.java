@@ -22,8 +22,9 @@ import java.util.List;
  * The real-time network of one host in a multi-host cluster. Messages between local nodes are delivered immediately, as
  * in {@link DirectNetwork}; messages to other hosts go over Artery. Thread-safe.
  *
- * <p>Each host runs one instance in the user's ActorSystem. Hosts find each other by address, so routing only needs the
- * host of each node: see {@link Hosts}. A node with a local inbox is always treated as local.
+ * <p>Each host runs one instance per network name in the user's ActorSystem. Hosts find each other by address, so
+ * routing only needs the host of each node: see {@link Hosts}.
+ * A node with a local inbox is always treated as local.
  *
  * <p>Reliable channels deliver in order, and both ends are notified of any loss. A connection between two nodes breaks
  * when either node is detached, when its host stops, restarts or is silent for longer than
@@ -42,22 +43,35 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     private final WireCodec codec;
     private final ActorRef<MessagingService.Command> service;
+    private final ServiceNames names;
 
     private HostNetwork(
-            Address localAddress, Hosts hosts, int messageBytesMax, ActorRef<MessagingService.Command> service) {
+            Address localAddress,
+            Hosts hosts,
+            int messageBytesMax,
+            ActorRef<MessagingService.Command> service,
+            ServiceNames names) {
         this.localAddress = localAddress;
         this.hosts = hosts;
 
         this.codec = new WireCodec(messageBytesMax);
         this.service = service;
+        this.names = names;
+    }
+
+    /** Creates this host's end of the network named {@code ring}. */
+    public static HostNetwork create(ActorSystem<?> system, Hosts hosts, HostNetworkSettings settings) {
+        return create(system, "ring", hosts, settings);
     }
 
     /**
-     * Creates the network of this host. An ActorSystem can have only one at a time.
+     * Creates this host's end of a named network. Networks with different names are independent.
      *
+     * @param name the name of the network, in letters, digits and hyphens
      * @throws IllegalArgumentException if Artery is not enabled
+     * @throws IllegalStateException if a network of this name is open in the ActorSystem
      */
-    public static HostNetwork create(ActorSystem<?> system, Hosts hosts, HostNetworkSettings settings) {
+    public static HostNetwork create(ActorSystem<?> system, String name, Hosts hosts, HostNetworkSettings settings) {
         var config = system.settings().config();
         var localAddress = system.address();
         if (localAddress.hasLocalScope() || !config.getBoolean("akka.remote.artery.enabled")) {
@@ -67,9 +81,10 @@ public final class HostNetwork implements Network, AutoCloseable {
         boolean watches = config.getString("akka.actor.provider").contains("luster")
                 || config.getBoolean("akka.remote.use-unsafe-remote-features-outside-cluster");
         int bodyBytesMax = (int) Math.min(Integer.MAX_VALUE, config.getBytes(FRAME_MAX)) - FRAME_HEADER_BYTES;
+        var names = ServiceNames.ID.apply(system);
         var service = system.systemActorOf(
-                MessagingService.create(settings, watches, bodyBytesMax), MessagingService.NAME, Props.empty());
-        return new HostNetwork(localAddress, hosts, settings.messageBytesMax(), service);
+                MessagingService.create(name, settings, watches, bodyBytesMax), names.acquire(name), Props.empty());
+        return new HostNetwork(localAddress, hosts, settings.messageBytesMax(), service, names);
     }
 
     /**
@@ -133,10 +148,11 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     /**
      * Closes all connections to other hosts. Local nodes can still reach each other, but no further remote messages or
-     * notifications are delivered.
+     * notifications are delivered. Idempotent, and does not block. The network can be created again immediately.
      */
     @Override
     public void close() {
         service.tell(MessagingService.Close.INSTANCE);
+        names.release(service.path().name());
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The actor that exchanges messages with other hosts on behalf of all nodes on this host. Its counterpart on another
- * host is found by actor path.
+ * host is found by actor path: see {@link ServiceNames}.
  *
  * <p>Each pair of hosts shares one {@link HostConnection}. The first message to a host opens it: {@link Frame.Hello} is sent to
  * the path and {@link Frame.Welcome} comes back. From then on each side addresses the other's exact actor incarnation,
@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * {@link Connections} manages the node connections within a host connection.
  */
 final class MessagingService extends AbstractBehavior<MessagingService.Command> {
-    /** The name of the actor under the system guardian. */
-    static final String NAME = "ringsim-post-office";
-
     sealed interface Command permits Attach, Detach, Dispatch, RemoteTerminated, Tick, Close, Frame {}
 
     record Attach(NodeId node, Port<?> port) implements Command {}
@@ -65,6 +62,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
         INSTANCE
     }
 
+    private final String network;
     private final HostNetworkSettings settings;
     private final boolean canWatchRemote;
     private final int bodyBytesMax;
@@ -82,19 +80,26 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     /**
      * Creates the behavior.
      *
+     * @param network the name of the network, which is the same on all hosts
      * @param canWatchRemote whether the Akka configuration allows remote death watch
      * @param bodyBytesMax the maximum number of message bytes in one frame
      */
-    static Behavior<Command> create(HostNetworkSettings settings, boolean canWatchRemote, int bodyBytesMax) {
+    static Behavior<Command> create(
+            String network, HostNetworkSettings settings, boolean canWatchRemote, int bodyBytesMax) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.keepAlive());
-            return new MessagingService(context, settings, canWatchRemote, bodyBytesMax);
+            return new MessagingService(context, network, settings, canWatchRemote, bodyBytesMax);
         }));
     }
 
     private MessagingService(
-            ActorContext<Command> context, HostNetworkSettings settings, boolean canWatchRemote, int bodyBytesMax) {
+            ActorContext<Command> context,
+            String network,
+            HostNetworkSettings settings,
+            boolean canWatchRemote,
+            int bodyBytesMax) {
         super(context);
+        this.network = network;
         this.bodyBytesMax = bodyBytesMax;
         this.settings = settings;
         this.canWatchRemote = canWatchRemote;
@@ -317,7 +322,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     /** Sends the handshake by actor selection, the only way to reach a restarted host after Artery has seen it stop. */
     private void hello(HostConnection line) {
         Adapter.toClassic(getContext())
-                .actorSelection(line.host + "/system/" + NAME)
+                .actorSelection(line.host + ServiceNames.pattern(network))
                 .tell(new Frame.Hello(Frame.VERSION, line.number, self()), akka.actor.ActorRef.noSender());
     }
 

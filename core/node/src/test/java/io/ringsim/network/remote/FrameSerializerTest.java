@@ -32,8 +32,8 @@ class FrameSerializerTest {
 
     @BeforeAll
     void makeFrames() {
-        ActorRef<Frame> office = ActorRefResolver.get(host.system())
-                .resolveActorRef("akka://ring@127.0.0.1:7/system/" + MessagingService.NAME + "#4711");
+        ActorRef<Frame> office =
+                ActorRefResolver.get(host.system()).resolveActorRef("akka://ring@127.0.0.1:7/system/service#4711");
         var body = Bytes.wrap(codec.write(new Letter("dear b", 300)));
         frames = List.of(
                 new Frame.Envelope(3, 1, 1L << 40, A, B, "post", "Letter", body),

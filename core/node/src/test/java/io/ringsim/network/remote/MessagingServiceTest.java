@@ -23,6 +23,7 @@ class MessagingServiceTest {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
     private static final long THEIRS = 77;
+    private static final String SERVICE = "ringsim-messaging-ring.1";
 
     private final ArteryHost host = ArteryHost.start();
     private final ArteryHost played = ArteryHost.start();
@@ -41,11 +42,10 @@ class MessagingServiceTest {
                             arrived.getRef().tell(frame);
                             return Behaviors.same();
                         }),
-                        MessagingService.NAME,
+                        SERVICE,
                         Props.empty());
         theirs = puppet.narrow();
-        office = ActorRefResolver.get(played.system())
-                .resolveActorRef(host.address() + "/system/" + MessagingService.NAME);
+        office = ActorRefResolver.get(played.system()).resolveActorRef(host.address() + "/system/" + SERVICE);
         network.attach(A, Letter.POST, new Inbox<>() {
             @Override
             public void received(NodeId from, Letter message) {

@@ -79,6 +79,40 @@ class RestartTest {
     }
 
     @Test
+    void aClosedNetworkCanBeCreatedAgainImmediatelyAndLeavesNoActor() {
+        for (int i = 0; i < 10; i++) {
+            meet().close();
+            second.network(this::hostOf).close();
+        }
+
+        reported.awaitAssert(
+                Duration.ofSeconds(20),
+                () -> assertThat(second.system().printTree()).doesNotContain("ringsim"));
+    }
+
+    @Test
+    void closingANetworkTwiceDoesNotFreeTheNameOfItsSuccessor() {
+        network.close();
+        first.network(this::hostOf);
+
+        network.close();
+
+        assertThatThrownBy(() -> first.network(this::hostOf)).hasMessageContaining("'ring' is already open");
+    }
+
+    @Test
+    void networksWithDifferentNamesAreIndependent() {
+        var sender = HostNetwork.create(first.system(), "ring-2", this::hostOf, HostNetworkSettings.defaults());
+        HostNetwork.create(second.system(), "ring-2", this::hostOf, HostNetworkSettings.defaults())
+                .attach(B, Letter.POST, inbox(new NodeId("other")));
+        meet().close();
+
+        sender.send(A, B, Letter.POST, Letter.of("to"));
+
+        assertThat(nextOf("other")).isEqualTo("other<-a to");
+    }
+
+    @Test
     void aSystemWithoutArteryIsRejected() {
         var local = ActorSystem.create(Behaviors.empty(), "alone");
         try {
