@@ -38,16 +38,26 @@ public final class ClusterLayer implements MembershipLayer {
     }
 
     /**
-     * Creates the layer, and spawns its registry as a child named {@code ring-cluster}. An actor system may have only
-     * one layer. When the parent stops, so do the layer and its membership actors.
+     * Creates the layer, and spawns its registry as a child named after the layer: {@code ring-cluster} by default. When
+     * the parent stops, so do the layer and its membership actors, and the other hosts mark its nodes down. The layer
+     * can be created again at once; its nodes then need higher generations.
+     *
+     * <p>In a cluster, the first layer of each name also starts two system actors, which replicate the node states until
+     * the actor system terminates.
+     *
+     * @throws IllegalArgumentException if this cluster member lacks the role that the settings name
      */
     public static ClusterLayer create(ActorContext<?> parent, ClusterLayerSettings settings) {
+        if (Replication.isClustered(parent.getSystem())) {
+            DistributedDataReplication.requireRole(parent.getSystem(), settings.role());
+        }
         var index = new NodeIndex();
-        return new ClusterLayer(index, parent.spawn(HostRegistry.create(index, settings), "ring-cluster"));
+        return new ClusterLayer(
+                index, parent.spawn(HostRegistry.create(index, settings), settings.name() + "-cluster"));
     }
 
     /**
-     * Returns the recommended Akka settings: Distributed Data intervals and a split brain resolver. Put them ahead of
+     * Returns the recommended Akka settings: a failure detector timeout and a split brain resolver. Put them ahead of
      * your other fallbacks. They do not set {@code akka.actor.provider} or any address.
      */
     public static Config recommended() {

@@ -1,7 +1,9 @@
 package io.ringsim.gossip.cluster;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -29,7 +31,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     /** The time for which changes are batched into one snapshot, because each snapshot goes to every local node. */
     private static final Duration SNAPSHOT_DELAY = Duration.ofMillis(20);
 
-    sealed interface Command
+    /** A message for the registry. A layer may stop at any time, so undelivered messages are not logged. */
+    sealed interface Command extends DeadLetterSuppression
             permits Register,
                     Announce,
                     AnnounceRemoval,
@@ -39,7 +42,6 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                     Replicated,
                     InitialRead,
                     HostEvent,
-                    ReplicationFailed,
                     BootstrapTimedOut,
                     Expired,
                     Signal {}
@@ -67,7 +69,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     record Replicated(EndpointStates states) implements Command {}
 
     /**
-     * The result of the initial majority read of one key. {@code isLast} is set once all keys have been read or have
+     * The result of the initial read of one key. {@code isLast} is set once all keys have been read or have
      * timed out.
      */
     record InitialRead(EndpointStates states, boolean isLast) implements Command {}
@@ -75,18 +77,13 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     /** The membership or reachability of a host has changed. */
     record HostEvent(ClusterDomainEvent event) implements Command {}
 
-    record ReplicationFailed(String reason) implements Command {}
-
     private record BootstrapTimedOut(NodeId node) implements Command {}
 
     private record Expired(NodeId node) implements Command {}
 
     enum Signal implements Command {
         SNAPSHOT_DUE,
-        BATCH_DUE,
-        UPDATE_SUCCEEDED,
-        /** This host has become a member of the Akka cluster. */
-        JOINED
+        BATCH_DUE
     }
 
     private record Local(int generation, ActorRef<HostedMember.Message> member) {}
@@ -142,11 +139,9 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                 .onMessage(HostEvent.class, this::onHostEvent)
                 .onMessage(BootstrapTimedOut.class, this::onBootstrapTimedOut)
                 .onMessage(Expired.class, this::onExpired)
-                .onMessage(ReplicationFailed.class, this::onReplicationFailed)
                 .onMessageEquals(Signal.SNAPSHOT_DUE, this::onSnapshotDue)
                 .onMessageEquals(Signal.BATCH_DUE, this::onBatchDue)
-                .onMessageEquals(Signal.UPDATE_SUCCEEDED, () -> this)
-                .onMessageEquals(Signal.JOINED, this::onJoined)
+                .onSignal(PostStop.class, stop -> onPostStop())
                 .build();
     }
 
@@ -241,11 +236,6 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
             put(last.stopped());
             replicate(last.stopped());
         }
-    }
-
-    private Behavior<Command> onJoined() {
-        replication.readAll();
-        return this;
     }
 
     private Behavior<Command> onInitialRead(InitialRead read) {
@@ -346,10 +336,11 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         return this;
     }
 
-    private Behavior<Command> onReplicationFailed(ReplicationFailed failure) {
-        getContext()
-                .getLog()
-                .error("Distributed Data failed to replicate this host's node states: {}", failure.reason());
+    /** Publishes the waiting entries, which can include a node's last announcement. */
+    private Behavior<Command> onPostStop() {
+        for (var batch = outbox.next(); !batch.isEmpty(); batch = outbox.next()) {
+            replication.publish(batch);
+        }
         return this;
     }
 

@@ -1,5 +1,7 @@
 package io.ringsim.gossip.cluster;
 
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.ClusterActorRefProvider;
@@ -10,12 +12,6 @@ interface Replication {
     /** Returns the incarnation of the local host. */
     Incarnation localHost();
 
-    /**
-     * Reads all entries from a majority of hosts, and sends the results to the registry. Called when this host joins
-     * the cluster.
-     */
-    void readAll();
-
     /** Publishes changed entries to the other hosts. */
     void publish(List<Entry> entries);
 
@@ -23,13 +19,16 @@ interface Replication {
      * Returns Distributed Data replication if the actor system uses Akka Cluster, and a no-op implementation otherwise.
      */
     static Replication of(ActorContext<HostRegistry.Command> registry, ClusterLayerSettings settings) {
-        var system = Adapter.toClassic(registry.getSystem());
-        if (system instanceof akka.actor.ExtendedActorSystem extended
-                && extended.provider() instanceof ClusterActorRefProvider) {
+        if (isClustered(registry.getSystem())) {
             return new DistributedDataReplication(registry, settings);
         }
         registry.getSelf().tell(new HostRegistry.InitialRead(EndpointStates.NONE, true));
         return standalone(new Incarnation(registry.getSystem().address().toString(), 0));
+    }
+
+    static boolean isClustered(ActorSystem<?> system) {
+        return Adapter.toClassic(system) instanceof ExtendedActorSystem extended
+                && extended.provider() instanceof ClusterActorRefProvider;
     }
 
     private static Replication standalone(Incarnation localHost) {
@@ -38,9 +37,6 @@ interface Replication {
             public Incarnation localHost() {
                 return localHost;
             }
-
-            @Override
-            public void readAll() {}
 
             @Override
             public void publish(List<Entry> entries) {}

@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
  * @param deltaFanout the maximum number of peers per delta tick; Distributed Data sends to a fifth of the peers, and to
  *     at least 2; 10 by default
  * @param gossipInterval the interval at which a node compares digests with a random peer
- *     ({@code akka.cluster.distributed-data.gossip-interval}); 500 ms by default
+ *     ({@code ringsim.cluster-layer.distributed-data.gossip-interval}); 500 ms by default
  * @param notifyInterval the interval at which the listener is notified of changes
  *     ({@code notify-subscribers-interval}); 100 ms by default
  * @param failedBootstrapTimeout how long a joining node may be down before it is evicted

@@ -154,6 +154,8 @@ class ClusterLayerTest {
     @Test
     void aLateHostLearnsAllNodesExceptEvictedOnes() {
         var settings = new ClusterLayerSettings(
+                "ring",
+                "",
                 SETTINGS.keys(),
                 SETTINGS.updateInterval(),
                 SETTINGS.updateEntries(),

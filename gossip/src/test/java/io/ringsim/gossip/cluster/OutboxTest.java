@@ -46,6 +46,8 @@ class OutboxTest {
     private static ClusterLayerSettings settings(int entries, long bytes) {
         var defaults = ClusterLayerSettings.defaults();
         return new ClusterLayerSettings(
+                "ring",
+                "",
                 defaults.keys(),
                 Duration.ofMillis(200),
                 entries,

@@ -1,0 +1,301 @@
+package io.ringsim.gossip.cluster;
+
+import akka.actor.AbstractActorWithTimers;
+import akka.actor.ActorIdentity;
+import akka.actor.ActorRef;
+import akka.actor.Identify;
+import akka.actor.NoSerializationVerificationNeeded;
+import akka.actor.Props;
+import akka.actor.Status;
+import akka.actor.Terminated;
+import akka.cluster.Cluster;
+import akka.cluster.ClusterEvent;
+import akka.cluster.ClusterEvent.MemberEvent;
+import akka.cluster.ClusterEvent.ReachabilityEvent;
+import akka.cluster.Member;
+import akka.cluster.ddata.Key;
+import akka.cluster.ddata.Replicator;
+import akka.cluster.ddata.ReplicatorSettings;
+import akka.event.Logging;
+import io.ringsim.gossip.cluster.Entry.Present;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The parent of a layer's Distributed Data replicator, which reads and writes for the {@link HostRegistry}. It outlives
+ * the registry, and then marks the registry's nodes as stopped.
+ *
+ * <p>The replicator learns only of the members that run one too. To find them, the guardian sends {@link Identify} to
+ * its own path on the other members, which any actor system answers without a dead letter. It then sends its system's
+ * UID to each guardian found. That guardian introduces the member to its replicator, and replies with its own UID in a
+ * {@link Status.Success}. This is a classic actor because these messages, and the replicator's, need a sender.
+ */
+final class ReplicatorGuardian extends AbstractActorWithTimers {
+    /** The timeout of the first probes, and that of the initial read. The host then continues with the entries it has. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** A guardian that starts later introduces itself, so the repeated probes only make up for lost messages. */
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
+
+    /** Subscribes the sender, a registry, to all entries, and starts its initial read once this host has joined. */
+    record Attach(ClusterLayerSettings settings) implements NoSerializationVerificationNeeded {}
+
+    /** Replicates entries of the sender, an attached registry. */
+    record Publish(List<Entry> entries) implements NoSerializationVerificationNeeded {}
+
+    private enum Signal implements NoSerializationVerificationNeeded {
+        PROBE_DUE,
+        PROBES_TIMED_OUT
+    }
+
+    /** A key whose name includes the number of keys, so that hosts with different settings share no entries. */
+    private static final class StatesKey extends Key<EndpointStates> {
+        private static final long serialVersionUID = 1;
+
+        StatesKey(int index, int of) {
+            super("ringsim-endpoints-" + index + "-of-" + of);
+        }
+    }
+
+    private static final class Registry {
+        private final List<StatesKey> keys;
+        private final SortedMap<NodeId, Present> running = new TreeMap<>();
+        private int unreadKeys;
+
+        Registry(int keyCount) {
+            keys = IntStream.range(0, keyCount)
+                    .mapToObj(index -> new StatesKey(index, keyCount))
+                    .toList();
+            unreadKeys = keyCount;
+        }
+
+        /** Returns the index of a node's key. The hash is the same on every host and JVM. */
+        int keyOf(NodeId node) {
+            int hash = node.value().hashCode() * 0x9E3779B9;
+            return Math.floorMod(hash ^ (hash >>> 16), keys.size());
+        }
+    }
+
+    private final Cluster cluster = Cluster.get(getContext().getSystem());
+    private final long uid = cluster.selfUniqueAddress().longUid();
+    private final ReplicatorPeers peers;
+    private final ActorRef replicator;
+
+    /** The attached registries. A new one can attach before its predecessor has terminated. */
+    private final Map<ActorRef, Registry> registries = new LinkedHashMap<>();
+
+    private final Map<ActorRef, Registry> awaitingRead = new LinkedHashMap<>();
+    private boolean hasJoined;
+
+    static Props props(String role) {
+        return Props.create(ReplicatorGuardian.class, () -> new ReplicatorGuardian(role));
+    }
+
+    private ReplicatorGuardian(String role) {
+        var config = getContext().getSystem().settings().config();
+        var settings = ReplicatorSettings.apply(config.getConfig("ringsim.cluster-layer.distributed-data")
+                .withFallback(config.getConfig("akka.cluster.distributed-data")));
+        peers = new ReplicatorPeers(role);
+        replicator = getContext()
+                .actorOf(
+                        Replicator.props(settings).withMailbox("ringsim.cluster-layer.replicator-mailbox"),
+                        "replicator");
+        cluster.subscribe(getSelf(), MemberEvent.class, ReachabilityEvent.class);
+        getTimers().startTimerWithFixedDelay(Signal.PROBE_DUE, Signal.PROBE_DUE, PROBE_INTERVAL);
+    }
+
+    @Override
+    public Receive createReceive() {
+        return receiveBuilder()
+                .match(Attach.class, attach -> onAttach(attach.settings()))
+                .match(Publish.class, publish -> onPublish(publish.entries()))
+                .match(Terminated.class, terminated -> onRegistryStopped(terminated.actor()))
+                .match(ClusterEvent.CurrentClusterState.class, this::onClusterState)
+                .match(MemberEvent.class, this::onMemberEvent)
+                .match(ReachabilityEvent.class, this::onReachabilityEvent)
+                .match(ActorIdentity.class, this::onProbeReply)
+                .match(Long.class, this::onIntroduction)
+                .match(Status.Success.class, reply -> onAccepted((Long) reply.status()))
+                .match(Replicator.Changed.class, this::onChanged)
+                .match(Replicator.GetResponse.class, this::onReadReply)
+                .match(Replicator.UpdateResponse.class, this::onUpdateReply)
+                .matchEquals(Signal.PROBE_DUE, due -> peers.candidates().forEach(this::probe))
+                .matchEquals(Signal.PROBES_TIMED_OUT, timeout -> startReads())
+                .build();
+    }
+
+    private void onAttach(ClusterLayerSettings settings) {
+        var registry = new Registry(settings.keys());
+        registries.put(getContext().watch(getSender()), registry);
+        awaitingRead.put(getSender(), registry);
+        peers.setRole(settings.role());
+        registry.keys.forEach(key -> replicator.tell(new Replicator.Subscribe<>(key, getSelf()), getSelf()));
+        readWhenReady();
+    }
+
+    private void onPublish(List<Entry> entries) {
+        var registry = Objects.requireNonNull(registries.get(getSender()));
+        for (var entry : entries) {
+            if (entry instanceof Present present && present.isRunning()) {
+                registry.running.put(entry.node(), present);
+            } else {
+                registry.running.remove(entry.node());
+            }
+        }
+        write(registry, entries);
+    }
+
+    private void onRegistryStopped(ActorRef stopped) {
+        var registry = Objects.requireNonNull(registries.remove(stopped));
+        awaitingRead.remove(stopped);
+        write(registry, registry.running.values().stream().map(Present::stopped).toList());
+    }
+
+    private void write(Registry registry, Collection<? extends Entry> entries) {
+        SortedMap<Integer, List<Entry>> byKey = new TreeMap<>();
+        for (var entry : entries) {
+            byKey.computeIfAbsent(registry.keyOf(entry.node()), index -> new ArrayList<>())
+                    .add(entry);
+        }
+        byKey.forEach((index, some) -> replicator.tell(
+                new Replicator.Update<>(
+                        registry.keys.get(index),
+                        EndpointStates.NONE,
+                        Replicator.writeLocal(),
+                        states -> states.with(some)),
+                getSelf()));
+    }
+
+    private void onUpdateReply(Replicator.UpdateResponse<?> reply) {
+        if (!(reply instanceof Replicator.UpdateSuccess)) {
+            Logging.getLogger(getContext().getSystem(), this)
+                    .error("Distributed Data failed to replicate this host's node states: {}", reply);
+        }
+    }
+
+    private void onChanged(Replicator.Changed<?> changed) {
+        var replicated = new HostRegistry.Replicated((EndpointStates) changed.dataValue());
+        registries.keySet().forEach(registry -> registry.tell(replicated, getSelf()));
+    }
+
+    private void onClusterState(ClusterEvent.CurrentClusterState state) {
+        for (var member : state.getMembers()) {
+            peers.setReachable(member, !state.getUnreachable().contains(member));
+            update(member);
+        }
+        readWhenReady();
+    }
+
+    private void onMemberEvent(MemberEvent event) {
+        // The replicator would stop at the removal of its own member, while a registry may still write.
+        if (event instanceof ClusterEvent.MemberRemoved && ReplicatorPeers.uid(event.member()) != uid) {
+            replicator.tell(event, getSelf());
+        }
+        update(event.member());
+        readWhenReady();
+    }
+
+    private void onReachabilityEvent(ReachabilityEvent event) {
+        peers.setReachable(event.member(), event instanceof ClusterEvent.ReachableMember);
+        probeIfCandidate(event.member());
+        readWhenReady();
+    }
+
+    private void update(Member member) {
+        if (ReplicatorPeers.uid(member) == uid) {
+            hasJoined |= ReplicatorPeers.hasJoined(member);
+        } else {
+            peers.update(member);
+            probeIfCandidate(member);
+        }
+    }
+
+    private void probeIfCandidate(Member member) {
+        if (peers.candidates().contains(member)) {
+            probe(member);
+        }
+    }
+
+    private void probe(Member member) {
+        getContext()
+                .actorSelection(getSelf().path().toStringWithAddress(member.address()))
+                .tell(new Identify(ReplicatorPeers.uid(member)), getSelf());
+    }
+
+    private void onProbeReply(ActorIdentity reply) {
+        reply.getActorRef()
+                .ifPresentOrElse(
+                        guardian -> guardian.tell(uid, getSelf()),
+                        () -> peers.markAbsent((Long) reply.correlationId()));
+        readWhenReady();
+    }
+
+    /** Accepts a known member. An unknown one is probed when this host learns of it. */
+    private void onIntroduction(long peer) {
+        peers.member(peer).ifPresent(member -> {
+            addToReplicator(member);
+            getSender().tell(new Status.Success(uid), getSelf());
+            probeIfCandidate(member);
+        });
+    }
+
+    /** Counts a member as a peer. Until it has accepted this host, its replicator would ignore a read. */
+    private void onAccepted(long peer) {
+        peers.member(peer).ifPresent(member -> {
+            addToReplicator(member);
+            peers.markPeer(peer);
+            readWhenReady();
+        });
+    }
+
+    /** Reports every member as Up: the replicator reads from no other, but a WeaklyUp member runs nodes too. */
+    private void addToReplicator(Member member) {
+        replicator.tell(new ClusterEvent.MemberUp(member.copyUp(0)), getSelf());
+    }
+
+    private void readWhenReady() {
+        if (!hasJoined || awaitingRead.isEmpty()) {
+            return;
+        }
+        if (peers.haveAllAnswered()) {
+            startReads();
+        } else if (!getTimers().isTimerActive(Signal.PROBES_TIMED_OUT)) {
+            getTimers().startSingleTimer(Signal.PROBES_TIMED_OUT, Signal.PROBES_TIMED_OUT, TIMEOUT);
+        }
+    }
+
+    private void startReads() {
+        getTimers().cancel(Signal.PROBES_TIMED_OUT);
+        int remote = peers.peersToRead();
+        var consistency = remote == 0 ? Replicator.readLocal() : new Replicator.ReadFrom(remote + 1, TIMEOUT);
+        awaitingRead.forEach((actor, registry) -> registry.keys.forEach(key -> read(key, consistency, actor)));
+        awaitingRead.clear();
+    }
+
+    private void read(Key<?> key, Replicator.ReadConsistency consistency, ActorRef registry) {
+        replicator.tell(new Replicator.Get<>(key, consistency, Optional.<Object>of(registry)), getSelf());
+    }
+
+    private void onReadReply(Replicator.GetResponse<?> reply) {
+        var actor = (ActorRef) reply.getRequest().orElseThrow();
+        var registry = registries.get(actor);
+        if (reply instanceof Replicator.GetFailure) {
+            read(reply.key(), Replicator.readLocal(), actor);
+        } else if (registry != null) {
+            var states = reply instanceof Replicator.GetSuccess<?> found
+                    ? (EndpointStates) found.dataValue()
+                    : EndpointStates.NONE;
+            actor.tell(new HostRegistry.InitialRead(states, --registry.unreadKeys == 0), getSelf());
+        }
+    }
+}
