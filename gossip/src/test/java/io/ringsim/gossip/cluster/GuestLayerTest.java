@@ -41,6 +41,7 @@ class GuestLayerTest {
 
     private final Simulation simulation = Simulation.seeded(1);
     private final List<DeadLetter> deadLetters = new ArrayList<>();
+    private final List<ActorSystem<Do>> started = new ArrayList<>();
     private int generation;
 
     /** A layer with one node, under a parent with a generated name. */
@@ -88,7 +89,8 @@ class GuestLayerTest {
 
     @AfterEach
     void close() {
-        simulation.abort();
+        started.stream().filter(simulation::isRunning).forEach(simulation::crash);
+        simulation.close();
         assertThat(simulation.failures()).isEmpty();
     }
 
@@ -185,6 +187,7 @@ class GuestLayerTest {
 
     private List<ActorSystem<Do>> members(String... roles) {
         var hosts = Stream.of(roles).map(this::member).toList();
+        started.addAll(hosts);
         simulation.runFor(ofSeconds(12));
         return hosts;
     }
