@@ -32,6 +32,12 @@
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-gossip</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
       <artifactId>ringsim-agent</artifactId>
       <version>0.1.0-SNAPSHOT</version>
       <scope>test</scope>

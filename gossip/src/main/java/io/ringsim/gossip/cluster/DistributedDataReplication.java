@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.ClusterEvent;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
+import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,5 +75,10 @@ final class DistributedDataReplication implements Replication {
     @Override
     public void publish(List<Entry> entries) {
         guardian.tell(new ReplicatorGuardian.Publish(entries), sender);
+    }
+
+    @Override
+    public void exchange(NodeId node, List<Entry> changes) {
+        guardian.tell(new ReplicatorGuardian.Exchange(node, changes), sender);
     }
 }

@@ -17,10 +17,12 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * The actor that holds one host's view of all nodes. It publishes the announcements of local nodes to the other hosts,
@@ -38,6 +40,9 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                     AnnounceRemoval,
                     Evict,
                     WithdrawJoin,
+                    Observe,
+                    Exchange,
+                    Exchanged,
                     Stopped,
                     Replicated,
                     InitialRead,
@@ -61,6 +66,19 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     /** Evicts the joining state that a local node announced before its restart. */
     record WithdrawJoin(NodeId node) implements Command {}
+
+    /** Subscribes to the state of all nodes, and to the completion of each {@link Exchange}. */
+    record Observe(ActorRef<NodeClaims.Event> observer) implements Command {}
+
+    /**
+     * Changes the entry of a node that has no membership actor, and exchanges it with the reachable hosts.
+     *
+     * @param change computes the new entry, if any, from the known entry and the local host
+     */
+    record Exchange(NodeId node, BiFunction<Optional<Entry>, Incarnation, Optional<Entry>> change) implements Command {}
+
+    /** The value that an exchange has read. */
+    record Exchanged(EndpointStates states) implements Command {}
 
     /** The membership actor of a local node has stopped. */
     private record Stopped(NodeId node, ActorRef<HostedMember.Message> member) implements Command {}
@@ -98,6 +116,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private final Outbox outbox;
     private final SortedMap<NodeId, Entry> entries = new TreeMap<>();
     private final SortedMap<NodeId, Local> locals = new TreeMap<>();
+    private final List<ActorRef<NodeClaims.Event>> observers = new ArrayList<>();
 
     /** The members that local nodes saved in their last run, until the initial read shows which ones are unknown. */
     private final SortedMap<NodeId, Endpoint> savedPeers = new TreeMap<>();
@@ -133,6 +152,9 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                 .onMessage(AnnounceRemoval.class, this::onAnnounceRemoval)
                 .onMessage(Evict.class, this::onEvict)
                 .onMessage(WithdrawJoin.class, withdraw -> onWithdrawJoin(withdraw.node()))
+                .onMessage(Observe.class, this::onObserve)
+                .onMessage(Exchange.class, this::onExchange)
+                .onMessage(Exchanged.class, this::onExchanged)
                 .onMessage(Stopped.class, this::onStopped)
                 .onMessage(Replicated.class, replicated -> onReplicated(replicated.states()))
                 .onMessage(InitialRead.class, this::onInitialRead)
@@ -207,6 +229,36 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
             });
         }
         return this;
+    }
+
+    private Behavior<Command> onObserve(Observe observe) {
+        observers.add(observe.observer());
+        return onSnapshotDue();
+    }
+
+    private Behavior<Command> onExchange(Exchange exchange) {
+        var known = Optional.ofNullable(entries.get(exchange.node()));
+        replication.exchange(
+                exchange.node(),
+                exchange.change().apply(known, replication.localHost()).stream().toList());
+        return this;
+    }
+
+    private Behavior<Command> onExchanged(Exchanged exchanged) {
+        onReplicated(exchanged.states());
+        onSnapshotDue();
+        observers.forEach(observer -> observer.tell(new NodeClaims.Completed()));
+        return this;
+    }
+
+    private NodeClaims.View view() {
+        var nodes = new TreeMap<NodeId, NodeClaims.Claim>();
+        for (var entry : entries.values()) {
+            if (entry instanceof Present present) {
+                nodes.put(entry.node(), NodeClaims.Claim.of(present, replication.localHost(), hosts));
+            }
+        }
+        return new NodeClaims.View(nodes);
     }
 
     private long expiry(Endpoint endpoint) {
@@ -392,6 +444,9 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private Behavior<Command> onSnapshotDue() {
         var snapshot = builder.next(entries.values(), hosts);
         locals.values().forEach(local -> local.member().tell(snapshot));
+        if (discoveryComplete) {
+            observers.forEach(observer -> observer.tell(view()));
+        }
         builder.newlyDownJoiners()
                 .forEach(node ->
                         timers.startSingleTimer(new BootstrapTimedOut(node), settings.failedBootstrapTimeout()));

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -41,7 +42,7 @@ import java.util.stream.IntStream;
  * {@link Status.Success}. This is a classic actor because these messages, and the replicator's, need a sender.
  */
 final class ReplicatorGuardian extends AbstractActorWithTimers {
-    /** The timeout of the first probes, and that of the initial read. The host then continues with the entries it has. */
+    /** The timeout of the first probes, and of each read or write. The host then continues with the entries it has. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** A guardian that starts later introduces itself, so the repeated probes only make up for lost messages. */
@@ -52,6 +53,12 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
 
     /** Replicates entries of the sender, an attached registry. */
     record Publish(List<Entry> entries) implements NoSerializationVerificationNeeded {}
+
+    /** Runs {@link Replication#exchange} for the sender, an attached registry. */
+    record Exchange(NodeId node, List<Entry> changes) implements NoSerializationVerificationNeeded {}
+
+    /** The request context of a read: the registry, and the message that it receives for the value. */
+    private record Reader(ActorRef registry, Function<EndpointStates, HostRegistry.Command> reply) {}
 
     private enum Signal implements NoSerializationVerificationNeeded {
         PROBE_DUE,
@@ -77,6 +84,16 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                     .mapToObj(index -> new StatesKey(index, keyCount))
                     .toList();
             unreadKeys = keyCount;
+        }
+
+        void track(List<Entry> entries) {
+            for (var entry : entries) {
+                if (entry instanceof Present present && present.isRunning()) {
+                    running.put(entry.node(), present);
+                } else {
+                    running.remove(entry.node());
+                }
+            }
         }
 
         /** Returns the index of a node's key. The hash is the same on every host and JVM. */
@@ -119,6 +136,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         return receiveBuilder()
                 .match(Attach.class, attach -> onAttach(attach.settings()))
                 .match(Publish.class, publish -> onPublish(publish.entries()))
+                .match(Exchange.class, this::onExchange)
                 .match(Terminated.class, terminated -> onRegistryStopped(terminated.actor()))
                 .match(ClusterEvent.CurrentClusterState.class, this::onClusterState)
                 .match(MemberEvent.class, this::onMemberEvent)
@@ -145,14 +163,29 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
 
     private void onPublish(List<Entry> entries) {
         var registry = Objects.requireNonNull(registries.get(getSender()));
-        for (var entry : entries) {
-            if (entry instanceof Present present && present.isRunning()) {
-                registry.running.put(entry.node(), present);
-            } else {
-                registry.running.remove(entry.node());
-            }
-        }
+        registry.track(entries);
         write(registry, entries);
+    }
+
+    private void onExchange(Exchange exchange) {
+        var registry = Objects.requireNonNull(registries.get(getSender()));
+        var key = registry.keys.get(registry.keyOf(exchange.node()));
+        var reader = new Reader(getSender(), HostRegistry.Exchanged::new);
+        if (exchange.changes().isEmpty()) {
+            read(key, readConsistency(), reader);
+            return;
+        }
+        registry.track(exchange.changes());
+        int remote = peers.reachablePeers();
+        var consistency = remote == 0 ? Replicator.writeLocal() : new Replicator.WriteTo(remote + 1, TIMEOUT);
+        replicator.tell(
+                new Replicator.Update<>(
+                        key,
+                        EndpointStates.NONE,
+                        consistency,
+                        Optional.<Object>of(reader),
+                        states -> states.with(exchange.changes())),
+                getSelf());
     }
 
     private void onRegistryStopped(ActorRef stopped) {
@@ -177,15 +210,25 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     }
 
     private void onUpdateReply(Replicator.UpdateResponse<?> reply) {
-        if (!(reply instanceof Replicator.UpdateSuccess)) {
+        boolean isSuccess = reply instanceof Replicator.UpdateSuccess;
+        reply.getRequest()
+                .ifPresent(reader ->
+                        read(reply.key(), isSuccess ? readConsistency() : Replicator.readLocal(), (Reader) reader));
+        if (!isSuccess && !(reply instanceof Replicator.UpdateTimeout)) {
             Logging.getLogger(getContext().getSystem(), this)
                     .error("Distributed Data failed to replicate this host's node states: {}", reply);
         }
     }
 
     private void onChanged(Replicator.Changed<?> changed) {
-        var replicated = new HostRegistry.Replicated((EndpointStates) changed.dataValue());
-        registries.keySet().forEach(registry -> registry.tell(replicated, getSelf()));
+        var states = (EndpointStates) changed.dataValue();
+        registries.forEach((actor, registry) -> {
+            // Marking a superseded entry as stopped could make it win over the running node of another host.
+            for (var entry : states.entries().values()) {
+                registry.running.computeIfPresent(entry.node(), (node, own) -> entry.isNewerThan(own) ? null : own);
+            }
+            actor.tell(new HostRegistry.Replicated(states), getSelf());
+        });
     }
 
     private void onClusterState(ClusterEvent.CurrentClusterState state) {
@@ -276,26 +319,32 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
 
     private void startReads() {
         getTimers().cancel(Signal.PROBES_TIMED_OUT);
-        int remote = peers.peersToRead();
-        var consistency = remote == 0 ? Replicator.readLocal() : new Replicator.ReadFrom(remote + 1, TIMEOUT);
-        awaitingRead.forEach((actor, registry) -> registry.keys.forEach(key -> read(key, consistency, actor)));
+        var consistency = readConsistency();
+        awaitingRead.forEach((actor, registry) -> {
+            var reader = new Reader(actor, states -> new HostRegistry.InitialRead(states, --registry.unreadKeys == 0));
+            registry.keys.forEach(key -> read(key, consistency, reader));
+        });
         awaitingRead.clear();
     }
 
-    private void read(Key<?> key, Replicator.ReadConsistency consistency, ActorRef registry) {
-        replicator.tell(new Replicator.Get<>(key, consistency, Optional.<Object>of(registry)), getSelf());
+    private Replicator.ReadConsistency readConsistency() {
+        int remote = peers.peersToRead();
+        return remote == 0 ? Replicator.readLocal() : new Replicator.ReadFrom(remote + 1, TIMEOUT);
+    }
+
+    private void read(Key<?> key, Replicator.ReadConsistency consistency, Reader reader) {
+        replicator.tell(new Replicator.Get<>(key, consistency, Optional.<Object>of(reader)), getSelf());
     }
 
     private void onReadReply(Replicator.GetResponse<?> reply) {
-        var actor = (ActorRef) reply.getRequest().orElseThrow();
-        var registry = registries.get(actor);
+        var reader = (Reader) reply.getRequest().orElseThrow();
         if (reply instanceof Replicator.GetFailure) {
-            read(reply.key(), Replicator.readLocal(), actor);
-        } else if (registry != null) {
+            read(reply.key(), Replicator.readLocal(), reader);
+        } else {
             var states = reply instanceof Replicator.GetSuccess<?> found
                     ? (EndpointStates) found.dataValue()
                     : EndpointStates.NONE;
-            actor.tell(new HostRegistry.InitialRead(states, --registry.unreadKeys == 0), getSelf());
+            reader.registry().tell(reader.reply().apply(states), getSelf());
         }
     }
 }

@@ -83,11 +83,13 @@ final class ReplicatorPeers {
                 .allMatch(member -> absent.contains(uid(member)));
     }
 
-    /** Returns the number of peers that the initial read waits for. */
+    int reachablePeers() {
+        return (int) reachable().filter(member -> peers.contains(uid(member))).count();
+    }
+
+    /** Returns the number of peers that a read waits for. */
     int peersToRead() {
-        long available =
-                reachable().filter(member -> peers.contains(uid(member))).count();
-        return (int) Math.min(available, Math.max(MIN_READ_PEERS, (peers.size() + 1) / 2));
+        return Math.min(reachablePeers(), Math.max(MIN_READ_PEERS, (peers.size() + 1) / 2));
     }
 
     private Stream<Member> reachable() {
