@@ -772,11 +772,15 @@
                 <exclude>io/ringsim/data/Unfiltered.java</exclude>
                 <exclude>io/ringsim/data/UnfilteredRows.java</exclude>
                 <exclude>io/ringsim/host/DataFormat.java</exclude>
+                <exclude>io/ringsim/host/HostDirectory.java</exclude>
                 <exclude>io/ringsim/host/HostDisks.java</exclude>
+                <exclude>io/ringsim/host/HostKeys.java</exclude>
                 <exclude>io/ringsim/host/HostMetrics.java</exclude>
                 <exclude>io/ringsim/host/HostParts.java</exclude>
                 <exclude>io/ringsim/host/LiveRing.java</exclude>
                 <exclude>io/ringsim/host/Readiness.java</exclude>
+                <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
+                <exclude>io/ringsim/host/UsersFile.java</exclude>
                 <exclude>io/ringsim/node/MembershipObserver.java</exclude>
                 <exclude>io/ringsim/node/NodeSettings.java</exclude>
                 <exclude>io/ringsim/node/Subsystems.java</exclude>
@@ -787,6 +791,7 @@
                 <exclude>io/ringsim/runtime/BusyTime.java</exclude>
                 <exclude>io/ringsim/runtime/DurationText.java</exclude>
                 <exclude>io/ringsim/runtime/Stages.java</exclude>
+                <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
                 <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
                 <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
                 <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>

@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-actor-typed_2.13</artifactId>
+      <artifactId>akka-cluster-sharding-typed_2.13</artifactId>
       <version>2.6.21</version>
     </dependency>
     <dependency>
@@ -34,6 +34,13 @@
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-host</artifactId>
       <version>0.1.0-SNAPSHOT</version>
+    </dependency>
+    <dependency>
+      <!-- For the simulation of a cluster. -->
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-agent</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -54,6 +61,15 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
+      </plugin>
+      <plugin>
+        <!-- mvn compile exec:java -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.5.0</version>
+        <configuration>
+          <mainClass>com.example.Main</mainClass>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

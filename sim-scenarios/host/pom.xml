@@ -54,5 +54,38 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Builds the agent before the tests that run under it. -->
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-agent</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>agent</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>with-agent</id>
+            <phase>${ringsim.test.phase}</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>agent</groups>
+              <argLine>${ringsim.test.jvm} -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

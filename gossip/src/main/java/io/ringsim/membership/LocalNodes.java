@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import io.ringsim.gossip.SnapshotFeed;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
 import io.ringsim.gossip.cluster.NodeClaims;
 import io.ringsim.gossip.cluster.NodeClaims.Claim;
@@ -48,7 +49,7 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
 
     private record WarningDue() implements Command {}
 
-    private final SnapshotFeed feed;
+    private final SnapshotFeed<RingSnapshot> feed;
     private final Replies replies;
     private final CompletableFuture<Done> stopped;
     private final NodeClaims claims;
@@ -61,7 +62,7 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
     private boolean isReady;
     private boolean isStopping;
 
-    static Behavior<Command> create(SnapshotFeed feed, Replies replies, CompletableFuture<Done> stopped) {
+    static Behavior<Command> create(SnapshotFeed<RingSnapshot> feed, Replies replies, CompletableFuture<Done> stopped) {
         return Behaviors.withTimers(timers -> {
             timers.startSingleTimer(new WarningDue(), WARN_AFTER);
             return Behaviors.setup(context -> new LocalNodes(context, feed, replies, stopped));
@@ -69,7 +70,10 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
     }
 
     private LocalNodes(
-            ActorContext<Command> context, SnapshotFeed feed, Replies replies, CompletableFuture<Done> stopped) {
+            ActorContext<Command> context,
+            SnapshotFeed<RingSnapshot> feed,
+            Replies replies,
+            CompletableFuture<Done> stopped) {
         super(context);
         context.setLoggerName("io.ringsim.membership.RingMembership");
         this.feed = feed;

@@ -11,6 +11,7 @@ import akka.actor.typed.Props;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.ringsim.gossip.SnapshotFeed;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingEvent;
@@ -46,7 +47,7 @@ public final class RingMembership implements Extension {
         }
     };
 
-    private final SnapshotFeed feed = new SnapshotFeed();
+    private final SnapshotFeed<RingSnapshot> feed = new SnapshotFeed<>(RingSnapshot.EMPTY, RingSnapshot::eventsSince);
     private final Location defaultLocation;
     private final Replies replies;
     private final ActorRef<LocalNodes.Command> nodes;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The progress of a stream plan, computed from its events. Immutable. Each peer's totals are known before the transfer
@@ -98,6 +99,20 @@ public final class StreamState {
                     new Peer(peer.received(), peer.sent(), peer.prepared(), peer.completed() + 1));
         }
         return this;
+    }
+
+    /** Returns the bytes that the prepared sessions send and receive. */
+    public long totalBytes() {
+        return sides().mapToLong(Side::bytes).sum();
+    }
+
+    /** Returns the bytes that were sent and received so far. */
+    public long transferredBytes() {
+        return sides().mapToLong(Side::movedBytes).sum();
+    }
+
+    private Stream<Side> sides() {
+        return peers.values().stream().flatMap(peer -> Stream.of(peer.received(), peer.sent()));
     }
 
     private Peer peer(NodeId node) {

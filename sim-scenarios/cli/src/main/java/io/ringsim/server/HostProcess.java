@@ -11,13 +11,13 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
+import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.GuardedClusterProvider;
 import io.ringsim.host.config.HostConfig;
-import io.ringsim.host.config.HostDirectory;
 import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -96,7 +96,7 @@ public final class HostProcess implements AutoCloseable {
             var system = startSystem(host, GuardedClusterProvider.in(config.akka()));
             try {
                 var admin = AdminServer.start(system, config, token, requests);
-                RingHost.drainOnShutdown(system);
+                HostParts.drainOnShutdown(system);
                 return new HostProcess(directory, system, admin, stopped);
             } catch (IOException failed) {
                 system.terminate();

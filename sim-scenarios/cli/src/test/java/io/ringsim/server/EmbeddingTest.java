@@ -24,10 +24,10 @@ import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
-import io.ringsim.host.HostEvents;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostSettings.RingSettings;
 import io.ringsim.host.HostedNode;
+import io.ringsim.host.Ring;
 import io.ringsim.host.RingHost;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Mode;
@@ -37,6 +37,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.RingEvent;
 import io.ringsim.schema.Definitions;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Maintenance;
@@ -73,8 +74,9 @@ class EmbeddingTest {
         try {
             var first = new CompletableFuture<ActorRef<RingHost.Command>>();
             var parent = kit.spawn(shop(settings(directory), first), "first");
-            var modes = HostEvents.watch(first.join())
-                    .filter(event -> event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL)
+            var modes = Ring.get(kit.system())
+                    .events()
+                    .collectType(RingEvent.NodeJoined.class)
                     .take(3)
                     .runWith(Sink.seq(), kit.system());
             awaitSettled(kit.system(), first.join());

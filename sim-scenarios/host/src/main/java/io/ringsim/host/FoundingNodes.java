@@ -45,13 +45,13 @@ final class FoundingNodes {
     }
 
     /** Describes the host to the other hosts. Reads the nodes' disks. */
-    FormationSettings formation() throws IOException {
+    FormationSettings formation(boolean isGuest) throws IOException {
         var ring = settings.ring();
         var joining = settings.joining();
         var tables = ring.schema().stream().map(table -> table.id().toString()).sorted();
         var keyspaces = ring.keyspaces().stream().map(Object::toString).sorted();
         boolean hasMembers = false;
-        for (var node : settings.nodes().keySet()) {
+        for (var node : starts.nodes()) {
             hasMembers |= records(node).read().isMember();
         }
         return new FormationSettings(
@@ -59,14 +59,16 @@ final class FoundingNodes {
                 Integer.toHexString((keyspaces.toList() + " " + tables.toList()).hashCode()),
                 hasMembers,
                 joining.replaced().isEmpty() ? ownNodes() : List.of(),
-                joining.seed(),
-                joining.initialHosts());
+                joining.seed() || isGuest,
+                joining.initialHosts(),
+                isGuest,
+                settings.role());
     }
 
     private List<FoundingNode> ownNodes() {
         return settings.nodes().keySet().stream()
                 .map(node -> new FoundingNode(
-                        starts.hostName(),
+                        settings.name(),
                         node.value(),
                         starts.locationOf(node).datacenter(),
                         starts.locationOf(node).rack(),

@@ -5,7 +5,9 @@ import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.MemoryDisk;
 import io.ringsim.storage.disk.RealDisk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 import org.apiguardian.api.API;
@@ -28,6 +30,9 @@ public interface HostDisks {
     /** Opens the disk for the host's own files, such as the ring identity. */
     Disk ofHost() throws IOException;
 
+    /** Returns the nodes that have a disk, in order. */
+    List<NodeId> nodes() throws IOException;
+
     /**
      * Cuts the power of a node's disk: unsynced writes are lost, and the node's open files fail. A real disk cannot simulate this
      * and keeps all writes.
@@ -48,6 +53,18 @@ public interface HostDisks {
             }
 
             @Override
+            public List<NodeId> nodes() throws IOException {
+                try (var entries = Files.list(directory)) {
+                    return entries.filter(each -> Files.isDirectory(each) && Files.isReadable(each))
+                            .map(each -> String.valueOf(each.getFileName()))
+                            .filter(HostKeys::isName)
+                            .sorted()
+                            .map(NodeId::new)
+                            .toList();
+                }
+            }
+
+            @Override
             public void crash(NodeId node) {}
         };
     }
@@ -65,6 +82,11 @@ public interface HostDisks {
             @Override
             public Disk ofHost() {
                 return own;
+            }
+
+            @Override
+            public List<NodeId> nodes() {
+                return List.copyOf(disks.keySet());
             }
 
             @Override

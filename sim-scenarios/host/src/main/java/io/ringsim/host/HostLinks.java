@@ -27,6 +27,15 @@ record HostLinks(Network network, Optional<DataChannels> channels) implements Au
         return new HostLinks(HostNetwork.create(system, hosts, HostNetworkSettings.defaults()), channels);
     }
 
+    /** Rejects an actor system whose members could not reach each other's hosts, and would each form their own ring. */
+    static void requireLocalOrCluster(ActorSystem<?> system) {
+        if (system.address().hasGlobalScope()
+                && !(hasArtery(system) && system.classicSystem().settings().HasCluster())) {
+            throw new IllegalStateException(
+                    "a ring needs akka.actor.provider = local, or cluster with akka.remote.artery.enabled = on");
+        }
+    }
+
     /** Tests the address, because a local provider can also be configured by its class name. */
     static boolean hasArtery(ActorSystem<?> system) {
         return system.address().hasGlobalScope() && system.settings().config().getBoolean("akka.remote.artery.enabled");

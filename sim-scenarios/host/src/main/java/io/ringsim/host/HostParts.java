@@ -1,18 +1,25 @@
 package io.ringsim.host;
 
+import akka.Done;
+import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AskPattern;
 import io.ringsim.client.RequestListener;
 import io.ringsim.cql.server.Interceptor;
 import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
 /**
  * The parts of a {@link RingHost} that the process, the simulator and the test ring supply. Internal: applications call
- * {@link RingHost#create(HostSettings)}. All parts must be thread-safe.
+ * {@link Ring#init}. All parts must be thread-safe.
  *
  * @param watch receives the outcome and latency of each client request
  * @param network decorates the host's network; called once, before any node starts
@@ -26,13 +33,32 @@ public record HostParts(
         UnaryOperator<Network> network,
         BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
         Interceptor interceptor) {
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(90);
+
     /** Returns parts without decorators. */
     public static HostParts of(HostDisks disks, RequestListener watch) {
         return new HostParts(disks, watch, network -> network, (node, member) -> member, Interceptor.NONE);
     }
 
-    /** Returns the behavior of a host that uses these parts. */
+    /** Returns the behavior of a host that uses these parts, and that owns its actor system. */
     public Behavior<RingHost.Command> host(HostSettings settings) {
-        return RingHost.create(settings, this);
+        return HostActor.create(settings, this, Optional.empty());
+    }
+
+    /** Registers a coordinated shutdown task that drains the host, which is the system's guardian, for at most 90 seconds. */
+    public static void drainOnShutdown(ActorSystem<RingHost.Command> system) {
+        CoordinatedShutdown.get(system)
+                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "drain-nodes", () -> drain(system));
+    }
+
+    private static CompletionStage<Done> drain(ActorSystem<RingHost.Command> system) {
+        return AskPattern.<RingHost.Command, RingHost.Drained>ask(
+                        system, RingHost.Drain::new, DRAIN_TIMEOUT, system.scheduler())
+                .thenApply(drained -> {
+                    drained.problems()
+                            .forEach(problem ->
+                                    system.log().warn("a node did not flush before the shutdown: {}", problem));
+                    return Done.getInstance();
+                });
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import akka.actor.typed.ActorSystem;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.data.TableMetadata;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The settings of a {@link RingHost}. Start with {@link #of}, and change values with the {@code with} methods.
+ * The settings of a {@link RingHost}. Start with {@link #create}, and change values with the {@code with} methods.
  * Immutable and thread-safe.
  *
  * @param ring the settings that must be the same on all hosts of the ring
@@ -37,6 +38,8 @@ import org.apiguardian.api.API;
  *     slower. Either all hosts of a ring have channels, or none does
  * @param warnings the thresholds for disk warnings
  * @param clients the CQL ports. If empty (the default), only actors in this process can write and read
+ * @param role the Akka Cluster role of the members that store data. If empty (the default), every member may. Without a
+ *     cluster, the host stores data whatever the role is
  */
 public record HostSettings(
         RingSettings ring,
@@ -48,7 +51,8 @@ public record HostSettings(
         Tuning tuning,
         Optional<DataChannelSettings> channels,
         DiskWarnings warnings,
-        Optional<ClientPorts> clients) {
+        Optional<ClientPorts> clients,
+        Optional<String> role) {
     /**
      * The settings that must be the same on all hosts of a ring. Immutable.
      *
@@ -78,7 +82,7 @@ public record HostSettings(
      *
      * <p>The nodes of the hosts that found a ring are members from the start. All other nodes join later. In an
      * application's cluster, the seeds are {@code akka.cluster.seed-nodes}. If there are none, or if they run no hosts,
-     * set {@code initialHosts} and mark the founders with {@link #asSeed}. A host without a cluster founds its ring alone.
+     * set {@code initialHosts}. A host without a cluster founds its ring alone.
      *
      * @param bootstrap whether the nodes stream their data from other nodes ({@code auto_bootstrap})
      * @param seed whether this host is a seed, and so one of the founders of a new ring, even if no seed list names it
@@ -241,6 +245,8 @@ public record HostSettings(
      *     slower. Either all hosts of a ring have channels, or none does
      * @param warnings the thresholds for disk warnings
      * @param clients the CQL ports. If empty (the default), only actors in this process can write and read
+     * @param role the Akka Cluster role of the members that store data. If empty (the default), every member may. Without a
+     *     cluster, the host stores data whatever the role is
      */
     public HostSettings {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -269,7 +275,95 @@ public record HostSettings(
                 Tuning.defaults(),
                 Optional.empty(),
                 DiskWarnings.defaults(),
+                Optional.empty(),
                 Optional.empty());
+    }
+
+    /**
+     * Reads {@code ringsim.host} from the configuration of an actor system. Blocks while it reads the password and TLS files
+     * that the configuration names.
+     *
+     * @param system the application's actor system
+     * @return the settings
+     * @throws IllegalArgumentException with the file and line of every key that is invalid, unknown, or only has an effect
+     *     in {@code ringsim node}
+     */
+    public static HostSettings create(ActorSystem<?> system) {
+        return HostKeys.embedded(system);
+    }
+
+    /** {@return the name of the host: the name of its first node, without a suffix such as {@code -1}} */
+    public String name() {
+        return nodes.isEmpty() ? "" : nodes.firstKey().value().replaceFirst("-\\d+$", "");
+    }
+
+    /**
+     * Returns a copy with other nodes, which have random tokens and the host's location.
+     *
+     * @param host the name of the host, unique in the ring; its nodes are named {@code host-1}, {@code host-2} and so on
+     * @param count the number of nodes, at least 1
+     * @return the copy
+     * @throws IllegalArgumentException if the count is too small, or the name has other characters than letters, digits,
+     *     '.', '_' and '-'
+     */
+    public HostSettings withNodes(String host, int count) {
+        if (count < 1 || !HostKeys.isName(host)) {
+            throw new IllegalArgumentException(
+                    "a host needs a name of letters, digits, '.', '_' and '-', and at least one node, not '" + host
+                            + "' and " + count);
+        }
+        return new HostSettings(
+                ring,
+                location,
+                Collections.emptySortedMap(),
+                directory,
+                named(host, count),
+                joining,
+                tuning,
+                channels,
+                warnings,
+                clients,
+                role);
+    }
+
+    /**
+     * {@return a copy with another data directory}
+     *
+     * @param changed the directory, which is created if it does not exist
+     */
+    public HostSettings withDirectory(Path changed) {
+        return new HostSettings(
+                ring, location, locations, changed, nodes, joining, tuning, channels, warnings, clients, role);
+    }
+
+    /**
+     * {@return a copy with another datacenter and rack}
+     *
+     * @param changed the location, which must not change once the nodes are members
+     */
+    public HostSettings withLocation(Location changed) {
+        return new HostSettings(
+                ring, changed, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
+    }
+
+    /**
+     * {@return a copy in which only the cluster members with a role store data}
+     *
+     * @param changed the role, the same on all members; an empty string lets every member store data
+     */
+    public HostSettings withRole(String changed) {
+        return new HostSettings(
+                ring,
+                location,
+                locations,
+                directory,
+                nodes,
+                joining,
+                tuning,
+                channels,
+                warnings,
+                clients,
+                Optional.of(changed).filter(name -> !name.isEmpty()));
     }
 
     private static SortedMap<NodeId, List<Token>> named(String host, int count) {
@@ -287,7 +381,7 @@ public record HostSettings(
      */
     public HostSettings with(RingSettings changed) {
         return new HostSettings(
-                changed, location, locations, directory, nodes, joining, tuning, channels, warnings, clients);
+                changed, location, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
     }
 
     /**
@@ -297,7 +391,7 @@ public record HostSettings(
      */
     public HostSettings with(Joining changed) {
         return new HostSettings(
-                ring, location, locations, directory, nodes, changed, tuning, channels, warnings, clients);
+                ring, location, locations, directory, nodes, changed, tuning, channels, warnings, clients, role);
     }
 
     /**
@@ -307,7 +401,7 @@ public record HostSettings(
      */
     public HostSettings with(Tuning changed) {
         return new HostSettings(
-                ring, location, locations, directory, nodes, joining, changed, channels, warnings, clients);
+                ring, location, locations, directory, nodes, joining, changed, channels, warnings, clients, role);
     }
 
     /**
@@ -353,7 +447,7 @@ public record HostSettings(
      */
     public HostSettings with(DiskWarnings changed) {
         return new HostSettings(
-                ring, location, locations, directory, nodes, joining, tuning, channels, changed, clients);
+                ring, location, locations, directory, nodes, joining, tuning, channels, changed, clients, role);
     }
 
     /**
@@ -365,7 +459,7 @@ public record HostSettings(
         var all = new TreeMap<>(nodes);
         all.replaceAll((node, own) -> tokens.getOrDefault(node, own));
         return new HostSettings(
-                ring, location, locations, directory, all, joining, tuning, channels, warnings, clients);
+                ring, location, locations, directory, all, joining, tuning, channels, warnings, clients, role);
     }
 
     /**
@@ -384,7 +478,7 @@ public record HostSettings(
 
     private HostSettings withChannels(Optional<DataChannelSettings> changed) {
         return new HostSettings(
-                ring, location, locations, directory, nodes, joining, tuning, changed, warnings, clients);
+                ring, location, locations, directory, nodes, joining, tuning, changed, warnings, clients, role);
     }
 
     /**
@@ -394,6 +488,16 @@ public record HostSettings(
      */
     public HostSettings with(ClientPorts ports) {
         return new HostSettings(
-                ring, location, locations, directory, nodes, joining, tuning, channels, warnings, Optional.of(ports));
+                ring,
+                location,
+                locations,
+                directory,
+                nodes,
+                joining,
+                tuning,
+                channels,
+                warnings,
+                Optional.of(ports),
+                role);
     }
 }

@@ -11,6 +11,7 @@ import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +25,12 @@ import java.util.function.UnaryOperator;
 
 /** The actors and the last known states of a host's nodes. */
 final class HostedNodes {
+    /** The modes in which a node coordinates requests, in order of preference. */
+    private static final List<Mode> COORDINATING = List.of(Mode.NORMAL, Mode.MOVING, Mode.LEAVING);
+
     private final SortedMap<NodeId, HostedNode> known = new TreeMap<>();
     private final SortedMap<NodeId, ActorRef<Node.Command>> actors = new TreeMap<>();
+    private final SortedMap<NodeId, Node.State> states = new TreeMap<>();
     private final SortedMap<NodeId, Request> operations = new TreeMap<>();
     private final SortedSet<NodeId> newNodes = new TreeSet<>();
     /** The nodes that were added and have not stopped since. The caller's request bootstraps them, not {@link HostJoin}. */
@@ -81,6 +86,35 @@ final class HostedNodes {
 
     void add(NodeId node) {
         added.add(node);
+    }
+
+    /** Returns whether a node was added, and is still outside the ring after its bootstrap was refused or failed. */
+    boolean canRetryAddition(NodeId node) {
+        var current = known.get(node);
+        return added.contains(node)
+                && !operations.containsKey(node)
+                && current != null
+                && current.running()
+                && current.isOutsideRing();
+    }
+
+    void observe(Node.State state) {
+        if (actors.containsKey(state.node())) {
+            states.put(state.node(), state);
+        }
+    }
+
+    HostView view(RingHost.Phase phase) {
+        var coordinator = states.values().stream()
+                .filter(state -> phase == RingHost.Phase.RUNNING && COORDINATING.contains(state.mode()))
+                .min(Comparator.comparing((Node.State state) -> COORDINATING.indexOf(state.mode()))
+                        .thenComparing(state -> -state.knowledge().up().size()))
+                .map(state -> new HostView.Member(actor(state.node()).orElseThrow(), state));
+        return new HostView(
+                phase,
+                all().stream().filter(node -> !added.contains(node.node())).toList(),
+                coordinator,
+                List.copyOf(actors.values()));
     }
 
     void started(NodeId node, ActorRef<Node.Command> actor) {
@@ -221,6 +255,7 @@ final class HostedNodes {
                 .findFirst();
         node.ifPresent(gone -> {
             actors.remove(gone);
+            states.remove(gone);
             operations.remove(gone);
             newNodes.remove(gone);
             added.remove(gone);

@@ -1,6 +1,7 @@
 package io.ringsim.host;
 
 import akka.actor.typed.ActorSystem;
+import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Join;
@@ -11,35 +12,91 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.storage.NodeRecordFile;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates the settings and the join request for each node of a host. */
 final class NodeStartup {
+    /** The file with one line for each added node: its name, datacenter, rack and tokens, separated by tabs. */
+    private static final String ADDED = "added-nodes";
+
+    private static final int TOKENS_FROM = 3;
+
     private final HostSettings settings;
+    private final HostDisks disks;
     private final RingView emptyRing;
     private final Randomness random;
-    private final SortedMap<NodeId, List<Token>> chosen = new TreeMap<>();
+
     private final SortedMap<NodeId, Bootstrap> added = new TreeMap<>();
 
-    NodeStartup(HostSettings settings, ActorSystem<?> system) {
+    NodeStartup(HostSettings settings, HostDisks disks, ActorSystem<?> system) throws IOException {
+        this.disks = disks;
         this.settings = settings;
         this.emptyRing = RingView.empty(settings.ring().partitioner());
         this.random = Randomness.of(system, "tokens");
+        for (var node : addedNodes(settings, disks)) {
+            var stage = new NodeRecordFile(
+                            disks.of(node.node()).disk(), settings.ring().partitioner())
+                    .read()
+                    .stage();
+            if (stage == NodeRecord.Stage.IN_PROGRESS || stage == NodeRecord.Stage.COMPLETED) {
+                added.put(node.node(), node);
+            }
+        }
     }
 
-    /** Registers a node that the settings do not list. Without tokens, the node gets random ones. */
-    void add(NodeId node, Location location, List<Token> tokens) {
-        added.put(node, new Bootstrap(node, location, tokens.isEmpty() ? random() : tokens));
+    /** Returns the nodes that were added to the host while it ran, and that the settings do not list. */
+    static List<Bootstrap> addedNodes(HostSettings settings, HostDisks disks) throws IOException {
+        try {
+            return new LinesFile(disks.ofHost(), ADDED)
+                    .read().stream()
+                            .map(line -> List.of(line.split("\t", -1)))
+                            .map(fields -> new Bootstrap(
+                                    new NodeId(fields.get(0)),
+                                    new Location(fields.get(1), fields.get(2)),
+                                    fields.stream()
+                                            .skip(TOKENS_FROM)
+                                            .map(settings.ring().partitioner()::parse)
+                                            .toList()))
+                            .filter(node -> !settings.nodes().containsKey(node.node()))
+                            .toList();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            throw new IOException(
+                    settings.directory().resolve(ADDED) + " is malformed; restore it from a backup", malformed);
+        }
     }
 
-    /** Returns the name of the host: the name of its first node, without a suffix such as {@code -1}. */
-    String hostName() {
-        return settings.nodes().isEmpty()
-                ? ""
-                : settings.nodes().firstKey().value().replaceFirst("-\\d+$", "");
+    /** Returns the configured nodes, followed by the added ones. */
+    List<NodeId> nodes() {
+        return Stream.concat(settings.nodes().keySet().stream(), added.keySet().stream())
+                .toList();
+    }
+
+    /** Durably registers a node that the settings do not list. Without tokens, the node gets random ones. */
+    void add(NodeId node, Location location, List<Token> tokens) throws IOException {
+        var next = new TreeMap<>(added);
+        next.put(node, new Bootstrap(node, location, tokens.isEmpty() ? random(node) : tokens));
+        new LinesFile(disks.ofHost(), ADDED)
+                .write(next.values().stream().map(NodeStartup::line).toList());
+        added.putAll(next);
+    }
+
+    private static String line(Bootstrap node) {
+        return Stream.concat(
+                        Stream.of(
+                                node.node(),
+                                node.location().datacenter(),
+                                node.location().rack()),
+                        node.tokens().stream())
+                .map(Object::toString)
+                .collect(Collectors.joining("\t"));
     }
 
     Location locationOf(NodeId node) {
@@ -53,7 +110,7 @@ final class NodeStartup {
                 .withTables(settings.ring().schema())
                 .withOperations(settings.tuning().operations())
                 .withRequests(settings.tuning().requests())
-                .withHost(hostName());
+                .withHost(settings.name());
     }
 
     /** Returns the operation by which a new node joins the ring. */
@@ -80,13 +137,15 @@ final class NodeStartup {
     /** Returns the configured tokens of a node, or random ones. Repeated calls return the same tokens. */
     List<Token> tokensOf(NodeId node) {
         var given = settings.nodes().getOrDefault(node, List.of());
-        return given.isEmpty() ? chosen.computeIfAbsent(node, any -> random()) : given;
+        return given.isEmpty() ? random(node) : given;
     }
 
-    private List<Token> random() {
+    /** Each node has its own stream, because a host that restarts within its actor system restarts the sequence. */
+    private List<Token> random(NodeId node) {
+        var own = random.fork(node.value());
         var tokens = new ArrayList<Token>();
         for (int i = 0; i < settings.joining().tokens(); i++) {
-            tokens.add(settings.ring().partitioner().randomToken(random));
+            tokens.add(settings.ring().partitioner().randomToken(own));
         }
         return tokens;
     }

@@ -1,66 +1,65 @@
 package io.ringsim.host;
 
 import akka.Done;
-import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.ChildFailed;
-import akka.actor.typed.PostStop;
-import akka.actor.typed.Terminated;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
-import io.ringsim.client.RequestListener;
-import io.ringsim.gossip.cluster.ClusterLayer;
-import io.ringsim.gossip.cluster.ClusterLayerSettings;
-import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.node.Node;
-import io.ringsim.node.NodeSettings;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
-import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.Stages;
+import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.Maintenance;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The actor that runs a host's nodes in real time, with real files. Spawn it in your own actor system; {@code ringsim
- * node} runs it as the guardian of a process. All nodes stop when this actor stops. Its commands and replies are
- * immutable, and can be sent from any thread.
+ * The part of a ring that runs in one actor system: its nodes and their data directory. {@link Ring#init} starts it.
+ * Thread-safe, and no method blocks.
  *
- * <p>In an Akka cluster, the nodes of all hosts form one ring, and the host waits until the ring is founded (see
- * {@link HostSettings.Joining}) and its actor system is a cluster member. With {@code akka.actor.provider = local}, the
- * nodes of this host are the whole ring.
+ * <p>In an Akka cluster, the nodes of all hosts form one ring. A host waits until the application has joined its
+ * cluster and the ring is founded (see {@link HostSettings.Joining}). With {@code akka.actor.provider = local}, the
+ * nodes of this host are the whole ring. A host never joins, leaves or terminates the actor system.
  *
- * <p>All nodes start at once. Founding nodes and previous members take their place in the ring. New nodes join one at a time, because
- * only one range movement may be in progress ({@code cassandra.consistent.rangemovement}).
- *
- * <p>Single nodes can be added, stopped, crashed and restarted while the host runs. These commands are rejected unless
+ * <p>Operations that are requested while the host starts run when it has started. The nested records are the
+ * messages beneath these methods: see {@link #ref}. They are immutable, and those that change nodes are rejected unless
  * the host's phase is {@link Phase#RUNNING}.
  */
-public final class RingHost extends AbstractBehavior<RingHost.Command> {
+public final class RingHost {
     /** The messages that a host accepts. */
-    public sealed interface Command {}
+    public sealed interface Command
+            permits GetState,
+                    FindNode,
+                    AwaitNode,
+                    AddNode,
+                    StopNode,
+                    CrashNode,
+                    RestartNode,
+                    CancelJoin,
+                    ResumeJoin,
+                    Operate,
+                    ForceRemoval,
+                    Leave,
+                    Init,
+                    Maintain,
+                    Watch,
+                    Drain,
+                    HostActor.Internal {}
 
     /**
      * Requests a snapshot of the host and its nodes.
@@ -88,8 +87,8 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
     public record AwaitNode(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
-     * Starts another node and bootstraps it. After a failure the node keeps running, and {@link Operate} can bootstrap
-     * it again. The settings do not change: list the node in them before the host's next start.
+     * Starts another node and bootstraps it. After a failure the node keeps running, and the same command
+     * bootstraps it again. The data directory records the node, so it starts with the host from now on.
      *
      * @param node a name that is new to the ring and ends in a number, such as {@code host1-4}. The number selects the
      *     CQL port
@@ -255,27 +254,6 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
      */
     public record Found(Optional<ActorRef<Node.Command>> node, Optional<InetSocketAddress> address) {}
 
-    private record FormationProgressed(ClusterFormation.Progress progress) implements Command {}
-
-    private record NodeEvent(Node.Event event) implements Command {}
-
-    private record NodeStateChanged(Node.State state) implements Command {}
-
-    private record JoinAttempted(HostJoin.JoinResult what) implements Command {}
-
-    private record ListenerChanged(CqlListener.ListenerState listener) implements Command {}
-
-    private record LeaveEnded(Operation.Outcome outcome, ActorRef<? super Operation.Outcome> replyTo)
-            implements Command {}
-
-    private record CancellationEnded(CancelJoin command, Operation.Outcome outcome) implements Command {}
-
-    private record Flushed(NodeId node, ActorRef<Node.Command> actor, Maintenance.Result maintenanceResult)
-            implements Command {}
-
-    /** A caller that waits for a node to start or to stop. */
-    private record Waiter(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {}
-
     /** The lifecycle phases of a host, in order. */
     public enum Phase {
         /** The host has not joined its ring yet, and has started no node. Each node reports the reason as its problem. */
@@ -319,554 +297,178 @@ public final class RingHost extends AbstractBehavior<RingHost.Command> {
         }
     }
 
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration STATE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Valid node names, also used for actors and directories. The final digit avoids clashes with other child actors. */
-    private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*\\d");
-
+    private final ActorSystem<?> system;
     private final HostSettings settings;
-    private final ClusterLayer layer;
-    private final HostLinks links;
-    private final HostWiring wiring;
-    private final NodeStartup starts;
-    private final FoundingNodes founders;
-    private final Optional<ActorRef<ClusterFormation.Command>> formation;
-    private final HostedNodes nodes;
-    private final Optional<CqlListeners> listeners;
-    private final HostStreams streams = new HostStreams();
-    private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
-    private final List<Waiter> awaitingStart = new ArrayList<>();
-    private final List<Waiter> awaitingStop = new ArrayList<>();
-    private final List<ActorRef<? super Drained>> awaitingDrain = new ArrayList<>();
-    /** The nodes that stopped without a successful flush, each with a message. */
-    private final SortedMap<NodeId, String> flushFailures = new TreeMap<>();
+    private final Optional<ActorRef<Object>> supervisor;
+    private final CompletableFuture<Done> terminated;
+    private volatile boolean isStopping;
 
-    private Phase phase = Phase.WAITING;
-    private @Nullable ActorRef<HostJoin.Command> join;
-    private boolean isLeaving;
+    private RingHost(
+            ActorSystem<?> system,
+            HostSettings settings,
+            Optional<ActorRef<Object>> supervisor,
+            CompletableFuture<Done> terminated) {
+        this.system = system;
+        this.settings = settings;
+        this.supervisor = supervisor;
+        this.terminated = terminated;
+    }
+
+    /** Starts a host as a system actor, if this member has the role. */
+    static RingHost start(
+            ActorSystem<?> system, HostSettings settings, String name, ActorRef<RingGateway.Command> gateway) {
+        var terminated = new CompletableFuture<Done>();
+        if (!HostSupervisor.hasRole(system, settings)) {
+            gateway.tell(new RingGateway.Configure(settings));
+            return new RingHost(system, settings, Optional.empty(), terminated);
+        }
+        var supervisor = system.systemActorOf(
+                HostSupervisor.create(settings, gateway, Optional.of(terminated)), name, BlockingIo.DISPATCHER);
+        gateway.tell(new RingGateway.Register(supervisor, settings));
+        return new RingHost(system, settings, Optional.of(supervisor), terminated);
+    }
 
     /**
-     * Returns the behavior of a host. The actor fails at startup if it cannot bind the port for streamed files, or if its data
-     * directory has a newer format version, or is not empty and has none. It
-     * opens files when it starts, so spawn it on a dispatcher for blocking I/O.
+     * Returns a host as a behavior, to run it under your own supervision instead of calling {@link Ring#init}. The methods
+     * of {@link Ring} use this host too. An actor system runs one host at a time; a second one waits for the first to stop.
+     *
+     * <p>The actor fails with a {@link RingException} for the reasons that {@link #whenTerminated} lists, or if this member
+     * lacks the role. It opens files, so spawn it on a dispatcher such as {@code ringsim.blocking-io-dispatcher}.
      *
      * @param settings the nodes, their data directory and the ring's settings
      * @return the behavior to spawn
      */
     public static Behavior<Command> create(HostSettings settings) {
         return Behaviors.setup(context -> {
-            DataFormat.claim(settings.directory());
-            return create(settings, HostParts.of(HostDisks.in(settings.directory()), RequestListener.NONE));
-        });
+                    var gateway = Ring.get(context.getSystem()).gateway();
+                    gateway.tell(new RingGateway.Register(context.getSelf(), settings));
+                    return HostSupervisor.create(settings, gateway, Optional.empty());
+                })
+                .narrow();
     }
 
-    static Behavior<Command> create(HostSettings settings, HostParts parts) {
-        return Behaviors.setup(context -> new RingHost(context, settings, parts));
+    /** {@return whether this member has the role, and so runs nodes} If not, all operations are refused. */
+    public boolean storesData() {
+        return supervisor.isPresent();
     }
 
     /**
-     * Registers a coordinated shutdown task that drains the nodes before the system leaves its cluster. The task waits at
-     * most 90 seconds, and logs a warning for each node that could not flush.
+     * {@return the actor that accepts the host's messages}
      *
-     * @param system an actor system whose guardian is the host
+     * @throws RingException unless this member {@linkplain #storesData stores data}
      */
-    public static void drainOnShutdown(ActorSystem<Command> system) {
-        CoordinatedShutdown.get(system)
-                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "drain-nodes", () -> drain(system));
+    public ActorRef<Command> ref() {
+        return supervisor.orElseThrow(this::notRunning).narrow();
     }
 
-    private static CompletionStage<Done> drain(ActorSystem<Command> system) {
-        return AskPattern.<Command, Drained>ask(system, Drain::new, DRAIN_TIMEOUT, system.scheduler())
-                .thenApply(drained -> {
-                    drained.problems()
-                            .forEach(problem ->
-                                    system.log().warn("a node did not flush before the shutdown: {}", problem));
-                    return Done.getInstance();
-                });
+    /** {@return a snapshot of the host and its nodes} The stage fails with a {@link RingException} if no host is running. */
+    public CompletionStage<State> state() {
+        return supervisor.isEmpty() || terminated.isDone()
+                ? CompletableFuture.failedFuture(notRunning())
+                : Stages.direct(
+                        AskPattern.<Command, State>ask(ref(), GetState::new, STATE_TIMEOUT, system.scheduler()));
     }
 
-    private RingHost(ActorContext<Command> context, HostSettings settings, HostParts parts) throws IOException {
-        super(context);
-        context.setLoggerName(RingHost.class);
-        var system = context.getSystem();
-        this.settings = settings;
-        this.layer = ClusterLayer.create(context, ClusterLayerSettings.defaults());
-        this.links = HostLinks.open(system, settings, layer.hosts());
-        this.wiring = new HostWiring(settings, parts, layer, links);
-        this.starts = new NodeStartup(settings, system);
-        this.nodes = new HostedNodes(settings.nodes().keySet());
-        context.spawn(ReadinessLogger.create(context.getSelf(), settings), "readiness");
-        var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
-        this.listeners = settings.clients()
-                .map(ports -> new CqlListeners(
-                        context, settings.ring().cluster(), ports, layer.hosts(), parts.interceptor(), opened));
-        boolean isWholeRing = !HostLinks.hasArtery(system);
-        this.founders =
-                new FoundingNodes(settings, parts.disks(), starts, Randomness.of(system, "founding"), isWholeRing);
-        var progress = context.messageAdapter(ClusterFormation.Progress.class, FormationProgressed::new);
-        if (isWholeRing) {
-            this.formation = Optional.empty();
-            context.getSelf().tell(new FormationProgressed(ClusterFormation.Joined.INSTANCE));
-        } else {
-            this.formation = Optional.of(ClusterFormation.start(
-                    system,
-                    parts.disks().ofHost(),
-                    founders.formation(),
-                    progress,
-                    watcher -> context.getSelf().tell(new Watch(watcher))));
-        }
+    /**
+     * Starts another node in the host's datacenter and rack, and bootstraps it with random tokens. The node starts with the
+     * host from now on. If the bootstrap is refused or fails, call this method again.
+     *
+     * @param name a name that is new to the ring and ends in a number, such as {@code shop-4}
+     * @return the bootstrap
+     */
+    public RingOperation addNode(String name) {
+        var node = new NodeId(name);
+        return run(
+                request -> request instanceof Bootstrap && request.node().equals(node),
+                replyTo -> new AddNode(node, settings.location(), List.of(), replyTo));
     }
 
-    @Override
-    public Receive<Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(FormationProgressed.class, wrapped -> onFormation(wrapped.progress()))
-                .onMessage(Init.class, this::onInit)
-                .onMessage(NodeStateChanged.class, changed -> onNodeState(changed.state()))
-                .onMessage(JoinAttempted.class, attempt -> onJoinAttempted(attempt.what()))
-                .onMessage(ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
-                .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
-                .onMessage(GetState.class, this::onGetState)
-                .onMessage(FindNode.class, this::onFindNode)
-                .onMessage(AwaitNode.class, await -> awaitStart(await.node(), await.replyTo()))
-                .onMessage(AddNode.class, this::onAddNode)
-                .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), this::flushAndStop))
-                .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), this::crash))
-                .onMessage(RestartNode.class, this::onRestartNode)
-                .onMessage(CancelJoin.class, this::onCancelJoin)
-                .onMessage(CancellationEnded.class, this::onCancellationEnded)
-                .onMessage(ResumeJoin.class, this::onResumeJoin)
-                .onMessage(Operate.class, this::onOperate)
-                .onMessage(ForceRemoval.class, this::onForceRemoval)
-                .onMessage(Leave.class, this::onLeave)
-                .onMessage(LeaveEnded.class, this::onLeaveEnded)
-                .onMessage(Maintain.class, this::onMaintain)
-                .onMessage(Watch.class, this::onWatch)
-                .onMessage(Drain.class, this::onDrain)
-                .onMessage(Flushed.class, this::onFlushed)
-                .onSignal(ChildFailed.class, this::onFailed)
-                .onSignal(Terminated.class, this::onTerminated)
-                .onSignal(PostStop.class, stop -> onPostStop())
-                .build();
+    /**
+     * {@return the operations of a node}
+     *
+     * @param name the name of a node of this host, or for {@link RingNode#remove} of any dead node
+     */
+    public RingNode node(String name) {
+        return new RingNode(this, new NodeId(name));
     }
 
-    private Behavior<Command> onInit(Init command) {
-        if (phase != Phase.WAITING || formation.isEmpty()) {
-            return refuse(
-                    command.replyTo(), "this host is " + phase + "; only a host that waits for its ring can found it");
-        }
-        formation.get().tell(new ClusterFormation.Init(command.replyTo()));
-        return this;
+    /**
+     * Runs any operation, such as a {@code Rebuild} or a {@code Repair} with options.
+     *
+     * @param request the operation, which names a node of this host or a dead node
+     * @return the running operation
+     */
+    public RingOperation operate(Request request) {
+        return run(request::equals, replyTo -> new Operate(request, replyTo));
     }
 
-    private Behavior<Command> onFormation(ClusterFormation.Progress progress) {
-        if (phase != Phase.WAITING) {
-            return this;
-        } else if (progress instanceof ClusterFormation.Waiting waiting) {
-            settings.nodes().keySet().forEach(node -> nodes.problem(node, Optional.of(waiting.reason())));
-        } else {
-            phase = Phase.RUNNING;
-            settings.nodes().keySet().forEach(this::start);
-            replyToStartWaiters();
-        }
-        return this;
+    /**
+     * Decommissions all nodes of this host, one at a time. The member stays in its Akka cluster, and still serves requests.
+     *
+     * @return the operation, which is refused if fewer nodes than a keyspace's replication factor would remain
+     */
+    public RingOperation leave() {
+        return run(Decommission.class::isInstance, replyTo -> new Leave(false, replyTo));
     }
 
-    private void start(NodeId node) {
-        try {
-            var own = starts.settingsOf(node);
-            spawn(node, founders.beforeStartOf(node).map(own::withFounding).orElse(own));
-        } catch (IOException failed) {
-            getContext().getLog().error("{} cannot start: {}", node, failed.getMessage());
-            nodes.failedToStart(node, String.valueOf(failed.getMessage()));
-        }
+    /**
+     * Founds the ring now, with all hosts that have met. Use it with {@code initial-hosts = manual}.
+     *
+     * @return the operation, which is refused if the host knows of an existing ring
+     */
+    public RingOperation foundRing() {
+        return run(request -> false, Init::new);
     }
 
-    private void spawn(NodeId node, NodeSettings own) {
-        var watcher = getContext().messageAdapter(Node.Event.class, NodeEvent::new);
-        var actor = getContext().spawn(Node.create(own, wiring, watcher), node.value());
-        getContext().watch(actor);
-        nodes.started(node, actor);
-        flushFailures.remove(node);
-        actor.tell(new Node.Watch(getContext().messageAdapter(Node.State.class, NodeStateChanged::new)));
+    RingOperation run(Predicate<Request> isOwn, Function<ActorRef<Operation.Outcome>, Command> command) {
+        var operation = new RingOperation(system.executionContext());
+        supervisor.ifPresentOrElse(
+                actor -> actor.tell(new HostSupervisor.Run(isOwn, command, operation)),
+                () -> operation.fail(notRunning()));
+        var unused =
+                terminated.whenComplete((done, failure) -> operation.fail(failure == null ? notRunning() : failure));
+        return operation;
     }
 
-    private Behavior<Command> onNodeState(Node.State state) {
-        wiring.observe(state);
-        if (nodes.isLoading(state.node())) {
-            nodes.recordLoaded(state.node(), state.record());
-            joinOnceAllLoaded();
-            replyToStartWaiters();
-        }
-        return this;
+    private RingException notRunning() {
+        return supervisor.isEmpty()
+                ? HostSupervisor.lacksRole(settings)
+                : new RingException(RingException.Kind.FAILED, "the host has stopped; Ring.init starts it again");
     }
 
-    private void joinOnceAllLoaded() {
-        if (join == null && phase == Phase.RUNNING && nodes.allRecordsLoaded()) {
-            var candidates = nodes.takeNewNodes(starts::joining);
-            if (candidates.isEmpty()) {
-                return;
-            }
-            var attempt = getContext().messageAdapter(HostJoin.JoinResult.class, JoinAttempted::new);
-            join = getContext()
-                    .spawn(HostJoin.create(candidates, settings.joining().retry(), attempt), "ring-join");
-            getContext().watch(join);
-        }
+    /**
+     * Flushes and stops all nodes, and releases the data directory. Running operations fail. The nodes remain members of the
+     * ring, and {@link Ring#init} starts them again. A coordinated shutdown does the same, so it needs no call.
+     *
+     * @return {@link #whenTerminated}
+     */
+    public CompletionStage<Done> stop() {
+        isStopping = true;
+        supervisor.ifPresentOrElse(
+                actor -> actor.tell(HostSupervisor.Signal.STOP), () -> terminated.complete(Done.getInstance()));
+        return whenTerminated();
     }
 
-    private Behavior<Command> onJoinAttempted(HostJoin.JoinResult attempt) {
-        nodes.problem(attempt.node(), attempt.problem());
-        replyToStartWaiters();
-        return this;
+    /**
+     * {@return a stage that completes when the host has stopped} It fails with a {@link RingException} if the host stopped
+     * by itself: its directory is locked, unusable or belongs to another ring, all of its nodes have failed, or it cannot
+     * bind its stream port.
+     */
+    public CompletionStage<Done> whenTerminated() {
+        return terminated.copy();
     }
 
-    private Behavior<Command> onListenerChanged(CqlListener.ListenerState listener) {
-        nodes.closed(listener.node(), listener.problem());
-        listener.result().ifPresent(result -> listeners.orElseThrow().attempted(listener.node(), result));
-        replyToStartWaiters();
-        return this;
+    boolean isActive() {
+        return !isStopping && !terminated.isDone();
     }
 
-    private Behavior<Command> onNodeEvent(Node.Event event) {
-        nodes.onEvent(event);
-        if (event instanceof Node.ModeChanged changed) {
-            var node = changed.node();
-            boolean isAwaited =
-                    awaitingStart.stream().anyMatch(waiter -> waiter.node().equals(node));
-            listeners.ifPresent(
-                    all -> all.changed(node, changed.mode(), nodes.actor(node), isAwaited, this::afterPeers));
-            if (listeners.filter(all -> all.isStarting(node)).isPresent()) {
-                nodes.closed(node, Optional.of("its CQL port opens when it knows which peers are up"));
-            }
-            replyToStartWaiters();
-        }
-        if (event instanceof Node.Streamed streamed) {
-            streams.onEvent(streamed.node(), streamed.event());
-        }
-        watchers.forEach(watcher -> watcher.tell(event));
-        return this;
-    }
-
-    private Behavior<?> afterPeers(ActorRef<Node.Command> node, Behavior<?> listener) {
-        return PeerWait.create(
-                node, nodes.outOfService(), settings.tuning().operations().ringDelay(), listener);
-    }
-
-    private Behavior<Command> onGetState(GetState command) {
-        var metrics = wiring.metrics(streams.metrics());
-        var all = nodes.all(StoreProblems.of(metrics.stores(), settings));
-        command.replyTo().tell(new State(phase, all, layer.endpoints(), streams.netstats(), metrics));
-        return this;
-    }
-
-    private Behavior<Command> onFindNode(FindNode command) {
-        var address = listeners.flatMap(all -> all.addressOf(command.node()));
-        command.replyTo().tell(new Found(nodes.actor(command.node()), address));
-        return this;
-    }
-
-    private Behavior<Command> awaitStart(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {
-        awaitingStart.add(new Waiter(node, replyTo));
-        replyToStartWaiters();
-        return this;
-    }
-
-    private void replyToStartWaiters() {
-        awaitingStart.removeIf(waiter -> {
-            var outcome = startOutcome(waiter.node());
-            outcome.ifPresent(waiter.replyTo()::tell);
-            return outcome.isPresent();
-        });
-    }
-
-    private Optional<Operation.Outcome> startOutcome(NodeId node) {
-        if (phase == Phase.WAITING) {
-            return Optional.empty();
-        }
-        var outcome = nodes.startOutcome(node);
-        boolean isMember = outcome.filter(Operation.Completed.class::isInstance).isPresent();
-        return isMember && listeners.isPresent() ? listeners.get().outcome(node) : outcome;
-    }
-
-    private Behavior<Command> onAddNode(AddNode command) {
-        var node = command.node();
-        if (phase != Phase.RUNNING) {
-            return refuse(command.replyTo(), "this host is " + phase);
-        } else if (nodes.has(node) || layer.hosts().hostOf(node).isPresent()) {
-            return refuse(command.replyTo(), "the ring already has a node " + node);
-        } else if (!NODE_NAME.matcher(node.value()).matches()) {
-            return refuse(
-                    command.replyTo(),
-                    "the name " + node + " must consist of letters, digits, '.', '_' and '-', and end in a number");
-        } else if (listeners.filter(all -> !all.hasPortFor(node)).isPresent()) {
-            return refuse(command.replyTo(), "the number of " + node + " is too large for a CQL port");
-        }
-        starts.add(node, command.location(), command.tokens());
-        nodes.add(node);
-        start(node);
-        return onOperate(new Operate(starts.joining(node), command.replyTo()));
-    }
-
-    private Behavior<Command> onStopNode(
-            NodeId node, ActorRef<? super Operation.Outcome> replyTo, Consumer<NodeId> stop) {
-        if (phase != Phase.RUNNING) {
-            return refuse(replyTo, "this host is " + phase);
-        } else if (nodes.actor(node).isEmpty()) {
-            return refuse(replyTo, nodes.unavailableReason(node));
-        }
-        awaitingStop.add(new Waiter(node, replyTo));
-        listeners.ifPresent(all -> all.stop(node));
-        stop.accept(node);
-        return this;
-    }
-
-    private void crash(NodeId node) {
-        wiring.crash(node);
-        nodes.actor(node).ifPresent(getContext()::stop);
-    }
-
-    private Behavior<Command> onRestartNode(RestartNode command) {
-        var node = command.node();
-        if (phase != Phase.RUNNING) {
-            return refuse(command.replyTo(), "this host is " + phase);
-        } else if (!nodes.has(node)) {
-            return refuse(command.replyTo(), nodes.unavailableReason(node));
-        } else if (nodes.actor(node).isPresent()) {
-            return refuse(command.replyTo(), node + " is running; stop or crash it first");
-        }
-        start(node);
-        return awaitStart(node, command.replyTo());
-    }
-
-    private Behavior<Command> onCancelJoin(CancelJoin command) {
-        var refusal =
-                phase == Phase.RUNNING ? nodes.beginCancellation(command.node()) : Optional.of("this host is " + phase);
-        if (refusal.isPresent()) {
-            return refuse(command.replyTo(), refusal.get());
-        }
-        var self = getContext().getSelf();
-        var delay = settings.tuning().operations().ringDelay();
-        getContext()
-                .spawnAnonymous(JoinCancellation.create(new JoinCancellation.Setup(
-                        command.node(),
-                        self,
-                        layer,
-                        wiring,
-                        delay,
-                        outcome -> self.tell(new CancellationEnded(command, outcome)))));
-        return this;
-    }
-
-    private Behavior<Command> onCancellationEnded(CancellationEnded ended) {
-        nodes.endCancellation(ended.command().node());
-        ended.command().replyTo().tell(ended.outcome());
-        return this;
-    }
-
-    private Behavior<Command> onResumeJoin(ResumeJoin command) {
-        var refusal = phase == Phase.RUNNING ? nodes.resume(command.node()) : Optional.of("this host is " + phase);
-        if (refusal.isPresent()) {
-            return refuse(command.replyTo(), refusal.get());
-        }
-        joinOnceAllLoaded();
-        return awaitStart(command.node(), command.replyTo());
-    }
-
-    private Behavior<Command> refuse(ActorRef<? super Operation.Outcome> replyTo, String reason) {
-        replyTo.tell(new Operation.Refused(reason));
-        return this;
-    }
-
-    private Behavior<Command> onOperate(Operate command) {
-        var request = command.request();
-        if (nodes.isCancelling(request.node())) {
-            return refuse(command.replyTo(), "the join of " + request.node() + " is being cancelled");
-        }
-        var executor = nodes.executorOf(request);
-        if (executor.isEmpty()) {
-            return refuse(
-                    command.replyTo(),
-                    request.isRunByAnotherNode()
-                            ? "no other node of this host is a member of the ring"
-                            : nodes.unavailableReason(request.node()));
-        }
-        getContext().spawnAnonymous(operating(executor.get(), command));
-        return this;
-    }
-
-    /** Runs an operation on a node. The caller receives an outcome even if the node stops first. */
-    private static Behavior<Operation.Outcome> operating(ActorRef<Node.Command> node, Operate command) {
-        return Behaviors.setup(context -> {
-            context.watchWith(node, new Operation.Failed(node.path().name() + " stopped", List.of()));
-            node.tell(new Node.Operate(command.request(), context.getSelf()));
-            return Behaviors.receiveMessage(outcome -> {
-                command.replyTo().tell(outcome);
-                return Behaviors.stopped();
-            });
-        });
-    }
-
-    private Behavior<Command> onForceRemoval(ForceRemoval command) {
-        command.replyTo().tell(nodes.forceRemoval());
-        return this;
-    }
-
-    private Behavior<Command> onLeave(Leave command) {
-        var refusal = leaveRejectionReason();
-        if (refusal.isPresent()) {
-            return refuse(command.replyTo(), refusal.get());
-        }
-        isLeaving = true;
-        var ended = getContext()
-                .messageAdapter(Operation.Outcome.class, outcome -> new LeaveEnded(outcome, command.replyTo()));
-        var leave = HostLeave.create(nodes.actors(), command.force(), ended);
-        getContext().watch(getContext().spawnAnonymous(leave));
-        return this;
-    }
-
-    private Optional<String> leaveRejectionReason() {
-        if (phase != Phase.RUNNING) {
-            return Optional.of("this host is " + phase);
-        }
-        if (isLeaving) {
-            return Optional.of("this host is already leaving");
-        }
-        return nodes.firstUnavailableReason();
-    }
-
-    private Behavior<Command> onLeaveEnded(LeaveEnded ended) {
-        isLeaving = false;
-        ended.replyTo().tell(ended.outcome());
-        return this;
-    }
-
-    private Behavior<Command> onMaintain(Maintain command) {
-        var store = wiring.storeOf(command.node());
-        var node = nodes.actor(command.node());
-        if (store.isEmpty() || node.isEmpty()) {
-            command.replyTo().tell(new Maintenance.Failed(nodes.unavailableReason(command.node())));
-            return this;
-        }
-        switch (command.task()) {
-            case FLUSH -> store.get().tell(new Maintenance.Flush(command.replyTo()));
-            case COMPACT -> store.get().tell(new Maintenance.Compact(command.replyTo()));
-        }
-        return this;
-    }
-
-    private Behavior<Command> onWatch(Watch command) {
-        if (watchers.add(command.watcher())) {
-            getContext().watch(command.watcher());
-            nodes.modes().forEach(mode -> command.watcher().tell(mode));
-        }
-        return this;
-    }
-
-    private Behavior<Command> onDrain(Drain command) {
-        awaitingDrain.add(command.replyTo());
-        if (phase != Phase.DRAINING && phase != Phase.DRAINED) {
-            phase = Phase.DRAINING;
-            if (join != null) {
-                getContext().stop(join);
-            }
-            nodes.running().forEach(this::flushAndStop);
-            replyToStartWaiters();
-        }
-        replyIfDrained();
-        return this;
-    }
-
-    private void flushAndStop(NodeId node) {
-        var actor = nodes.actor(node).orElseThrow();
-        var store = wiring.storeOf(node);
-        if (store.isEmpty()) {
-            getContext().stop(actor);
-            return;
-        }
-        var host = getContext().getSelf();
-        // ActorContext.ask would complete on a JDK thread, outside a simulation.
-        getContext().spawnAnonymous(Behaviors.<Maintenance.Result>setup(context -> {
-            context.setReceiveTimeout(FLUSH_TIMEOUT, new Maintenance.Failed("the flush timed out"));
-            store.get().tell(new Maintenance.Flush(context.getSelf()));
-            return Behaviors.receiveMessage(maintenanceResult -> {
-                host.tell(new Flushed(node, actor, maintenanceResult));
-                return Behaviors.stopped();
-            });
-        }));
-    }
-
-    private Behavior<Command> onFlushed(Flushed flushed) {
-        // The node may have crashed and restarted during the flush.
-        if (nodes.actor(flushed.node()).equals(Optional.of(flushed.actor()))) {
-            if (flushed.maintenanceResult() instanceof Maintenance.Failed failed) {
-                flushFailures.put(flushed.node(), flushed.node() + ": " + failed.reason());
-            }
-            getContext().stop(flushed.actor());
-        }
-        return this;
-    }
-
-    private void replyIfDrained() {
-        if (phase == Phase.DRAINING && nodes.running().isEmpty()) {
-            phase = Phase.DRAINED;
-        }
-        if (phase == Phase.DRAINED) {
-            awaitingDrain.forEach(replyTo -> replyTo.tell(new Drained(List.copyOf(flushFailures.values()))));
-            awaitingDrain.clear();
-        }
-    }
-
-    /** Records the failure of one node. The host and its other nodes continue. */
-    private Behavior<Command> onFailed(ChildFailed failed) {
-        var ended = ended(failed.getRef());
-        if (ended.isEmpty()) {
-            throw new IllegalStateException(failed.getRef().path().name() + " failed", failed.cause());
-        }
-        var reason = String.valueOf(failed.cause().getMessage());
-        getContext().getLog().error("{} stopped: {}", ended.get(), reason);
-        nodes.problem(ended.get(), Optional.of(reason));
-        replyToStartWaiters();
-        return this;
-    }
-
-    private Behavior<Command> onTerminated(Terminated terminated) {
-        watchers.removeIf(watcher -> watcher.equals(terminated.getRef()));
-        if (join != null && join.path().equals(terminated.getRef().path())) {
-            join = null;
-            joinOnceAllLoaded();
-        }
-        ended(terminated.getRef());
-        replyToStartWaiters();
-        return this;
-    }
-
-    private Optional<NodeId> ended(ActorRef<?> actor) {
-        var node = nodes.stopped(actor);
-        node.ifPresent(ended -> {
-            wiring.stopped(ended);
-            streams.stopped(ended);
-            listeners.ifPresent(all -> all.stop(ended));
-            replyToStopWaiters(ended);
-            joinOnceAllLoaded();
-            replyIfDrained();
-        });
-        return node;
-    }
-
-    private void replyToStopWaiters(NodeId node) {
-        var failure = flushFailures.get(node);
-        Operation.Outcome outcome =
-                failure == null ? new Operation.Completed(List.of()) : new Operation.Failed(failure, List.of());
-        var waiters = awaitingStop.stream()
-                .filter(waiter -> waiter.node().equals(node))
-                .toList();
-        waiters.forEach(waiter -> waiter.replyTo().tell(outcome));
-        awaitingStop.removeAll(waiters);
-    }
-
-    private Behavior<Command> onPostStop() throws IOException {
-        links.close();
-        return this;
+    /** Compares all settings but the ports, whose TLS contexts have no equality. */
+    boolean has(HostSettings other) {
+        var ports = new HostSettings.ClientPorts("", 0);
+        return settings.withoutChannels()
+                .with(ports)
+                .equals(other.withoutChannels().with(ports));
     }
 }

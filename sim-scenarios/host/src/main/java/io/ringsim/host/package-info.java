@@ -1,4 +1,4 @@
-/** Runs the nodes of a ring in real time. Start with {@link io.ringsim.host.RingHost}. */
+/** Runs the nodes of a ring in real time. Start with {@link io.ringsim.host.Ring}. */
 @API(status = API.Status.EXPERIMENTAL)
 @NullMarked
 package io.ringsim.host;

@@ -6,11 +6,11 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.typed.Cluster;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.client.RequestListener;
-import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.RingHost;
+import io.ringsim.host.SimulatedHostDisks;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.host.config.HostConfig;
@@ -21,15 +21,12 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.storage.commitlog.CommitLogSettings;
-import io.ringsim.storage.disk.Disk;
-import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.EngineSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,13 +46,14 @@ public final class SimulatedHosts implements AutoCloseable {
 
     /** A host's configuration, disks and current actor system. */
     private static final class Host {
-        private final Map<NodeId, SimulatedDisk> disks = new LinkedHashMap<>();
+        private final SimulatedHostDisks disks;
         private HostConfig config;
         private Optional<ActorSystem<RingHost.Command>> system = Optional.empty();
         private RequestListener requests = RequestListener.NONE;
         private boolean isStopped = true;
 
-        private Host(HostConfig config) {
+        private Host(HostConfig config, SimulatedHostDisks disks) {
+            this.disks = disks;
             this.config = config;
         }
     }
@@ -87,7 +85,8 @@ public final class SimulatedHosts implements AutoCloseable {
     /** Creates hosts with the given configurations, without starting them. */
     public static SimulatedHosts of(SimulationSettings world, List<HostConfig> configurations) {
         var all = new SimulatedHosts(world);
-        configurations.forEach(each -> all.hosts.add(new Host(each)));
+        configurations.forEach(
+                each -> all.hosts.add(new Host(each, new SimulatedHostDisks(all.simulation.clock(), all.random))));
         return all;
     }
 
@@ -119,7 +118,7 @@ public final class SimulatedHosts implements AutoCloseable {
             throw new IllegalStateException("host " + number + " is already running");
         }
         var host = host(number);
-        host.disks.replaceAll((node, disk) -> disk.restart());
+        host.disks.processDied(false);
         var engine = EngineSettings.simulated()
                 .with(host.config.settings().tuning().engine().sync())
                 .with(CommitLogSettings.simulated()
@@ -132,8 +131,8 @@ public final class SimulatedHosts implements AutoCloseable {
                 .withMemory(MEMORY);
         var settings = host.config.settings().with(engine);
         var system = simulation.start(
-                HostConfig.SYSTEM, HostParts.of(disksOf(host), host.requests).host(settings), host.config.akka());
-        RingHost.drainOnShutdown(system);
+                HostConfig.SYSTEM, HostParts.of(host.disks, host.requests).host(settings), host.config.akka());
+        HostParts.drainOnShutdown(system);
         host.system = Optional.of(system);
         host.isStopped = false;
     }
@@ -154,34 +153,14 @@ public final class SimulatedHosts implements AutoCloseable {
         }
     }
 
-    private HostDisks disksOf(Host host) {
-        return new HostDisks() {
-            @Override
-            public NodeDisk of(NodeId node) {
-                var disk = host.disks.computeIfAbsent(node, any -> SimulatedDisk.empty());
-                return new NodeDisk(disk, new DiskQueue(disk, simulation.clock())::takeNanos);
-            }
-
-            @Override
-            public Disk ofHost() {
-                return of(new NodeId(host.config.name())).disk();
-            }
-
-            @Override
-            public void crash(NodeId node) {
-                host.disks.computeIfPresent(node, (any, disk) -> disk.crash(random));
-            }
-        };
-    }
-
-    /** Returns the disks of a stopped host, keyed by node name. The host's own disk is keyed by the host's name. */
+    /** Returns the disks of a stopped host: see {@link SimulatedHostDisks#byName}. */
     Map<NodeId, SimulatedDisk> disks(int number) {
-        return host(number).disks;
+        return host(number).disks.byName();
     }
 
     /** Returns a node's disk. Each start and crash replaces the instance. */
     public SimulatedDisk disk(int number, NodeId node) {
-        var disk = host(number).disks.get(node);
+        var disk = disks(number).get(node);
         if (disk == null) {
             throw new IllegalArgumentException("host " + number + " never had a node " + node);
         }
@@ -198,7 +177,7 @@ public final class SimulatedHosts implements AutoCloseable {
     public void crash(int number) {
         host(number).isStopped = true;
         simulation.crash(system(number));
-        host(number).disks.replaceAll((node, disk) -> disk.crash(random));
+        host(number).disks.processDied(true);
     }
 
     /** Kills the process of a host. Its connections are reset, and its disks keep what was not fsynced. */
@@ -212,7 +191,7 @@ public final class SimulatedHosts implements AutoCloseable {
         if (isRunning(number)) {
             throw new IllegalStateException("host " + number + " is running");
         }
-        host(number).disks.clear();
+        disks(number).clear();
     }
 
     /** Changes the configuration of a host, from its next start on. */
@@ -223,12 +202,9 @@ public final class SimulatedHosts implements AutoCloseable {
     /** Returns the ring identity on the disk of a running host, or empty if the host has not stored one. */
     public Optional<String> ringIdentity(int number) {
         var name = new NodeId(host(number).config.name());
-        var disk = host(number).disks.get(name);
         try {
-            return disk == null
-                    ? Optional.empty()
-                    : new LinesFile(disk, ClusterFormation.IDENTITY)
-                            .read().stream().findFirst();
+            return new LinesFile(host(number).disks.ofHost(), ClusterFormation.IDENTITY)
+                    .read().stream().findFirst();
         } catch (IOException failed) {
             throw new UnreadableDisk(name, failed);
         }

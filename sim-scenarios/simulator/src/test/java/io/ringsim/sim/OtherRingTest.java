@@ -173,6 +173,6 @@ class OtherRingTest {
     }
 
     private static Disk ownDisk(SimulatedHosts hosts, int number) {
-        return requireNonNull(hosts.disks(number).get(new NodeId("host" + number)));
+        return requireNonNull(hosts.disks(number).get(new NodeId("host")));
     }
 }

@@ -4,7 +4,7 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cql.server.Passwords;
-import io.ringsim.host.config.UsersFile;
+import io.ringsim.host.UsersFile;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
 import java.io.IOException;

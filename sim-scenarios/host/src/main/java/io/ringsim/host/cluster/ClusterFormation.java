@@ -6,7 +6,6 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
@@ -14,6 +13,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.ClusterEvent.MemberRemoved;
+import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
@@ -35,6 +35,7 @@ import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +45,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -60,11 +62,15 @@ import java.util.stream.Stream;
  * <p>A partition can leave a ring with two clusters. That is no worse than the partition, because nodes persist the
  * ring's members. When the clusters meet, the hosts of the smaller one terminate their actor systems, to restart and
  * join the larger one. Hosts of different rings, or of different format versions, never join each other.
+ *
+ * <p>A {@linkplain FormationSettings#isGuest guest} only greets the members of its application's cluster that have the
+ * role, and reports an {@link Exit} to its host instead of terminating the actor system.
  */
 public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Command> {
     /** The messages that the actor accepts. */
     public sealed interface Command
             permits Init,
+                    Stop,
                     HostGreeting,
                     OtherVersion,
                     Contacted,
@@ -76,6 +82,11 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     /** Founds a ring with all hosts without one that have met, whatever their number. */
     public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
+
+    /** Stops the actor, which is not a child of its host. */
+    public enum Stop implements Command {
+        INSTANCE
+    }
 
     private enum Tick implements Command {
         INSTANCE
@@ -96,13 +107,16 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         INSTANCE
     }
 
+    /** The reason why a host cannot continue. */
+    public sealed interface Exit extends Progress, CoordinatedShutdown.Reason {}
+
     /** The shutdown reason of a host that must restart to rejoin the cluster. */
-    public enum Rejoin implements CoordinatedShutdown.Reason {
+    public enum Rejoin implements Exit {
         INSTANCE
     }
 
     /** The shutdown reason of a host whose directory belongs to the wrong ring, and that must not restart. */
-    public record OtherRing(String message) implements CoordinatedShutdown.Reason {}
+    public record OtherRing(String message) implements Exit {}
 
     /** Returns the error message if the system terminated because its host belongs to another ring. */
     public static Optional<String> refusal(ActorSystem<?> system) {
@@ -119,6 +133,9 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     private static final String NO_GUIDE =
             "no host that has the ring's data serves yet; start those hosts, or correct the seeds";
+
+    private static final String TO_JOIN =
+            ". To join the other ring instead, use another data-directory, and keep this one";
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -172,6 +189,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     private boolean hasStartedCluster;
     private boolean hasJoined;
     private boolean isServing;
+    private boolean isExiting;
     private Duration aloneSince;
     private Duration nextJoin = Duration.ZERO;
     private Optional<Duration> upSince = Optional.empty();
@@ -184,6 +202,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
      *
      * @param disk the host's disk, which stores the identity of its ring
      * @param nodes subscribes the given actor to the events of the host's nodes
+     * @throws akka.actor.InvalidActorNameException if the actor of the previous host has not terminated yet
      */
     public static ActorRef<Command> start(
             ActorSystem<?> system,
@@ -192,15 +211,20 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
             ActorRef<Progress> host,
             Consumer<ActorRef<Node.Event>> nodes)
             throws IOException {
-        // The process is part of the name, because hosts may share a fixed random seed.
+        // Hosts may share a fixed random seed, and an embedded host may restart with another directory.
         var process = akka.cluster.Cluster.get(system).selfUniqueAddress();
-        var founder = new RingFounder(disk, settings, Randomness.of(system, "ring identity of " + process));
+        var founder = new RingFounder(
+                disk,
+                settings,
+                Randomness.of(
+                        system,
+                        "ring identity of " + process + " " + Clock.of(system).nanos()));
         var known = new KnownHosts(disk);
         Behavior<Command> formation = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             nodes.accept(context.messageAdapter(Node.Event.class, NodeEvent::new));
             return new ClusterFormation(context, timers, settings, founder, known, host);
         }));
-        return system.systemActorOf(formation, NAME, Props.empty());
+        return system.systemActorOf(formation, NAME, BlockingIo.DISPATCHER);
     }
 
     private ClusterFormation(
@@ -230,7 +254,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 .map(seed -> SeedList.addressOf(AddressFromURIString.parse(seed)))
                 .toList();
         var ownSeeds = config.getStringList("ringsim.host.seeds");
-        this.isApplication = !akkaSeeds.isEmpty() || ownSeeds.isEmpty();
+        this.isApplication = settings.isGuest() || !akkaSeeds.isEmpty() || ownSeeds.isEmpty();
         this.seeds = new SeedList(isApplication ? akkaSeeds : ownSeeds, self);
         if (seeds.needsLookups()) {
             context.spawn(lookingUp(seeds, context.getSelf()), "dns", BlockingIo.DISPATCHER);
@@ -266,6 +290,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
+                .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
                 .onMessage(HostGreeting.class, this::onGreeting)
                 .onMessage(OtherVersion.class, this::onOtherVersion)
                 .onMessage(Contacted.class, this::onContacted)
@@ -284,6 +309,10 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         heard.expire(clock.now());
         seeds.retainAliases(other -> members.contains(other) || heard.contains(other));
         advance();
+        if (settings.isGuest()) {
+            members.stream().filter(this::needsGreeting).forEach(other -> greet(other, false, ""));
+            return this;
+        }
         var recipients = contacts();
         recipients.removeAll(lastSeen.keySet());
         recipients.removeAll(seeds.isResolved() ? seeds.unresolved() : seeds.entries());
@@ -293,6 +322,15 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         }
         recipients.forEach(other -> greet(other, false, ""));
         return this;
+    }
+
+    /** A guest that has started only needs to learn whether a new host has adopted its ring. */
+    private boolean needsGreeting(String member) {
+        return !hasJoined
+                || founder.ring().isEmpty()
+                || heard.greetings()
+                        .anyMatch(theirs ->
+                                theirs.from().equals(member) && theirs.ring().isEmpty());
     }
 
     /** Returns the other hosts that this one looks for. The known hosts find a cluster that has a seed by themselves. */
@@ -306,11 +344,40 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         return contacts;
     }
 
+    /** Returns the other members of the cluster that may run a host. */
     private SortedSet<String> otherMembers() {
-        var members = new TreeSet<String>();
-        cluster.state().getMembers().forEach(member -> members.add(SeedList.addressOf(member.address())));
-        members.remove(self);
-        return members;
+        return othersAmong(cluster.state().getMembers(), this::hasRole);
+    }
+
+    private SortedSet<String> othersAmong(Iterable<Member> members, Predicate<Member> filter) {
+        var others = new TreeSet<String>();
+        for (var member : members) {
+            if (filter.test(member)) {
+                others.add(SeedList.addressOf(member.address()));
+            }
+        }
+        others.remove(self);
+        return others;
+    }
+
+    private boolean hasRole(Member member) {
+        return settings.role().map(member::hasRole).orElse(true);
+    }
+
+    /** Returns the members that are known to run a host of this ring. In a cluster of hosts, all do. */
+    private Collection<String> otherHosts() {
+        return settings.isGuest()
+                ? ofThisRing()
+                        .filter(theirs -> !theirs.ring().isEmpty())
+                        .map(HostGreeting::from)
+                        .toList()
+                : otherMembers();
+    }
+
+    /** Without downing, one unreachable member keeps every new member of an application's cluster weakly up. */
+    private boolean isUp() {
+        var status = cluster.selfMember().status();
+        return status.equals(MemberStatus.up()) || (settings.isGuest() && status.equals(MemberStatus.weaklyUp()));
     }
 
     private boolean isMember() {
@@ -321,11 +388,11 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     private void advance() {
         var before = founder.offer();
         try {
-            if (!hasJoined) {
+            if (!hasJoined && !isExiting) {
                 enter().ifPresent(this::report);
             }
             if (hasJoined && isMember()) {
-                known.remember(otherMembers());
+                known.remember(otherHosts());
                 recoverIdentity();
             }
         } catch (IOException failed) {
@@ -350,6 +417,12 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     /** Takes the steps that precede the start of the nodes. Returns why they cannot start, or empty if they start. */
     private Optional<String> enter() throws IOException {
+        if (isUp()) {
+            upSince = upSince.or(() -> Optional.of(clock.now()));
+        } else if (settings.isGuest()) {
+            return Optional.of(
+                    "this actor system is not up in an Akka cluster; the application must join one, for example with akka.cluster.seed-nodes");
+        }
         var notFounder = founder.offer().isPresent() ? found() : Optional.<String>empty();
         var guide = guide();
         if (!founder.hasMembers()) {
@@ -381,11 +454,34 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         if (!seeds.isResolved()) {
             return Optional.of("looking up the seeds");
         }
-        var reason = round.advance(FoundingRound.rule(settings.initialHosts(), seeds, isApplication), clock.now());
+        var silent = settings.isGuest() && founder.accepted().isEmpty() ? silentMembers() : List.<String>of();
+        if (!silent.isEmpty()) {
+            return Optional.of("these members may belong to an existing ring, and have not responded: "
+                    + String.join(", ", silent));
+        }
+        var reason = round.advance(foundingRule(), clock.now());
         if (reason.isEmpty()) {
             onFounded();
         }
         return reason;
+    }
+
+    /** Returns the members that a guest waits for before it founds a ring. A reachable one that stays silent runs no host. */
+    private List<String> silentMembers() {
+        var awaited =
+                hasHadTimeToHear() ? othersAmong(cluster.state().getUnreachable(), this::hasRole) : otherMembers();
+        return awaited.stream().filter(member -> !heard.contains(member)).toList();
+    }
+
+    /** The seed nodes of an application need not run hosts, so they count only by default, and only if they have the role. */
+    private FoundingRule foundingRule() {
+        var hosts = seeds.hosts();
+        hosts.removeAll(othersAmong(cluster.state().getMembers(), member -> !hasRole(member)));
+        int written = settings.isGuest() ? hosts.size() : seeds.entries().size();
+        if (isApplication && settings.initialHosts().isPresent()) {
+            hosts.clear();
+        }
+        return new FoundingRule(settings.initialHosts(), written, hosts, seeds.openName(), settings.isGuest());
     }
 
     /** The proposer, which is the first host with members, starts the cluster. */
@@ -467,8 +563,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 .findFirst()
                 .filter(any -> ofThisRing().noneMatch(HostGreeting::hasMembers));
         foreign.ifPresent(
-                theirs -> refuse(differentRings(theirs) + "; give this host the seeds of its own ring. To join"
-                        + " the other ring instead, use another data-directory, and keep this one"));
+                theirs -> refuse(differentRings(theirs) + "; give this host the seeds of its own ring" + TO_JOIN));
         return foreign.isPresent();
     }
 
@@ -478,25 +573,54 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     }
 
     private void refuse(String message) {
-        if (refusal(getContext().getSystem()).isEmpty()) {
+        if (!isExiting && !settings.isGuest()) {
             getContext().getLog().error("{}", message);
-            CoordinatedShutdown.get(getContext().getSystem()).runAll(new OtherRing(message));
+        }
+        exit(new OtherRing(message));
+    }
+
+    private void exit(Exit reason) {
+        if (!settings.isGuest()) {
+            CoordinatedShutdown.get(getContext().getSystem()).runAll(reason);
+        } else if (!isExiting) {
+            host.tell(reason);
+        }
+        isExiting = true;
+    }
+
+    /**
+     * Ends a guest if its cluster has another ring that serves already, or that has more hosts. The delay lets a ring that
+     * must give way to this host do so first.
+     */
+    private void yieldToOtherRing() {
+        var foreign = heard.greetings()
+                .filter(theirs -> theirs.excludes(founder.ring()))
+                .toList();
+        boolean prevails = foreign.size() > otherHosts().size() + 1
+                || foreign.stream().anyMatch(theirs -> theirs.standing() == Standing.SERVING);
+        if (prevails && clock.now().minus(upSince.orElseThrow()).compareTo(CERTAIN_AFTER) >= 0) {
+            refuse(differentRings(foreign.get(0)) + "; restore this host's own data-directory" + TO_JOIN);
         }
     }
 
     /** Starts the nodes once this host is up, and has had the time to notice a member that belongs to another ring. */
     private Optional<String> startNodes() {
         var joining = Optional.of("joining the other hosts of the ring");
-        if (!cluster.selfMember().status().equals(MemberStatus.up())) {
+        if (upSince.isEmpty() || !isUp()) {
             return joining;
         }
-        upSince = upSince.or(() -> Optional.of(clock.now()));
         var foreign = heard.greetings()
                 .filter(theirs -> theirs.excludes(founder.ring()) && theirs.counts(process))
                 .findFirst();
         if (foreign.isPresent()) {
-            refusesForeignSeed();
+            if (settings.isGuest()) {
+                yieldToOtherRing();
+            } else {
+                refusesForeignSeed();
+            }
             return foreign.map(this::differentRings);
+        } else if (settings.isGuest() && guide().isEmpty() && heard.refusal().isPresent()) {
+            return heard.refusal();
         } else if (isApplication && !otherMembers().isEmpty() && guide().isEmpty() && !hasHadTimeToHear()) {
             return joining;
         }
@@ -525,7 +649,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         var named = heard.greetings()
                 .filter(theirs -> theirs.counts(process) && !theirs.ring().isEmpty())
                 .findFirst();
-        var absent = seeds.hosts();
+        var absent = foundingRule().seeds();
         int all = absent.size();
         absent.removeAll(otherMembers());
         absent.remove(self);
@@ -539,7 +663,8 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     private boolean isOldest() {
         var own = cluster.selfMember();
         for (var member : cluster.state().getMembers()) {
-            if (!member.equals(own) && member.isOlderThan(own)) {
+            boolean isHost = !settings.isGuest() || heard.contains(SeedList.addressOf(member.address()));
+            if (isHost && !member.equals(own) && member.isOlderThan(own)) {
                 return false;
             }
         }
@@ -554,6 +679,8 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                             founder.ring().isEmpty() && !founder.hasMembers()
                                     ? "this host is set to replace nodes of an existing ring"
                                     : "this host already belongs to a ring"));
+        } else if (settings.isGuest() && !hasHadTimeToHear()) {
+            timers.startSingleTimer(init, INTERVAL);
         } else if (listening.compareTo(Duration.ZERO) > 0) {
             timers.startSingleTimer(init, listening);
         } else {
@@ -614,7 +741,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
             getContext()
                     .getLog()
                     .warn("the cluster removed the previous incarnation of this host: restarting to rejoin");
-            CoordinatedShutdown.get(getContext().getSystem()).runAll(Rejoin.INSTANCE);
+            exit(Rejoin.INSTANCE);
         } else if (removed.previousStatus().equals(MemberStatus.exiting())) {
             lastSeen.remove(SeedList.addressOf(member.address())); // it has closed its connections
         }
@@ -661,6 +788,8 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         if (theirs.excludes(founder.ring())) {
             onOtherRing(theirs);
             return;
+        } else if (settings.isGuest()) {
+            return; // only the application can change its cluster
         }
         var own = greeting(theirs.from(), true, "");
         // A host that started a cluster while another cluster admitted it is listed by both, but is a member of only
@@ -673,7 +802,9 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     /** A sole seed that has lost its directory founds a ring if no other host runs. It gives way when one returns. */
     private void onOtherRing(HostGreeting theirs) {
-        if (theirs.remembersRecipient() && theirs.hasMembers() && hasAlwaysBeenAloneExcept(theirs.from())) {
+        if (theirs.remembersRecipient()
+                && theirs.hasMembers()
+                && known.addresses().isEmpty()) {
             refuse(differentRings(theirs) + ", and had a host at this address. If this host lost its data directory,"
                     + " start it with a new data-directory and with ringsim.host.replace; the current directory has"
                     + " only what clients wrote since. Otherwise remove this address from the seeds of that ring");
@@ -685,10 +816,6 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                                     + " ring, give it a new data-directory, and keep the old one",
                             differentRings(theirs));
         }
-    }
-
-    private boolean hasAlwaysBeenAloneExcept(String other) {
-        return known.addresses().stream().allMatch(address -> isApplication && address.equals(other));
     }
 
     private void yieldOnceCertain(HostGreeting theirs) {
@@ -706,7 +833,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                             "{} is in another cluster of this ring, with {} hosts: restarting to join it",
                             theirs.from(),
                             theirs.reachable());
-            CoordinatedShutdown.get(getContext().getSystem()).runAll(Rejoin.INSTANCE);
+            exit(Rejoin.INSTANCE);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ringsim.host.cluster;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -12,6 +13,9 @@ import java.util.OptionalInt;
  * @param nodes the nodes with which the host would found a ring; empty if the host replaces nodes of an existing ring
  * @param isSeed whether the host is a seed even if no seed list names it
  * @param initialHosts the number of hosts that found a ring; 0 if only an operator does, and empty for all seeds
+ * @param isGuest whether the actor system and its cluster belong to an application, so that the host must not join, leave
+ *     or terminate them
+ * @param role the role of the cluster members that may run hosts; empty if all may
  */
 public record FormationSettings(
         String cluster,
@@ -19,13 +23,15 @@ public record FormationSettings(
         boolean hasMembers,
         List<FoundingNode> nodes,
         boolean isSeed,
-        OptionalInt initialHosts) {
+        OptionalInt initialHosts,
+        boolean isGuest,
+        Optional<String> role) {
     public FormationSettings {
         nodes = List.copyOf(nodes);
     }
 
     /** Returns the settings of a host of a ring that exists already. */
     public static FormationSettings ofMember() {
-        return new FormationSettings("", "", true, List.of(), false, OptionalInt.empty());
+        return new FormationSettings("", "", true, List.of(), false, OptionalInt.empty(), false, Optional.empty());
     }
 }

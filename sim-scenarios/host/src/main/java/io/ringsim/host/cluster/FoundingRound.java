@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 
 /** Decides when a host without a ring proposes one, withdraws it, or leaves the founding to other hosts. */
@@ -142,18 +141,5 @@ final class FoundingRound {
         if (!founder.ring().isEmpty()) {
             reply(new Operation.Completed(List.of()));
         }
-    }
-
-    /**
-     * Returns the rule for the current seeds.
-     *
-     * @param isApplication whether the seeds are those of an application's cluster, which need not run hosts
-     */
-    static FoundingRule rule(OptionalInt initialHosts, SeedList seeds, boolean isApplication) {
-        var hosts = seeds.hosts();
-        if (isApplication && initialHosts.isPresent()) {
-            hosts.clear();
-        }
-        return new FoundingRule(initialHosts, seeds.entries().size(), hosts, seeds.openName());
     }
 }

@@ -19,8 +19,10 @@ import java.util.TreeSet;
  * @param written the number of entries in the seed list
  * @param seeds the addresses of the hosts that the entries stand for
  * @param openName an entry that may stand for more hosts than it does now
+ * @param isGuest whether the hosts are embedded in an application, which changes the remedies
  */
-record FoundingRule(OptionalInt initialHosts, int written, SortedSet<String> seeds, Optional<String> openName) {
+record FoundingRule(
+        OptionalInt initialHosts, int written, SortedSet<String> seeds, Optional<String> openName, boolean isGuest) {
     /** A greeting has the tokens of the sender and of its proposal, and hosts outside a cluster may send 128 KiB. */
     private static final int TOKEN_CHARS_MAX = 60_000;
 
@@ -30,15 +32,16 @@ record FoundingRule(OptionalInt initialHosts, int written, SortedSet<String> see
      * @param met the offers by address, including the local one
      */
     Optional<String> obstacle(SortedMap<String, FoundingOffer> met) {
+        var init = isGuest ? "call RingHost.foundRing()" : "run 'ringsim admin init'";
         if (initialHosts.equals(OptionalInt.of(0))) {
-            return Optional.of("initial-hosts is manual, so run 'ringsim admin init' to found the ring with the hosts"
+            return Optional.of("initial-hosts is manual, so " + init + " to found the ring with the hosts"
                     + " that have met: " + names(met));
         }
         if (initialHosts.isEmpty() && (written == 0 || openName.isPresent())) {
             return Optional.of(openName.map(name -> "the name " + name + " in seeds is not the listen-address of one"
                                     + " host, so it may stand for several")
-                            .orElse("there is no seed list")
-                    + "; set initial-hosts to the number of hosts that found the ring, or run 'ringsim admin init'");
+                            .orElse(isGuest ? "no seed node of the cluster can run a host" : "there is no seed list")
+                    + "; set initial-hosts to the number of hosts that found the ring, or " + init);
         }
         var missing = new TreeSet<>(seeds);
         missing.removeAll(met.keySet());
@@ -48,7 +51,8 @@ record FoundingRule(OptionalInt initialHosts, int written, SortedSet<String> see
         int required = Math.max(hosts(), needed);
         if (counted < required) {
             return Optional.of(counted + " of " + required + " hosts have met"
-                    + (missing.isEmpty() ? "" : ", and these seeds are missing: " + String.join(", ", missing)));
+                    + (missing.isEmpty() ? "" : ", and these seeds are missing: " + String.join(", ", missing))
+                    + (isGuest && !missing.isEmpty() ? "; if they run no host, set ringsim.host.initial-hosts" : ""));
         }
         if (proposer(met).isEmpty()) {
             return Optional.of("none of the hosts that have met is a seed: " + names(met));

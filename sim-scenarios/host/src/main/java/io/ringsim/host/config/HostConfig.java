@@ -8,22 +8,19 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.gossip.cluster.ClusterLayer;
+import io.ringsim.host.HostKeys;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.cluster.HandshakeSerializer;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
-import io.ringsim.input.Suggestion;
 import io.ringsim.network.remote.HostNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * The configuration of a host, read from a HOCON file with {@code ringsim.host} and any Akka settings. This module's
@@ -35,12 +32,7 @@ import java.util.TreeSet;
  * @param warnings warnings about unknown keys and unsafe settings
  */
 public record HostConfig(String name, HostSettings settings, Admin admin, Config akka, List<Problem> warnings) {
-    private static final String ROOT = "ringsim.host";
-
-    /** All valid keys, with their defaults. */
-    private static final Config KNOWN = ConfigFactory.parseResources(
-                    HostConfig.class.getClassLoader(), "reference.conf")
-            .getConfig(ROOT);
+    private static final String ROOT = HostKeys.ROOT;
 
     private static final Config RECOMMENDED = ConfigFactory.parseResources(HostConfig.class, "standalone.conf")
             .withFallback(HostNetwork.recommended())
@@ -82,7 +74,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
      */
     public static HostConfig of(Path file, Config written) {
         var problems = new Problems();
-        warnOfUnknown(file, written, problems);
+
         Config whole;
         try {
             whole = HoconExpansion.resolve(
@@ -94,10 +86,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         var settings = keys.settings();
         var akka = akka(keys, whole);
         var admin = new Admin(
-                keys.text("admin.address"),
-                keys.port("admin.port"),
-                keys.file("admin.token-file"),
-                new TlsKeys(keys, "admin.tls").ofClients());
+                keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
         OpenPorts.warning(file, settings, akka).ifPresent(problems::add);
         problems.throwIfAny();
         return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
@@ -124,36 +113,6 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     /** The name of every host's actor system. */
     public static final String SYSTEM = "ringsim";
 
-    private static void warnOfUnknown(Path file, Config written, Problems problems) {
-        if (!written.hasPath(ROOT)) {
-            return;
-        }
-        var names = new TreeSet<String>();
-        KNOWN.root().keySet().forEach(names::add);
-        written.getConfig(ROOT).root().forEach((name, value) -> {
-            if (!names.contains(name)) {
-                warn(file, value.origin().lineNumber(), ROOT + "." + name, Suggestion.remedy(name, names), problems);
-            }
-        });
-        for (var section : List.of("admin", "admin.tls", "disk-warnings", "stream-tls", "cql-tls")) {
-            var inside = new ArrayList<>(KNOWN.getConfig(section).root().keySet());
-            Collections.sort(inside);
-            var path = ROOT + "." + section;
-            if (written.hasPath(path)) {
-                written.getConfig(path).root().forEach((name, value) -> {
-                    if (!inside.contains(name)) {
-                        var remedy = Suggestion.remedy(name, inside);
-                        warn(file, value.origin().lineNumber(), path + "." + name, remedy, problems);
-                    }
-                });
-            }
-        }
-    }
-
-    private static void warn(Path file, int line, String key, String remedy, Problems problems) {
-        problems.add(new Problem(file.toString(), Math.max(0, line), 1, 0, true, "unknown key " + key, remedy, ""));
-    }
-
     private static BadInput problem(Path file, int line, String what, String remedy) {
         return BadInput.at(file.toString(), line, what, remedy);
     }
@@ -169,7 +128,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
 
     /** Returns the effective settings as JSON, with passwords masked. */
     public String rendered() {
-        return ConfigSecrets.masked(akka.getConfig(ROOT).root(), KNOWN.root())
+        return ConfigSecrets.masked(akka.getConfig(ROOT).root(), HostKeys.KNOWN.root())
                 .render(ConfigRenderOptions.concise().setFormatted(true));
     }
 

@@ -134,7 +134,8 @@ public final class EmbeddedRing implements AutoCloseable {
                 tuning(),
                 Optional.empty(),
                 HostSettings.DiskWarnings.defaults(),
-                Optional.of(ports));
+                Optional.of(ports),
+                Optional.empty());
     }
 
     private static HostSettings.Tuning tuning() {

@@ -22,7 +22,7 @@ class FoundingRoundTest {
     private static final List<String> SEEDS = List.of("a", "b", "c");
 
     private static FoundingRule rule(OptionalInt initialHosts) {
-        return new FoundingRule(initialHosts, SEEDS.size(), new TreeSet<>(SEEDS), Optional.empty());
+        return new FoundingRule(initialHosts, SEEDS.size(), new TreeSet<>(SEEDS), Optional.empty(), false);
     }
 
     private static List<FoundingNode> nodesOf(String host) {
@@ -54,7 +54,10 @@ class FoundingRoundTest {
 
         private RingFounder open() throws IOException {
             return new RingFounder(
-                    disk, new FormationSettings("", "", false, nodesOf(name), false, OptionalInt.empty()), random);
+                    disk,
+                    new FormationSettings(
+                            "", "", false, nodesOf(name), false, OptionalInt.empty(), false, Optional.empty()),
+                    random);
         }
 
         void crash(Duration now) throws IOException {
@@ -152,7 +155,9 @@ class FoundingRoundTest {
         var seeds = new SeedList(List.of("ring:1"), "10.0.0.1:1");
         seeds.update(new SeedList.Lookup(List.of(new SeedList.Contact("ring:1", "10.0.0.1:1", "10.0.0.1"))));
 
-        var obstacle = FoundingRound.rule(OptionalInt.empty(), seeds, false).obstacle(met("10.0.0.1:1"));
+        var obstacle = new FoundingRule(
+                        OptionalInt.empty(), seeds.entries().size(), seeds.hosts(), seeds.openName(), false)
+                .obstacle(met("10.0.0.1:1"));
 
         assertThat(obstacle.orElseThrow()).contains("ring:1", "seeds", "listen-address", "set initial-hosts");
     }

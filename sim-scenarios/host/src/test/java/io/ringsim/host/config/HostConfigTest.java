@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.host.HostDirectory;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.ring.Endpoint;

@@ -1,19 +1,24 @@
-package io.ringsim.host.config;
+package io.ringsim.host;
 
+import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
-import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostSettings.DiskWarnings;
 import io.ringsim.host.HostSettings.Joining;
 import io.ringsim.host.HostSettings.RingSettings;
-import io.ringsim.host.Profile;
 import io.ringsim.host.cluster.SeedList;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
+import io.ringsim.input.Suggestion;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -29,23 +34,128 @@ import io.ringsim.streaming.StreamingSettings;
 import io.ringsim.streaming.channel.DataChannelSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the keys of {@code ringsim.host}, and collects all errors in them. */
-final class HostKeys {
-    private final Path file;
+@API(status = API.Status.INTERNAL)
+public final class HostKeys {
+    public static final String ROOT = "ringsim.host";
+
+    /** All valid keys, with their defaults. */
+    public static final Config KNOWN = ConfigFactory.parseResources(HostKeys.class.getClassLoader(), "reference.conf")
+            .getConfig(ROOT);
+
+    private static final List<String> KEYSPACE_KEYS = List.of("replication", "tables");
+
+    private final String file;
     private final Config keys;
     private final Problems problems;
 
-    HostKeys(Path file, Config keys, Problems problems) {
+    /** Present for an embedded host. */
+    private final Optional<ActorSystem<?>> application;
+
+    /** Creates a reader for the configuration file of a process. */
+    public HostKeys(Path file, Config keys, Problems problems) {
+        this(file.toString(), keys, problems, Optional.empty());
+    }
+
+    private HostKeys(String file, Config keys, Problems problems, Optional<ActorSystem<?>> application) {
         this.file = file;
         this.keys = keys;
         this.problems = problems;
+        this.application = application;
+    }
+
+    /** Implements {@link HostSettings#create}. */
+    static HostSettings embedded(ActorSystem<?> system) {
+        var problems = new Problems();
+        var settings = new HostKeys(ROOT, system.settings().config().getConfig(ROOT), problems, Optional.of(system))
+                .settings();
+        if (problems.hasErrors()) {
+            throw new IllegalArgumentException(problems.errors().stream()
+                    .map(Problem::headline)
+                    .collect(Collectors.joining("\n", ROOT + " is invalid:\n", "")));
+        }
+        return settings;
+    }
+
+    /** Returns the name of an embedded host that has none configured: its address, or else the name of its system. */
+    static String defaultName(ActorSystem<?> system) {
+        var address = system.address();
+        return address.getHost()
+                .map(host -> host + "-" + address.getPort().orElse(0))
+                .orElse(system.name())
+                .replaceAll("[^A-Za-z0-9_.-]", "_");
+    }
+
+    static boolean isName(String host) {
+        return host.matches("[A-Za-z0-9_.-]+");
+    }
+
+    /** Reports unknown keys. An empty default, such as {@code replace}, is a map with names of the user's choice. */
+    private void checkKeys(String path, @Nullable ConfigValue given, @Nullable ConfigValue known) {
+        if (given instanceof ConfigObject section && known instanceof ConfigObject defaults && !defaults.isEmpty()) {
+            var names = new TreeSet<>(defaults.keySet());
+            checkNames(path, section, names);
+            names.forEach(name -> checkKeys(path + "." + name, section.get(name), defaults.get(name)));
+        }
+    }
+
+    /** An unknown key is an error in an application, which has no {@code --check} that would show a warning. */
+    private void checkNames(String path, ConfigObject section, Collection<String> known) {
+        for (var name : new TreeSet<>(section.keySet())) {
+            if (!known.contains(name)) {
+                report(
+                        section.getOrDefault(name, section).origin(),
+                        application.isEmpty(),
+                        "unknown key " + path + "." + name,
+                        Suggestion.remedy(name.replace("required-", "initial-"), known));
+            }
+        }
+    }
+
+    /** Rejects the keys that only a process uses in an application, and the reverse. */
+    private void checkMode() {
+        if (application.isEmpty()) {
+            reject("role", "remove it");
+            reject("request-timeout", "set the timeout in the client");
+            return;
+        }
+        reject("listen-address", "set akka.remote.artery.canonical.hostname");
+        reject("port", "set akka.remote.artery.canonical.port");
+        reject("seeds", "set akka.cluster.seed-nodes and initial-hosts");
+        reject("admin", "use the methods of RingHost");
+        if (read(
+                        "request-timeout",
+                        1L,
+                        config -> config.getDuration("request-timeout").toSeconds(),
+                        "use a duration such as 20s")
+                < 1) {
+            invalid("request-timeout", "is too short", "use 1s or more");
+        }
+    }
+
+    private void reject(String key, String remedy) {
+        if (isChanged(key)) {
+            invalid(
+                    key,
+                    application.isEmpty() ? "has no effect in ringsim node" : "has no effect in an embedded host",
+                    remedy);
+        }
+    }
+
+    private boolean isChanged(String key) {
+        return keys.hasPath(key) && !keys.getValue(key).equals(KNOWN.getValue(key));
     }
 
     /**
@@ -65,25 +175,36 @@ final class HostKeys {
     }
 
     void invalid(String key, String what, String remedy) {
-        int line = 0;
-        if (keys.hasPath(key)) {
-            var origin = keys.getValue(key).origin();
-            line = origin.description().startsWith(file.toString()) ? Math.max(0, origin.lineNumber()) : 0;
-        }
-        problems.add(new Problem(file.toString(), line, 1, 0, false, key + ": " + what, remedy, ""));
+        report((keys.hasPath(key) ? keys.getValue(key) : KNOWN.root()).origin(), false, key + ": " + what, remedy);
     }
 
-    String text(String key) {
+    private void report(ConfigOrigin origin, boolean isWarning, String what, String remedy) {
+        var source = application
+                .flatMap(any -> Optional.ofNullable(origin.resource()).or(() -> Optional.ofNullable(origin.filename())))
+                .filter(name -> !name.equals("reference.conf"));
+        int line = source.isPresent() || origin.description().startsWith(file) ? Math.max(0, origin.lineNumber()) : 0;
+        problems.add(new Problem(source.orElse(file), line, 1, 0, isWarning, what, remedy, ""));
+    }
+
+    private String listenAddress() {
+        return application.flatMap(system -> system.address().getHost()).orElseGet(() -> text("listen-address"));
+    }
+
+    public Optional<CqlAccessSettings.Tls> adminTls() {
+        return new TlsKeys(this, "admin.tls").ofClients();
+    }
+
+    public String text(String key) {
         return read(key, "", config -> config.getString(key), "specify a string");
     }
 
     /** Returns {@code bind-address}, which defaults to {@code listen-address}. */
-    String bindAddress() {
+    public String bindAddress() {
         var bind = text("bind-address");
-        return bind.isEmpty() ? text("listen-address") : bind;
+        return bind.isEmpty() ? listenAddress() : bind;
     }
 
-    int port(String key) {
+    public int port(String key) {
         int port = read(key, 0, config -> config.getInt(key), "specify a port number");
         if (port < 0 || port > 0xFFFF) {
             invalid(key, port + " is not a valid port", "use a port from 0 to 65535");
@@ -99,12 +220,12 @@ final class HostKeys {
         return Math.max(1, count);
     }
 
-    Optional<Path> file(String key) {
+    public Optional<Path> file(String key) {
         return Optional.of(text(key)).filter(path -> !path.isEmpty()).map(Path::of);
     }
 
     /** Returns the seeds as {@code ADDRESS:PORT}. */
-    List<String> seeds() {
+    private List<String> seeds() {
         var seeds = read(
                 "seeds", List.<String>of(), config -> config.getStringList("seeds"), "use the form [\"ADDRESS:PORT\"]");
         for (var seed : seeds) {
@@ -124,9 +245,12 @@ final class HostKeys {
         return seeds;
     }
 
-    HostSettings settings() {
-        var name = text("name");
-        boolean isName = name.matches("[A-Za-z0-9_.-]+");
+    public HostSettings settings() {
+        checkKeys(ROOT, keys.root(), KNOWN.root());
+        checkMode();
+        var configured = text("name");
+        var name = configured.isEmpty() ? application.map(HostKeys::defaultName).orElse("") : configured;
+        boolean isName = isName(name);
         if (!isName) {
             invalid("name", "'" + name + "' is not a valid host name", "use letters, digits, '.', '_' or '-'");
         }
@@ -145,7 +269,7 @@ final class HostKeys {
         }
         int clients = port("cql-port");
         var admission = CqlAccessSettings.of(users()).withTls(new TlsKeys(this, "cql-tls").ofClients());
-        return (clients == 0
+        var all = (clients == 0
                         ? settings
                         : settings.with(new HostSettings.ClientPorts(bindAddress(), clients, admission)))
                 .withTokens(tokens(ring.partitioner()))
@@ -153,8 +277,12 @@ final class HostKeys {
                 .with(engine())
                 .with(streaming())
                 .with(operations())
-                .with(channels())
-                .with(warnings());
+                .with(warnings())
+                .withRole(text("role"));
+        // An application has not secured or opened a port that it did not ask for.
+        return application.isEmpty() || isChanged("stream-port") || isChanged("stream-tls")
+                ? all.with(channels())
+                : all;
     }
 
     private Passwords users() {
@@ -177,7 +305,8 @@ final class HostKeys {
                         HostKeys::keyspaces,
                         "use the form { NAME { ... } }")
                 .entrySet()) {
-            var path = "keyspaces." + HostConfig.quoted(name.getKey());
+            var path = "keyspaces." + ConfigUtil.quoteString(name.getKey());
+            checkNames(ROOT + ".keyspaces." + name.getKey(), name.getValue().root(), KEYSPACE_KEYS);
             replication(path, name.getValue())
                     .ifPresent(replication -> keyspaces.add(new Keyspace(name.getKey(), replication)));
             for (var table : read(
@@ -194,7 +323,7 @@ final class HostKeys {
     private static SortedMap<String, Config> keyspaces(Config config) {
         var all = new TreeMap<String, Config>();
         var keyspaces = config.getConfig("keyspaces");
-        keyspaces.root().keySet().forEach(name -> all.put(name, keyspaces.getConfig(HostConfig.quoted(name))));
+        keyspaces.root().keySet().forEach(name -> all.put(name, keyspaces.getConfig(ConfigUtil.quoteString(name))));
         return all;
     }
 
@@ -224,7 +353,7 @@ final class HostKeys {
                             .keySet()
                             .forEach(node -> all.put(
                                     new NodeId(node),
-                                    given.getStringList(HostConfig.quoted(node)).stream()
+                                    given.getStringList(ConfigUtil.quoteString(node)).stream()
                                             .map(partitioner::parse)
                                             .toList()));
                     return all;
@@ -234,7 +363,7 @@ final class HostKeys {
 
     private Joining joining() {
         var own = text("listen-address") + ":" + port("port");
-        var seeds = seeds();
+        var seeds = application.isEmpty() ? seeds() : List.<String>of();
         return new Joining(
                 read("auto-bootstrap", true, config -> config.getBoolean("auto-bootstrap"), "use on or off"),
                 seeds.contains(own),
@@ -285,8 +414,8 @@ final class HostKeys {
                     var given = config.getConfig("replace");
                     given.root()
                             .keySet()
-                            .forEach(node ->
-                                    all.put(new NodeId(node), new NodeId(given.getString(HostConfig.quoted(node)))));
+                            .forEach(node -> all.put(
+                                    new NodeId(node), new NodeId(given.getString(ConfigUtil.quoteString(node)))));
                     return all;
                 },
                 "use the form replace { NODE = DEAD-NODE }");
@@ -372,7 +501,7 @@ final class HostKeys {
 
     private DataChannelSettings channels() {
         var channels = DataChannelSettings.at(bindAddress())
-                .advertising(text("listen-address"))
+                .advertising(listenAddress())
                 .withPort(port("stream-port"));
         return new TlsKeys(this, "stream-tls").ofPeers().map(channels::withTls).orElse(channels);
     }

@@ -1,4 +1,4 @@
-package io.ringsim.host.config;
+package io.ringsim.host;
 
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.streaming.channel.Tls;

@@ -1,18 +1,20 @@
-package io.ringsim.host.config;
+package io.ringsim.host;
 
-import io.ringsim.host.DataFormat;
-import io.ringsim.host.HostSettings;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.NodeId;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.CorruptFile;
+import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.RealDisk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -20,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * The file {@value #FILE} stores the cluster name and the partitioner. Once a node is a member, the file
  * {@value io.ringsim.host.cluster.ClusterFormation#IDENTITY} stores the ring's identity.
  */
+@API(status = API.Status.INTERNAL)
 public final class HostDirectory implements Closeable {
     private static final String FILE = "ring";
 
@@ -40,15 +43,21 @@ public final class HostDirectory implements Closeable {
         var disk = RealDisk.at(directory);
         var lock = disk.lock();
         try {
-            check(settings);
-            if (!disk.exists(FILE)) {
-                new LinesFile(disk, FILE).write(linesOf(settings.ring()));
-            }
+            claim(settings, HostDisks.in(directory));
             makePrivate(disk, directory);
             return new HostDirectory(lock);
         } catch (IOException refused) {
             lock.close();
             throw refused;
+        }
+    }
+
+    /** Checks that real or simulated disks belong to the ring, or assigns them to it if they are new. */
+    static void claim(HostSettings settings, HostDisks disks) throws IOException {
+        if (disks.ofHost().exists(FILE)) {
+            check(settings, disks);
+        } else {
+            new LinesFile(disks.ofHost(), FILE).write(linesOf(settings.ring()));
         }
     }
 
@@ -77,36 +86,40 @@ public final class HostDirectory implements Closeable {
     public static void check(HostSettings settings) throws IOException {
         var directory = settings.directory();
         DataFormat.check(directory);
-        if (!Files.exists(directory.resolve(FILE))) {
-            return;
+        if (Files.exists(directory.resolve(FILE))) {
+            check(settings, HostDisks.in(directory));
         }
-        var found = new LinesFile(RealDisk.at(directory), FILE).read();
+    }
+
+    private static void check(HostSettings settings, HostDisks disks) throws IOException {
+        var directory = settings.directory();
+        var found = new LinesFile(disks.ofHost(), FILE).read();
         var wanted = linesOf(settings.ring());
         if (!found.equals(wanted)) {
             throw new DataFormat.Unsupported(directory + " belongs to the ring " + found + ", not to " + wanted
                     + "; use another data-directory, or restore the previous cluster-name and partitioner");
         }
-        try (var entries = Files.list(directory)) {
-            for (var entry : entries.filter(each -> Files.isDirectory(each) && Files.isReadable(each))
-                    .sorted()
-                    .toList()) {
-                checkNode(entry, settings);
+        var added = NodeStartup.addedNodes(settings, disks).stream()
+                .map(Bootstrap::node)
+                .toList();
+        for (var node : disks.nodes()) {
+            if (!added.contains(node)) {
+                checkNode(node, disks.of(node).disk(), settings);
             }
         }
     }
 
     /** A member that changed its datacenter or rack would own other ranges without having their data. */
-    private static void checkNode(Path directory, HostSettings settings) throws IOException {
+    private static void checkNode(NodeId node, Disk disk, HostSettings settings) throws IOException {
         NodeRecord record;
         try {
-            record = new NodeRecordFile(RealDisk.at(directory), settings.ring().partitioner()).read();
+            record = new NodeRecordFile(disk, settings.ring().partitioner()).read();
         } catch (CorruptFile reportedByTheNode) {
             return;
         }
-        var name = String.valueOf(directory.getFileName());
+        var directory = settings.directory().resolve(node.value());
         for (var saved : record.isMember() ? record.peers() : List.<Endpoint>of()) {
-            var node = saved.node();
-            if (!node.value().equals(name)) {
+            if (!saved.node().equals(node)) {
                 continue;
             }
             if (!settings.nodes().containsKey(node)) {

@@ -1,0 +1,125 @@
+package io.ringsim.host;
+
+import akka.actor.typed.ActorSystem;
+import akka.serialization.SerializationExtension;
+import akka.serialization.Serializers;
+import io.ringsim.cql.type.CqlValue;
+import io.ringsim.data.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Converts the keys or the values of a {@link Table} to bytes and back. Equal keys must have equal bytes, on all members
+ * and in all versions of the application. Immutable and thread-safe.
+ *
+ * @param <T> the Java type
+ */
+public final class Codec<T> {
+    private final BiFunction<ActorSystem<?>, T, byte[]> encoder;
+    private final BiFunction<ActorSystem<?>, byte[], T> decoder;
+
+    private Codec(BiFunction<ActorSystem<?>, T, byte[]> encoder, BiFunction<ActorSystem<?>, byte[], T> decoder) {
+        this.encoder = encoder;
+        this.decoder = decoder;
+    }
+
+    /**
+     * Returns a custom codec. The functions must be thread-safe. If one throws, the request fails with that exception.
+     *
+     * @param encoder converts an object to bytes
+     * @param decoder converts those bytes back
+     * @param <T> the Java type
+     * @return the codec
+     */
+    public static <T> Codec<T> of(Function<T, byte[]> encoder, Function<byte[], T> decoder) {
+        return new Codec<>((system, value) -> encoder.apply(value), (system, bytes) -> decoder.apply(bytes));
+    }
+
+    /** {@return the codec for strings in UTF-8, which is also the format of CQL's {@code text}} */
+    public static Codec<String> utf8() {
+        return of(text -> text.getBytes(StandardCharsets.UTF_8), bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    /** {@return the codec for longs in 8 big-endian bytes, which is also the format of CQL's {@code bigint}} */
+    public static Codec<Long> longs() {
+        return of(number -> Bytes.ofLong(number).toArray(), bytes -> {
+            if (bytes.length != Long.BYTES) {
+                throw new RingException(
+                        RingException.Kind.INVALID, "a long has 8 bytes, but the stored value has " + bytes.length);
+            }
+            return Bytes.wrap(bytes).longAt(0);
+        });
+    }
+
+    /** {@return the codec that stores byte arrays as they are} */
+    public static Codec<byte[]> bytes() {
+        return of(bytes -> bytes, bytes -> bytes);
+    }
+
+    /**
+     * Returns a codec that uses the serializer which {@code akka.actor.serialization-bindings} binds to the class of each
+     * object. As in Akka Persistence, the serializer's id and manifest are stored too, so subtypes and migrations work. A
+     * request fails as {@code INVALID} if there is no binding.
+     *
+     * @param type the class, or a supertype of the classes, of the objects
+     * @param <T> the Java type
+     * @return the codec
+     */
+    public static <T> Codec<T> serialized(Class<T> type) {
+        return new Codec<>(Codec::serialize, (system, bytes) -> type.cast(deserialize(system, bytes)));
+    }
+
+    private static byte[] serialize(ActorSystem<?> system, Object value) {
+        var serialization = SerializationExtension.get(system);
+        var serialized = serialization.serialize(value);
+        if (serialized.isFailure()) {
+            throw new RingException(
+                    RingException.Kind.INVALID,
+                    "cannot serialize " + value.getClass().getName()
+                            + "; check its entry in akka.actor.serialization-bindings: "
+                            + serialized.failed().get().getMessage());
+        }
+        var serializer = serialization.findSerializerFor(value);
+        var manifest = Serializers.manifestFor(serializer, value).getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(2 * Integer.BYTES + manifest.length + serialized.get().length)
+                .putInt(serializer.identifier())
+                .putInt(manifest.length)
+                .put(manifest)
+                .put(serialized.get())
+                .array();
+    }
+
+    private static Object deserialize(ActorSystem<?> system, byte[] bytes) {
+        int header = 2 * Integer.BYTES;
+        var stored = Bytes.wrap(bytes);
+        int length = bytes.length < header ? -1 : stored.intAt(Integer.BYTES);
+        if (length < 0 || length > bytes.length - header) {
+            throw new RingException(
+                    RingException.Kind.INVALID,
+                    "the stored value was not written by Codec.serialized; use the codec that wrote it");
+        }
+        return SerializationExtension.get(system)
+                .deserialize(
+                        Arrays.copyOfRange(bytes, header + length, bytes.length),
+                        stored.intAt(0),
+                        stored.slice(header, length).toUtf8())
+                .get();
+    }
+
+    CqlValue encode(ActorSystem<?> system, T value) {
+        return CqlValue.of(Objects.requireNonNull(
+                encoder.apply(system, Objects.requireNonNull(value, "keys and values must not be null")),
+                "the codec returned null"));
+    }
+
+    Optional<T> decode(ActorSystem<?> system, CqlValue cell) {
+        return cell instanceof CqlValue.Scalar scalar
+                ? Optional.of(decoder.apply(system, scalar.bytes().toArray()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,82 @@
+package io.ringsim.host;
+
+import akka.NotUsed;
+import akka.stream.javadsl.Source;
+import io.ringsim.gossip.SnapshotFeed;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What a {@link RingGateway} shares with the threads of the application: its latest state, and their stages. Thread-safe. */
+final class GatewayOutlet {
+    private record Members(List<NodeId> all, List<NodeId> down) {
+        List<RingEvent> eventsSince(Members earlier) {
+            var events = new ArrayList<RingEvent>();
+            earlier.all.stream()
+                    .filter(node -> !all.contains(node))
+                    .forEach(node -> events.add(new RingEvent.NodeLeft(node)));
+            for (var node : all) {
+                boolean isNew = !earlier.all.contains(node);
+                if (isNew) {
+                    events.add(new RingEvent.NodeJoined(node));
+                }
+                if (isNew || down.contains(node) != earlier.down.contains(node)) {
+                    events.add(down.contains(node) ? new RingEvent.NodeDown(node) : new RingEvent.NodeUp(node));
+                }
+            }
+            return events;
+        }
+    }
+
+    private final SnapshotFeed<Members> members =
+            new SnapshotFeed<>(new Members(List.of(), List.of()), Members::eventsSince);
+    private final Map<Long, CompletableFuture<?>> open = new ConcurrentSkipListMap<>();
+    private final AtomicLong stages = new AtomicLong();
+    private volatile Optional<String> notReady = Optional.of("the extension is starting");
+    private volatile boolean isClosed;
+
+    /** Publishes the ring as a host sees it. Without a serving host, no node can be reached, so all count as down. */
+    void update(Optional<String> reason, GatewayMessage.HostStatus host) {
+        notReady = reason;
+        var last = members.latest();
+        var next = host.isServing() ? new Members(host.members(), host.down()) : new Members(last.all(), last.all());
+        if (!next.equals(last)) {
+            members.publish(next);
+        }
+    }
+
+    Optional<String> notReadyReason() {
+        return notReady;
+    }
+
+    Source<RingEvent, NotUsed> events() {
+        return members.events();
+    }
+
+    /** Returns a stage for the gateway to complete. The stage fails if the gateway stops first. */
+    <T> CompletableFuture<T> newStage() {
+        var stage = new CompletableFuture<T>();
+        long number = stages.incrementAndGet();
+        open.put(number, stage);
+        var unused = stage.whenComplete((value, failure) -> open.keySet().remove(number));
+        if (isClosed) {
+            close();
+        }
+        return stage;
+    }
+
+    void close() {
+        var reason = "the actor system has terminated";
+        isClosed = true;
+        notReady = Optional.of(reason);
+        members.close();
+        open.values()
+                .forEach(stage -> stage.completeExceptionally(new RingException(RingException.Kind.FAILED, reason)));
+    }
+}

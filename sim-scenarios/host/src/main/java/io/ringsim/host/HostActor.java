@@ -1,0 +1,653 @@
+package io.ringsim.host;
+
+import akka.actor.InvalidActorNameException;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import io.ringsim.gossip.cluster.ClusterLayer;
+import io.ringsim.gossip.cluster.ClusterLayerSettings;
+import io.ringsim.host.RingHost.AddNode;
+import io.ringsim.host.RingHost.AwaitNode;
+import io.ringsim.host.RingHost.CancelJoin;
+import io.ringsim.host.RingHost.Command;
+import io.ringsim.host.RingHost.CrashNode;
+import io.ringsim.host.RingHost.Drain;
+import io.ringsim.host.RingHost.Drained;
+import io.ringsim.host.RingHost.FindNode;
+import io.ringsim.host.RingHost.ForceRemoval;
+import io.ringsim.host.RingHost.Found;
+import io.ringsim.host.RingHost.GetState;
+import io.ringsim.host.RingHost.Init;
+import io.ringsim.host.RingHost.Leave;
+import io.ringsim.host.RingHost.Maintain;
+import io.ringsim.host.RingHost.Operate;
+import io.ringsim.host.RingHost.Phase;
+import io.ringsim.host.RingHost.RestartNode;
+import io.ringsim.host.RingHost.ResumeJoin;
+import io.ringsim.host.RingHost.State;
+import io.ringsim.host.RingHost.StopNode;
+import io.ringsim.host.RingHost.Watch;
+import io.ringsim.host.cluster.ClusterFormation;
+import io.ringsim.node.Node;
+import io.ringsim.node.NodeSettings;
+import io.ringsim.operation.Operation;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.spi.Maintenance;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The actor that runs a host's nodes, and implements {@link RingHost.Command}. It is the guardian of a process, or the
+ * child of a {@link HostSupervisor} in an application's actor system. All nodes stop when this actor stops.
+ *
+ * <p>All nodes start at once. Founding nodes and previous members take their place in the ring. New nodes join one at a
+ * time, because only one range movement may be in progress ({@code cassandra.consistent.rangemovement}).
+ */
+final class HostActor extends AbstractBehavior<Command> {
+    sealed interface Internal extends Command {}
+
+    private enum StartFormation implements Internal {
+        INSTANCE
+    }
+
+    private record FormationProgressed(ClusterFormation.Progress progress) implements Internal {}
+
+    private record NodeEvent(Node.Event event) implements Internal {}
+
+    private record NodeStateChanged(Node.State state) implements Internal {}
+
+    private record JoinAttempted(HostJoin.JoinResult what) implements Internal {}
+
+    private record ListenerChanged(CqlListener.ListenerState listener) implements Internal {}
+
+    private record LeaveEnded(Operation.Outcome outcome, ActorRef<? super Operation.Outcome> replyTo)
+            implements Internal {}
+
+    private record CancellationEnded(CancelJoin command, Operation.Outcome outcome) implements Internal {}
+
+    private record Flushed(NodeId node, ActorRef<Node.Command> actor, Maintenance.Result maintenanceResult)
+            implements Internal {}
+
+    /** A caller that waits for a node to start or to stop. */
+    private record Waiter(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {}
+
+    private static final Duration FORMATION_RETRY = Duration.ofMillis(10);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(1);
+
+    /** Valid node names, also used for actors and directories. The final digit avoids clashes with other child actors. */
+    private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*\\d");
+
+    private final HostSettings settings;
+    private final ClusterLayer layer;
+    private final HostLinks links;
+    private final HostWiring wiring;
+    private final NodeStartup starts;
+    private final FoundingNodes founders;
+    private final HostDisks disks;
+    private final Optional<ActorRef<Object>> supervisor;
+    private final HostedNodes nodes;
+    private final Optional<CqlListeners> listeners;
+    private final HostStreams streams = new HostStreams();
+    private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
+    private final List<Waiter> awaitingStart = new ArrayList<>();
+    private final List<Waiter> awaitingStop = new ArrayList<>();
+    private final List<ActorRef<? super Drained>> awaitingDrain = new ArrayList<>();
+    /** The nodes that stopped without a successful flush, each with a message. */
+    private final SortedMap<NodeId, String> flushFailures = new TreeMap<>();
+
+    private Phase phase = Phase.WAITING;
+    private Optional<ActorRef<ClusterFormation.Command>> formation = Optional.empty();
+    private @Nullable ActorRef<HostJoin.Command> join;
+    private boolean isLeaving;
+
+    /**
+     * Returns the behavior of a host.
+     *
+     * @param supervisor present if the actor system belongs to an application. It receives each {@link HostView}, and the
+     *     {@link ClusterFormation.Exit} for which a process would terminate
+     */
+    static Behavior<Command> create(HostSettings settings, HostParts parts, Optional<ActorRef<Object>> supervisor) {
+        return Behaviors.setup(context -> new HostActor(context, settings, parts, supervisor));
+    }
+
+    private HostActor(
+            ActorContext<Command> context,
+            HostSettings settings,
+            HostParts parts,
+            Optional<ActorRef<Object>> supervisor)
+            throws IOException {
+        super(context);
+        context.setLoggerName(RingHost.class);
+        var system = context.getSystem();
+        this.settings = settings;
+        this.supervisor = supervisor;
+        this.disks = parts.disks();
+        this.starts = new NodeStartup(settings, disks, system);
+        this.layer = ClusterLayer.create(
+                context,
+                ClusterLayerSettings.defaults().withRole(settings.role().orElse("")));
+        this.links = HostLinks.open(system, settings, layer.hosts());
+        this.wiring = new HostWiring(settings, parts, layer, links);
+        this.nodes = new HostedNodes(starts.nodes());
+        context.spawn(ReadinessLogger.create(context.getSelf(), settings), "readiness");
+        var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
+        this.listeners = settings.clients()
+                .map(ports -> new CqlListeners(
+                        context, settings.ring().cluster(), ports, layer.hosts(), parts.interceptor(), opened));
+        boolean isWholeRing = !HostLinks.hasArtery(system);
+        this.founders = new FoundingNodes(
+                settings,
+                parts.disks(),
+                starts,
+                Randomness.of(system, "founding " + Clock.of(system).nanos()),
+                isWholeRing);
+        context.getSelf()
+                .tell(
+                        isWholeRing
+                                ? new FormationProgressed(ClusterFormation.Joined.INSTANCE)
+                                : StartFormation.INSTANCE);
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(FormationProgressed.class, wrapped -> onFormation(wrapped.progress()))
+                .onMessageEquals(StartFormation.INSTANCE, this::onStartFormation)
+                .onMessage(Init.class, this::onInit)
+                .onMessage(NodeStateChanged.class, changed -> onNodeState(changed.state()))
+                .onMessage(JoinAttempted.class, attempt -> onJoinAttempted(attempt.what()))
+                .onMessage(ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
+                .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
+                .onMessage(GetState.class, this::onGetState)
+                .onMessage(FindNode.class, this::onFindNode)
+                .onMessage(AwaitNode.class, await -> awaitStart(await.node(), await.replyTo()))
+                .onMessage(AddNode.class, this::onAddNode)
+                .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), this::flushAndStop))
+                .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), this::crash))
+                .onMessage(RestartNode.class, this::onRestartNode)
+                .onMessage(CancelJoin.class, this::onCancelJoin)
+                .onMessage(CancellationEnded.class, this::onCancellationEnded)
+                .onMessage(ResumeJoin.class, this::onResumeJoin)
+                .onMessage(Operate.class, this::onOperate)
+                .onMessage(ForceRemoval.class, this::onForceRemoval)
+                .onMessage(Leave.class, this::onLeave)
+                .onMessage(LeaveEnded.class, this::onLeaveEnded)
+                .onMessage(Maintain.class, this::onMaintain)
+                .onMessage(Watch.class, this::onWatch)
+                .onMessage(Drain.class, this::onDrain)
+                .onMessage(Flushed.class, this::onFlushed)
+                .onSignal(ChildFailed.class, this::onFailed)
+                .onSignal(Terminated.class, this::onTerminated)
+                .onSignal(PostStop.class, stop -> onPostStop())
+                .build();
+    }
+
+    private Behavior<Command> onStartFormation() throws IOException {
+        var self = getContext().getSelf();
+        try {
+            formation = Optional.of(ClusterFormation.start(
+                    getContext().getSystem(),
+                    disks.ofHost(),
+                    founders.formation(supervisor.isPresent()),
+                    getContext().messageAdapter(ClusterFormation.Progress.class, FormationProgressed::new),
+                    watcher -> self.tell(new Watch(watcher))));
+        } catch (InvalidActorNameException previousHostIsStopping) {
+            getContext().scheduleOnce(FORMATION_RETRY, self, StartFormation.INSTANCE);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onInit(Init command) {
+        if (phase == Phase.WAITING && formation.isEmpty()) {
+            getContext().scheduleOnce(FORMATION_RETRY, getContext().getSelf(), command);
+            return this;
+        } else if (phase != Phase.WAITING) {
+            return refuse(
+                    command.replyTo(), "this host is " + phase + "; only a host that waits for its ring can found it");
+        }
+        formation.get().tell(new ClusterFormation.Init(command.replyTo()));
+        return this;
+    }
+
+    private Behavior<Command> onFormation(ClusterFormation.Progress progress) {
+        if (progress instanceof ClusterFormation.Exit exit) {
+            supervisor.orElseThrow().tell(exit);
+        } else if (phase != Phase.WAITING) {
+            return this;
+        } else if (progress instanceof ClusterFormation.Waiting waiting) {
+            starts.nodes().forEach(node -> nodes.problem(node, Optional.of(waiting.reason())));
+        } else {
+            phase = Phase.RUNNING;
+            starts.nodes().forEach(this::start);
+        }
+        publishNodeChanges();
+        return this;
+    }
+
+    private void start(NodeId node) {
+        try {
+            var own = starts.settingsOf(node);
+            spawn(node, founders.beforeStartOf(node).map(own::withFounding).orElse(own));
+        } catch (IOException failed) {
+            getContext().getLog().error("{} cannot start: {}", node, failed.getMessage());
+            nodes.failedToStart(node, String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private void spawn(NodeId node, NodeSettings own) {
+        var watcher = getContext().messageAdapter(Node.Event.class, NodeEvent::new);
+        var actor = getContext().spawn(Node.create(own, wiring, watcher), node.value());
+        getContext().watch(actor);
+        nodes.started(node, actor);
+        flushFailures.remove(node);
+        actor.tell(new Node.Watch(getContext().messageAdapter(Node.State.class, NodeStateChanged::new)));
+    }
+
+    private Behavior<Command> onNodeState(Node.State state) {
+        wiring.observe(state);
+        nodes.observe(state);
+        if (nodes.isLoading(state.node())) {
+            nodes.recordLoaded(state.node(), state.record());
+            joinOnceAllLoaded();
+        }
+        publishNodeChanges();
+        return this;
+    }
+
+    private void joinOnceAllLoaded() {
+        if (join == null && phase == Phase.RUNNING && nodes.allRecordsLoaded()) {
+            var candidates = nodes.takeNewNodes(starts::joining);
+            if (candidates.isEmpty()) {
+                return;
+            }
+            var attempt = getContext().messageAdapter(HostJoin.JoinResult.class, JoinAttempted::new);
+            join = getContext()
+                    .spawn(HostJoin.create(candidates, settings.joining().retry(), attempt), "ring-join");
+            getContext().watch(join);
+        }
+    }
+
+    private Behavior<Command> onJoinAttempted(HostJoin.JoinResult attempt) {
+        nodes.problem(attempt.node(), attempt.problem());
+        publishNodeChanges();
+        return this;
+    }
+
+    private Behavior<Command> onListenerChanged(CqlListener.ListenerState listener) {
+        nodes.closed(listener.node(), listener.problem());
+        listener.result().ifPresent(result -> listeners.orElseThrow().attempted(listener.node(), result));
+        publishNodeChanges();
+        return this;
+    }
+
+    private Behavior<Command> onNodeEvent(Node.Event event) {
+        nodes.onEvent(event);
+        if (event instanceof Node.ModeChanged changed) {
+            var node = changed.node();
+            boolean isAwaited =
+                    awaitingStart.stream().anyMatch(waiter -> waiter.node().equals(node));
+            listeners.ifPresent(
+                    all -> all.changed(node, changed.mode(), nodes.actor(node), isAwaited, this::afterPeers));
+            if (listeners.filter(all -> all.isStarting(node)).isPresent()) {
+                nodes.closed(node, Optional.of("its CQL port opens when it knows which peers are up"));
+            }
+            publishNodeChanges();
+        }
+        if (event instanceof Node.Streamed streamed) {
+            streams.onEvent(streamed.node(), streamed.event());
+        }
+        watchers.forEach(watcher -> watcher.tell(event));
+        return this;
+    }
+
+    private Behavior<?> afterPeers(ActorRef<Node.Command> node, Behavior<?> listener) {
+        return PeerWait.create(
+                node, nodes.outOfService(), settings.tuning().operations().ringDelay(), listener);
+    }
+
+    private Behavior<Command> onGetState(GetState command) {
+        var metrics = wiring.metrics(streams.metrics());
+        var all = nodes.all(StoreProblems.of(metrics.stores(), settings));
+        command.replyTo().tell(new State(phase, all, layer.endpoints(), streams.netstats(), metrics));
+        return this;
+    }
+
+    private Behavior<Command> onFindNode(FindNode command) {
+        var address = listeners.flatMap(all -> all.addressOf(command.node()));
+        command.replyTo().tell(new Found(nodes.actor(command.node()), address));
+        return this;
+    }
+
+    private Behavior<Command> awaitStart(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {
+        awaitingStart.add(new Waiter(node, replyTo));
+        publishNodeChanges();
+        return this;
+    }
+
+    /** Notifies the supervisor, and replies to the callers whose nodes have started or cannot start. */
+    private void publishNodeChanges() {
+        supervisor.ifPresent(parent -> parent.tell(nodes.view(phase)));
+        awaitingStart.removeIf(waiter -> {
+            var outcome = startOutcome(waiter.node());
+            outcome.ifPresent(waiter.replyTo()::tell);
+            return outcome.isPresent();
+        });
+    }
+
+    private Optional<Operation.Outcome> startOutcome(NodeId node) {
+        if (phase == Phase.WAITING) {
+            return Optional.empty();
+        }
+        var outcome = nodes.startOutcome(node);
+        boolean isMember = outcome.filter(Operation.Completed.class::isInstance).isPresent();
+        return isMember && listeners.isPresent() ? listeners.get().outcome(node) : outcome;
+    }
+
+    private Behavior<Command> onAddNode(AddNode command) {
+        var node = command.node();
+        if (phase != Phase.RUNNING) {
+            return refuse(command.replyTo(), "this host is " + phase);
+        } else if (nodes.canRetryAddition(node)
+                && starts.locationOf(node).equals(command.location())
+                && command.tokens().isEmpty()) {
+            return onOperate(new Operate(starts.joining(node), command.replyTo()));
+        } else if (nodes.has(node) || layer.hosts().hostOf(node).isPresent()) {
+            return refuse(command.replyTo(), "the ring already has a node " + node);
+        } else if (!NODE_NAME.matcher(node.value()).matches()) {
+            return refuse(
+                    command.replyTo(),
+                    "the name " + node + " must consist of letters, digits, '.', '_' and '-', and end in a number");
+        } else if (listeners.filter(all -> !all.hasPortFor(node)).isPresent()) {
+            return refuse(command.replyTo(), "the number of " + node + " is too large for a CQL port");
+        }
+        try {
+            starts.add(node, command.location(), command.tokens());
+        } catch (IOException failed) {
+            return refuse(command.replyTo(), "cannot write to the data directory: " + failed.getMessage());
+        }
+        nodes.add(node);
+        start(node);
+        return onOperate(new Operate(starts.joining(node), command.replyTo()));
+    }
+
+    private Behavior<Command> onStopNode(
+            NodeId node, ActorRef<? super Operation.Outcome> replyTo, Consumer<NodeId> stop) {
+        if (phase != Phase.RUNNING) {
+            return refuse(replyTo, "this host is " + phase);
+        } else if (nodes.actor(node).isEmpty()) {
+            return refuse(replyTo, nodes.unavailableReason(node));
+        }
+        awaitingStop.add(new Waiter(node, replyTo));
+        listeners.ifPresent(all -> all.stop(node));
+        stop.accept(node);
+        return this;
+    }
+
+    private void crash(NodeId node) {
+        wiring.crash(node);
+        nodes.actor(node).ifPresent(getContext()::stop);
+    }
+
+    private Behavior<Command> onRestartNode(RestartNode command) {
+        var node = command.node();
+        if (phase != Phase.RUNNING) {
+            return refuse(command.replyTo(), "this host is " + phase);
+        } else if (!nodes.has(node)) {
+            return refuse(command.replyTo(), nodes.unavailableReason(node));
+        } else if (nodes.actor(node).isPresent()) {
+            return refuse(command.replyTo(), node + " is running; stop or crash it first");
+        }
+        start(node);
+        return awaitStart(node, command.replyTo());
+    }
+
+    private Behavior<Command> onCancelJoin(CancelJoin command) {
+        var refusal =
+                phase == Phase.RUNNING ? nodes.beginCancellation(command.node()) : Optional.of("this host is " + phase);
+        if (refusal.isPresent()) {
+            return refuse(command.replyTo(), refusal.get());
+        }
+        var self = getContext().getSelf();
+        var delay = settings.tuning().operations().ringDelay();
+        getContext()
+                .spawnAnonymous(JoinCancellation.create(new JoinCancellation.Setup(
+                        command.node(),
+                        self,
+                        layer,
+                        wiring,
+                        delay,
+                        outcome -> self.tell(new CancellationEnded(command, outcome)))));
+        return this;
+    }
+
+    private Behavior<Command> onCancellationEnded(CancellationEnded ended) {
+        nodes.endCancellation(ended.command().node());
+        ended.command().replyTo().tell(ended.outcome());
+        return this;
+    }
+
+    private Behavior<Command> onResumeJoin(ResumeJoin command) {
+        var refusal = phase == Phase.RUNNING ? nodes.resume(command.node()) : Optional.of("this host is " + phase);
+        if (refusal.isPresent()) {
+            return refuse(command.replyTo(), refusal.get());
+        }
+        joinOnceAllLoaded();
+        return awaitStart(command.node(), command.replyTo());
+    }
+
+    private Behavior<Command> refuse(ActorRef<? super Operation.Outcome> replyTo, String reason) {
+        replyTo.tell(new Operation.Refused(reason));
+        return this;
+    }
+
+    private Behavior<Command> onOperate(Operate command) {
+        var request = command.request();
+        if (nodes.isCancelling(request.node())) {
+            return refuse(command.replyTo(), "the join of " + request.node() + " is being cancelled");
+        }
+        var executor = nodes.executorOf(request);
+        if (executor.isEmpty()) {
+            return refuse(
+                    command.replyTo(),
+                    request.isRunByAnotherNode()
+                            ? "no other node of this host is a member of the ring"
+                            : nodes.unavailableReason(request.node()));
+        }
+        getContext().spawnAnonymous(operating(executor.get(), command));
+        return this;
+    }
+
+    /** Runs an operation on a node. The caller receives an outcome even if the node stops first. */
+    private static Behavior<Operation.Outcome> operating(ActorRef<Node.Command> node, Operate command) {
+        return Behaviors.setup(context -> {
+            context.watchWith(node, new Operation.Failed(node.path().name() + " stopped", List.of()));
+            node.tell(new Node.Operate(command.request(), context.getSelf()));
+            return Behaviors.receiveMessage(outcome -> {
+                command.replyTo().tell(outcome);
+                return Behaviors.stopped();
+            });
+        });
+    }
+
+    private Behavior<Command> onForceRemoval(ForceRemoval command) {
+        command.replyTo().tell(nodes.forceRemoval());
+        return this;
+    }
+
+    private Behavior<Command> onLeave(Leave command) {
+        var refusal = leaveRejectionReason();
+        if (refusal.isPresent()) {
+            return refuse(command.replyTo(), refusal.get());
+        }
+        isLeaving = true;
+        var ended = getContext()
+                .messageAdapter(Operation.Outcome.class, outcome -> new LeaveEnded(outcome, command.replyTo()));
+        var leave = HostLeave.create(nodes.actors(), command.force(), ended);
+        getContext().watch(getContext().spawnAnonymous(leave));
+        return this;
+    }
+
+    private Optional<String> leaveRejectionReason() {
+        if (phase != Phase.RUNNING) {
+            return Optional.of("this host is " + phase);
+        }
+        if (isLeaving) {
+            return Optional.of("this host is already leaving");
+        }
+        return nodes.firstUnavailableReason();
+    }
+
+    private Behavior<Command> onLeaveEnded(LeaveEnded ended) {
+        isLeaving = false;
+        ended.replyTo().tell(ended.outcome());
+        return this;
+    }
+
+    private Behavior<Command> onMaintain(Maintain command) {
+        var store = wiring.storeOf(command.node());
+        var node = nodes.actor(command.node());
+        if (store.isEmpty() || node.isEmpty()) {
+            command.replyTo().tell(new Maintenance.Failed(nodes.unavailableReason(command.node())));
+            return this;
+        }
+        switch (command.task()) {
+            case FLUSH -> store.get().tell(new Maintenance.Flush(command.replyTo()));
+            case COMPACT -> store.get().tell(new Maintenance.Compact(command.replyTo()));
+        }
+        return this;
+    }
+
+    private Behavior<Command> onWatch(Watch command) {
+        if (watchers.add(command.watcher())) {
+            getContext().watch(command.watcher());
+            nodes.modes().forEach(mode -> command.watcher().tell(mode));
+        }
+        return this;
+    }
+
+    private Behavior<Command> onDrain(Drain command) {
+        awaitingDrain.add(command.replyTo());
+        if (phase != Phase.DRAINING && phase != Phase.DRAINED) {
+            phase = Phase.DRAINING;
+            if (join != null) {
+                getContext().stop(join);
+            }
+            nodes.running().forEach(this::flushAndStop);
+            publishNodeChanges();
+        }
+        replyIfDrained();
+        return this;
+    }
+
+    private void flushAndStop(NodeId node) {
+        var actor = nodes.actor(node).orElseThrow();
+        var store = wiring.storeOf(node);
+        if (store.isEmpty()) {
+            getContext().stop(actor);
+            return;
+        }
+        var host = getContext().getSelf();
+        // ActorContext.ask would complete on a JDK thread, outside a simulation.
+        getContext().spawnAnonymous(Behaviors.<Maintenance.Result>setup(context -> {
+            context.setReceiveTimeout(FLUSH_TIMEOUT, new Maintenance.Failed("the flush timed out"));
+            store.get().tell(new Maintenance.Flush(context.getSelf()));
+            return Behaviors.receiveMessage(maintenanceResult -> {
+                host.tell(new Flushed(node, actor, maintenanceResult));
+                return Behaviors.stopped();
+            });
+        }));
+    }
+
+    private Behavior<Command> onFlushed(Flushed flushed) {
+        // The node may have crashed and restarted during the flush.
+        if (nodes.actor(flushed.node()).equals(Optional.of(flushed.actor()))) {
+            if (flushed.maintenanceResult() instanceof Maintenance.Failed failed) {
+                flushFailures.put(flushed.node(), flushed.node() + ": " + failed.reason());
+            }
+            getContext().stop(flushed.actor());
+        }
+        return this;
+    }
+
+    private void replyIfDrained() {
+        if (phase == Phase.DRAINING && nodes.running().isEmpty()) {
+            phase = Phase.DRAINED;
+        }
+        if (phase == Phase.DRAINED) {
+            awaitingDrain.forEach(replyTo -> replyTo.tell(new Drained(List.copyOf(flushFailures.values()))));
+            awaitingDrain.clear();
+        }
+    }
+
+    /** Records the failure of one node. The host and its other nodes continue. */
+    private Behavior<Command> onFailed(ChildFailed failed) {
+        var ended = ended(failed.getRef());
+        if (ended.isEmpty()) {
+            throw new IllegalStateException(failed.getRef().path().name() + " failed", failed.cause());
+        }
+        var reason = String.valueOf(failed.cause().getMessage());
+        getContext().getLog().error("{} stopped: {}", ended.get(), reason);
+        nodes.problem(ended.get(), Optional.of(reason));
+        publishNodeChanges();
+        return this;
+    }
+
+    private Behavior<Command> onTerminated(Terminated terminated) {
+        watchers.removeIf(watcher -> watcher.equals(terminated.getRef()));
+        if (join != null && join.path().equals(terminated.getRef().path())) {
+            join = null;
+            joinOnceAllLoaded();
+        }
+        ended(terminated.getRef());
+        publishNodeChanges();
+        return this;
+    }
+
+    private Optional<NodeId> ended(ActorRef<?> actor) {
+        var node = nodes.stopped(actor);
+        node.ifPresent(ended -> {
+            wiring.stopped(ended);
+            streams.stopped(ended);
+            listeners.ifPresent(all -> all.stop(ended));
+            replyToStopWaiters(ended);
+            joinOnceAllLoaded();
+            replyIfDrained();
+        });
+        return node;
+    }
+
+    private void replyToStopWaiters(NodeId node) {
+        var failure = flushFailures.get(node);
+        Operation.Outcome outcome =
+                failure == null ? new Operation.Completed(List.of()) : new Operation.Failed(failure, List.of());
+        var waiters = awaitingStop.stream()
+                .filter(waiter -> waiter.node().equals(node))
+                .toList();
+        waiters.forEach(waiter -> waiter.replyTo().tell(outcome));
+        awaitingStop.removeAll(waiters);
+    }
+
+    private Behavior<Command> onPostStop() throws IOException {
+        formation.ifPresent(actor -> actor.tell(ClusterFormation.Stop.INSTANCE));
+        links.close();
+        return this;
+    }
+}

@@ -1,0 +1,206 @@
+package io.ringsim.host;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.schema.CqlTable;
+import io.ringsim.cql.server.DirectSession;
+import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.cql.type.CqlName;
+import io.ringsim.cql.type.SimpleType;
+import io.ringsim.data.TableId;
+import io.ringsim.host.GatewayMessage.Action;
+import io.ringsim.host.GatewayMessage.Execute;
+import io.ringsim.host.GatewayMessage.HostStatus;
+import io.ringsim.host.GatewayMessage.Reply;
+import io.ringsim.host.RingException.Kind;
+import io.ringsim.node.Node;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.LoggerFactory;
+
+/** Executes the requests of the {@link Ring} extension on one node of this host. Only its gateway calls it. */
+final class LocalCoordinator {
+    /** How long a new coordinator waits for peers that are down before it serves, as in {@link PeerWait}. */
+    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
+
+    private final HostSettings settings;
+    private final ActorRef<Node.Command> actor;
+    private final DirectSession session;
+    private final Clock clock;
+    private final Duration waitsUntil;
+    private Node.State state;
+    private Optional<String> withoutQuorum;
+    private boolean isServing;
+
+    /**
+     * Creates the coordinator.
+     *
+     * @param isServing whether it takes over from another node of the host, so that it need not wait for its peers
+     */
+    LocalCoordinator(ActorSystem<?> system, HostSettings settings, HostView.Member node, boolean isServing) {
+        this.isServing = isServing;
+        this.settings = settings;
+        this.actor = node.actor();
+        this.state = node.state();
+        this.session = new DirectSession(
+                system, actor, new CqlClusterInfo(settings.ring().cluster(), any -> Optional.empty()), state);
+        this.clock = Clock.of(system);
+        this.waitsUntil = clock.now().plus(PEER_TIMEOUT);
+        this.withoutQuorum = withoutQuorum();
+    }
+
+    ActorRef<Node.Command> actor() {
+        return actor;
+    }
+
+    void update(Node.State next) {
+        boolean hasRingChanged = !next.knowledge().equals(state.knowledge());
+        state = next;
+        session.updateState(next);
+        if (hasRingChanged) {
+            withoutQuorum = withoutQuorum();
+        }
+    }
+
+    /** Returns whether the members that are down really are, because their state has had the time to arrive. */
+    private boolean isSettled() {
+        return down().isEmpty() || clock.now().compareTo(waitsUntil) >= 0;
+    }
+
+    HostStatus status() {
+        isServing = isServing || isSettled();
+        return isServing
+                ? new HostStatus(
+                        settings.ring().cluster(),
+                        settings.location().datacenter(),
+                        true,
+                        withoutQuorum,
+                        members(),
+                        down())
+                : HostStatus.notServing(state.node() + " is waiting for the state of " + down());
+    }
+
+    private List<NodeId> members() {
+        return state.knowledge().view().ring().nodes().stream().sorted().toList();
+    }
+
+    private List<NodeId> down() {
+        return members().stream()
+                .filter(state.knowledge().alive(state.node()).negate())
+                .toList();
+    }
+
+    /** Checks the configured keyspaces, on which the application relies, or all keyspaces if none is configured. */
+    private Optional<String> withoutQuorum() {
+        var configured =
+                settings.ring().keyspaces().stream().map(Keyspace::name).toList();
+        var ring = state.knowledge().view().ring();
+        var isUp = state.knowledge().alive(state.node());
+        for (var keyspace : state.knowledge().keyspaces()) {
+            int quorum = ConsistencyLevel.QUORUM.required(keyspace.replication(), ring, "");
+            long up = ring.tokens().stream()
+                    .mapToLong(token -> keyspace.replication().replicas(ring, token).stream()
+                            .filter(isUp)
+                            .count())
+                    .min()
+                    .orElse(0);
+            if (up < quorum && (configured.isEmpty() || configured.contains(keyspace.name()))) {
+                return Optional.of("QUORUM in keyspace " + keyspace.name() + " needs " + quorum
+                        + " replicas, but some ranges have " + up
+                        + (down().isEmpty() ? "; add nodes to " + members() : " up; these nodes are down: " + down()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Executes a request. The stage never fails. */
+    CompletionStage<Reply> execute(Execute request) {
+        return statement(request)
+                .thenCompose(statement -> session.execute(statement, request.parameters()))
+                .handle((page, failure) -> failure == null
+                        ? new GatewayMessage.Succeeded(request.id(), page)
+                        : failed(request.id(), failure));
+    }
+
+    private CompletionStage<String> statement(Execute request) {
+        if (request.action() == Action.CQL) {
+            return CompletableFuture.completedFuture(request.text());
+        }
+        int dot = request.text().indexOf('.');
+        return session.table(new TableId(
+                        request.text().substring(0, dot), request.text().substring(dot + 1)))
+                .thenApply(
+                        table -> statement(
+                                request.action(),
+                                table.orElseThrow(
+                                        () -> CqlError.invalid(
+                                                "table " + request.text()
+                                                        + " does not exist; create it with CREATE TABLE, or list it in ringsim.host.keyspaces before the ring is founded"))));
+    }
+
+    /** A configured table has a clustering column of type blob. Its entries are the rows in which that column is 0x00. */
+    private static String statement(Action action, CqlTable table) {
+        var values = table.columns(Column.Kind.REGULAR);
+        var row = table.clustering().stream()
+                .filter(column -> column.type() == SimpleType.BLOB)
+                .findFirst();
+        if (values.size() != 1
+                || !table.columns().stream().allMatch(column -> column.type() instanceof SimpleType)
+                || table.columns().size() != (row.isPresent() ? 3 : 2)) {
+            throw CqlError.invalid(
+                    table
+                            + " does not consist of one key column and one value column of native types; use Ring.execute for it");
+        }
+        var key = CqlName.quoted(table.partitionKey().get(0).name());
+        var value = CqlName.quoted(values.get(0).name());
+        var isEntry = row.map(column -> CqlName.quoted(column.name()) + " = 0x00");
+        var where = " WHERE " + key + " = ?" + isEntry.map(" AND "::concat).orElse("");
+        return switch (action) {
+            case PUT -> "UPDATE " + table + " SET " + value + " = ?" + where;
+            case GET -> "SELECT " + value + " FROM " + table + where;
+            case DELETE -> "DELETE FROM " + table + where;
+            case SCAN ->
+                "SELECT " + key + ", " + value + " FROM " + table
+                        + isEntry.map(filter -> " WHERE " + filter + " ALLOW FILTERING")
+                                .orElse("");
+            case CQL -> throw new IllegalArgumentException("a statement names no table");
+        };
+    }
+
+    private static Reply failed(long id, Throwable thrown) {
+        var cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        if (cause instanceof CqlError error) {
+            return new GatewayMessage.Failed(id, kindOf(error.response().code), error.response().message);
+        } else if (cause instanceof TimeoutException) { // a running node always replies
+            return new GatewayMessage.Abandoned(id, true);
+        }
+        LoggerFactory.getLogger(Ring.class)
+                .error("Unexpected exception during request; this is a bug in RingSim", cause);
+        return new GatewayMessage.Failed(id, Kind.FAILED, cause.toString());
+    }
+
+    private static Kind kindOf(int code) {
+        return switch (code) {
+            case ErrorCode.UNAVAILABLE, ErrorCode.OVERLOADED -> Kind.UNAVAILABLE;
+            case ErrorCode.READ_TIMEOUT, ErrorCode.WRITE_TIMEOUT -> Kind.TIMEOUT;
+            case ErrorCode.INVALID,
+                    ErrorCode.SYNTAX_ERROR,
+                    ErrorCode.CONFIG_ERROR,
+                    ErrorCode.ALREADY_EXISTS,
+                    ErrorCode.UNAUTHORIZED -> Kind.INVALID;
+            default -> Kind.FAILED;
+        };
+    }
+}

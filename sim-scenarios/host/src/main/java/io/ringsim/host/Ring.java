@@ -1,0 +1,245 @@
+package io.ringsim.host;
+
+import akka.Done;
+import akka.NotUsed;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Extension;
+import akka.actor.typed.ExtensionId;
+import akka.actor.typed.Props;
+import akka.japi.Pair;
+import akka.stream.javadsl.Source;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.server.DirectSession;
+import io.ringsim.cql.server.TimestampGenerator;
+import io.ringsim.cql.type.CqlValue;
+import io.ringsim.data.Bytes;
+import io.ringsim.host.GatewayMessage.Action;
+import io.ringsim.ring.RingEvent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Akka extension that embeds a ring in an application. Call {@link #init()} on every member. The members with the role
+ * {@code ringsim.host.role} store data, and all members serve requests.
+ *
+ * <pre>{@code
+ * ring = Ring.get(system);
+ * host = ring.init(HostSettings.create(system));
+ * orders = ring.table("shop.orders", Codec.utf8(), Codec.serialized(Order.class));
+ * }</pre>
+ *
+ * <p>A node of this member coordinates each request, or else a node of another member. While there is none, requests wait
+ * for at most {@code ringsim.host.request-timeout} (20 seconds). Stages complete on the default dispatcher, and fail
+ * with a {@link RingException}. Thread-safe, and no method waits for the ring.
+ *
+ * <p>In a {@link io.ringsim.runtime.Simulation}, the data directory is on a simulated disk of the system's host.
+ */
+public final class Ring implements Extension {
+    static final int PAGE_SIZE = 100;
+
+    private static final Pattern TABLE_NAME = Pattern.compile("\\w+\\.\\w+");
+
+    private static final ExtensionId<Ring> ID = new ExtensionId<>() {
+        @Override
+        public Ring createExtension(ActorSystem<?> system) {
+            return new Ring(system);
+        }
+    };
+
+    private final ActorSystem<?> system;
+    private final TimestampGenerator timestamps;
+    private final GatewayOutlet outlet = new GatewayOutlet();
+    private final ActorRef<RingGateway.Command> gateway;
+    private @Nullable RingHost host;
+    private int starts;
+
+    private Ring(ActorSystem<?> system) {
+        HostLinks.requireLocalOrCluster(system);
+        this.system = system;
+        this.timestamps = new TimestampGenerator(system, "extension");
+        var timeout = system.settings().config().getDuration("ringsim.host.request-timeout");
+        this.gateway = system.systemActorOf(RingGateway.create(timeout, outlet), "ringsim-gateway", Props.empty());
+    }
+
+    /**
+     * {@return the extension of an actor system}
+     *
+     * @param system the application's actor system
+     * @throws IllegalStateException if the system has remoting, but is no Akka cluster on Artery
+     */
+    public static Ring get(ActorSystem<?> system) {
+        return ID.apply(system);
+    }
+
+    /**
+     * Calls {@link #init(HostSettings)} with the settings in {@code ringsim.host}.
+     *
+     * @return the host
+     * @throws IllegalArgumentException if the configuration is invalid: see {@link HostSettings#create}
+     */
+    public RingHost init() {
+        return init(HostSettings.create(system));
+    }
+
+    /**
+     * Starts this member's host. On a member without the role, the host has no nodes. If a host is running already, returns
+     * that host. After it has stopped or failed, starts a new one.
+     *
+     * @param settings the settings, usually from {@link HostSettings#create}
+     * @return the host. If it cannot start, it logs an error, and {@link #ready} and {@link RingHost#whenTerminated} fail
+     * @throws IllegalStateException if a host is running with other settings
+     */
+    public synchronized RingHost init(HostSettings settings) {
+        if (host == null || !host.isActive()) {
+            host = RingHost.start(system, settings, "ringsim-host-" + ++starts, gateway);
+        } else if (!host.has(settings)) {
+            throw new IllegalStateException("a host is already running with other settings; stop it first");
+        }
+        return host;
+    }
+
+    /**
+     * Waits until this member's nodes have joined the ring, and every range of the configured keyspaces has a quorum of
+     * replicas that are up. If no keyspace is configured, all keyspaces count. There is no timeout. Within ten seconds,
+     * a warning with the {@link #notReadyReason} is logged.
+     *
+     * @return a stage that completes as soon as the ring is ready, or fails if this member's host has failed
+     */
+    public CompletionStage<Done> ready() {
+        var stage = outlet.<Done>newStage();
+        gateway.tell(new RingGateway.AwaitReady(stage));
+        return stage;
+    }
+
+    /** {@return what {@link #ready} would wait for now, or empty if the ring is ready} Suits a readiness probe. */
+    public Optional<String> notReadyReason() {
+        return outlet.notReadyReason();
+    }
+
+    /**
+     * Returns a typed view of a table. The table is either listed in {@code ringsim.host.keyspaces}, or is a CQL table with one
+     * key column and one value column. Requests to any other table fail as {@code INVALID}.
+     *
+     * @param name the case-sensitive name, as {@code keyspace.table}
+     * @param keys the codec of the keys
+     * @param values the codec of the values
+     * @param <K> the type of the keys
+     * @param <V> the type of the values
+     * @return the table, which remains usable when hosts restart
+     * @throws IllegalArgumentException if the name has another form
+     */
+    public <K, V> Table<K, V> table(String name, Codec<K> keys, Codec<V> values) {
+        if (!TABLE_NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("'" + name + "' is not a table name; use the form keyspace.table");
+        }
+        return new Table<>(system, this, name, keys, values);
+    }
+
+    /**
+     * Executes a CQL statement without a socket or a login. Statements are prepared once and cached, and are not repeated if
+     * their coordinator is lost. Warnings are logged.
+     *
+     * @param cql one statement with qualified table names, and {@code ?} for each value
+     * @param level the consistency level. A condition uses LOCAL_SERIAL if the level is local, and SERIAL otherwise
+     * @param values the bound values: null, {@code byte[]}, or objects of the classes that {@link CqlRow} lists
+     * @return all rows of the result, as an unmodifiable list; use {@link #select} for large results
+     */
+    public CompletionStage<List<CqlRow>> execute(String cql, ConsistencyLevel level, @Nullable Object... values) {
+        var result = outlet.<List<CqlRow>>newStage();
+        collect(statement(cql, level, values), Optional.empty(), new ArrayList<>(), result);
+        return result;
+    }
+
+    private static void collect(
+            PageReader reader, Optional<Bytes> from, List<CqlRow> rows, CompletableFuture<List<CqlRow>> result) {
+        reader.read(from).whenComplete((page, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failure);
+                return;
+            }
+            rows.addAll(CqlRow.of(page));
+            if (page.next().isPresent()) {
+                collect(reader, page.next(), rows, result);
+            } else {
+                result.complete(List.copyOf(rows));
+            }
+        });
+    }
+
+    /**
+     * Executes a query like {@link #execute}, and reads its rows in pages of 100 when there is demand for them.
+     *
+     * @param cql one statement with qualified table names, and {@code ?} for each value
+     * @param level the consistency level of each page
+     * @param values the bound values
+     * @return the rows. Each materialization executes the statement again
+     */
+    public Source<CqlRow, NotUsed> select(String cql, ConsistencyLevel level, @Nullable Object... values) {
+        return pages(statement(cql, level, values)).mapConcat(CqlRow::of);
+    }
+
+    /**
+     * Returns the changes of the whole ring, as the coordinating host sees them. While no host is reachable, all nodes count
+     * as down. A slow consumer receives the net change since its last event, so no buffer overflows.
+     *
+     * @return a source that starts with the current state, and runs until the actor system terminates
+     */
+    public Source<RingEvent, NotUsed> events() {
+        return outlet.events();
+    }
+
+    /** Reads the page at a paging state, or the first page. */
+    interface PageReader {
+        CompletionStage<DirectSession.Page> read(Optional<Bytes> from);
+    }
+
+    private PageReader statement(String cql, ConsistencyLevel level, @Nullable Object[] values) {
+        try {
+            var bound = Arrays.stream(values).map(CqlValue::of).toList();
+            return from -> submit(Action.CQL, cql, () -> bound, level, PAGE_SIZE, from);
+        } catch (IllegalArgumentException unsupported) {
+            return from -> CompletableFuture.failedFuture(
+                    new RingException(RingException.Kind.INVALID, String.valueOf(unsupported.getMessage())));
+        }
+    }
+
+    static Source<DirectSession.Page, NotUsed> pages(PageReader reader) {
+        return Source.unfoldAsync(
+                Optional.<DirectSession.Page>empty(),
+                previous -> previous.isPresent() && previous.get().next().isEmpty()
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : reader.read(previous.flatMap(DirectSession.Page::next))
+                                .thenApply(page -> Optional.of(Pair.create(Optional.of(page), page))));
+    }
+
+    /** Sends a request. An exception of {@code values}, which runs the application's codecs, fails the stage. */
+    CompletionStage<DirectSession.Page> submit(
+            Action action,
+            String text,
+            Supplier<List<CqlValue>> values,
+            ConsistencyLevel level,
+            int pageSize,
+            Optional<Bytes> from) {
+        Objects.requireNonNull(text, "the statement");
+        Objects.requireNonNull(level, "the consistency level");
+        return CompletableFuture.completedFuture(values).thenCompose(encode -> {
+            var parameters = new DirectSession.Parameters(encode.get(), level, timestamps.micros(), pageSize, from);
+            var stage = outlet.<DirectSession.Page>newStage();
+            gateway.tell(new RingGateway.Submit(action, text, parameters, stage));
+            return stage;
+        });
+    }
+
+    ActorRef<RingGateway.Command> gateway() {
+        return gateway;
+    }
+}

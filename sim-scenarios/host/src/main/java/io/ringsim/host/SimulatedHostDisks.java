@@ -1,0 +1,79 @@
+package io.ringsim.host;
+
+import akka.actor.typed.ActorSystem;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.VirtualDevice;
+import io.ringsim.storage.disk.DiskQueue;
+import io.ringsim.storage.disk.SimulatedDisk;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** The simulated disks of a host and its nodes, which outlive the host's process. Not thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class SimulatedHostDisks implements HostDisks, VirtualDevice {
+    /** The key of the host's own disk. No node has this name, because it does not end in a number. */
+    private static final NodeId HOST = new NodeId("host");
+
+    private final Map<NodeId, SimulatedDisk> disks = new LinkedHashMap<>();
+    private final Clock clock;
+    private final Randomness random;
+
+    public SimulatedHostDisks(Clock clock, Randomness random) {
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** Returns the disks that stand for a data directory, or empty if the actor system is not simulated. */
+    static Optional<SimulatedHostDisks> at(ActorSystem<?> system, Path directory) {
+        return VirtualDevice.open(
+                system,
+                SimulatedHostDisks.class,
+                directory.normalize().toString(),
+                () -> new SimulatedHostDisks(Clock.of(system), Randomness.of(system, "disks")));
+    }
+
+    /** Returns the disk of a node. Each crash replaces the instance. */
+    private SimulatedDisk disk(NodeId node) {
+        return disks.computeIfAbsent(node, any -> SimulatedDisk.empty());
+    }
+
+    @Override
+    public HostDisks.NodeDisk of(NodeId node) {
+        var disk = disk(node);
+        return new HostDisks.NodeDisk(disk, new DiskQueue(disk, clock)::takeNanos);
+    }
+
+    @Override
+    public SimulatedDisk ofHost() {
+        return disk(HOST);
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+        return disks.keySet().stream()
+                .filter(node -> !node.equals(HOST))
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public void crash(NodeId node) {
+        disks.computeIfPresent(node, (any, disk) -> disk.crash(random));
+    }
+
+    @Override
+    public void processDied(boolean isPowerLoss) {
+        disks.replaceAll((node, disk) -> isPowerLoss ? disk.crash(random) : disk.restart());
+    }
+
+    /** Returns the modifiable map of all disks. The host's own disk has the name {@code host}. */
+    public Map<NodeId, SimulatedDisk> byName() {
+        return disks;
+    }
+}
