@@ -1,6 +1,7 @@
 package io.ringsim.bench;
 
 import io.ringsim.bench.cql.CqlBench;
+import io.ringsim.bench.cql.EmbeddingBench;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.membership.GossipBench;
@@ -33,7 +34,8 @@ public final class Benchmarks implements BenchCommand.Provider {
             new MembershipBench(),
             new SweepBench(),
             new RecordBench(),
-            new CqlBench());
+            new CqlBench(),
+            new EmbeddingBench());
 
     @Override
     public void run(BenchCommand.Request request, Shell shell) {

@@ -1,6 +1,7 @@
 package io.ringsim.bench.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
@@ -10,14 +11,16 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 
 /** A load generator that keeps a fixed number of requests in flight and records the latency of each. */
 @RealWorld("measures real time")
 final class CqlLoad implements AutoCloseable {
-    private static final int BYTES = 1_024;
+    static final int BYTES = 1_024;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The request latencies in ascending order, and the total elapsed time, in nanoseconds. */
@@ -63,15 +66,23 @@ final class CqlLoad implements AutoCloseable {
     }
 
     Measured insert(int rows, int inFlight) {
+        return insert(rows, inFlight, DefaultConsistencyLevel.LOCAL_ONE);
+    }
+
+    Measured insert(int rows, int inFlight, DefaultConsistencyLevel level) {
         var value = ByteBuffer.allocate(BYTES).asReadOnlyBuffer();
-        return run(rows, inFlight, insert, value);
+        return run(
+                rows,
+                inFlight,
+                key -> session.executeAsync(insert.bind(key, value).setConsistencyLevel(level)));
     }
 
     Measured read(int rows, int inFlight) {
-        return run(rows, inFlight, read, ByteBuffer.allocate(0));
+        return run(rows, inFlight, key -> session.executeAsync(read.bind(key)));
     }
 
-    private Measured run(int rows, int inFlight, PreparedStatement statement, ByteBuffer value) {
+    /** Sends a request for each key from 0 to {@code rows}, exclusive. */
+    static Measured run(int rows, int inFlight, LongFunction<CompletionStage<?>> request) {
         var nanos = new long[rows];
         var permits = new Semaphore(inFlight);
         var failure = new AtomicReference<Throwable>();
@@ -79,10 +90,9 @@ final class CqlLoad implements AutoCloseable {
         for (int i = 0; i < rows; i++) {
             permits.acquireUninterruptibly();
             int row = i;
-            long key = row;
+
             long sent = System.nanoTime();
-            var bound = statement.equals(insert) ? statement.bind(key, value) : statement.bind(key);
-            session.executeAsync(bound).whenComplete((result, failed) -> {
+            request.apply(row).whenComplete((result, failed) -> {
                 nanos[row] = System.nanoTime() - sent;
                 if (failed != null) {
                     failure.set(failed);

@@ -1,0 +1,112 @@
+package io.ringsim.bench.cql;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import io.ringsim.bench.harness.Bench;
+import io.ringsim.bench.harness.BenchFolder;
+import io.ringsim.bench.harness.BenchResult;
+import io.ringsim.bench.harness.BenchScale;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.host.Codec;
+import io.ringsim.host.HostSettings;
+import io.ringsim.host.Ring;
+import io.ringsim.host.RingHost;
+import io.ringsim.host.Table;
+import io.ringsim.operation.Operation;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.workload.Percentiles;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Measures {@code Table.put} of the Ring extension, beside the Java driver on the same nodes and the same table. */
+@RealWorld("measures real time")
+public final class EmbeddingBench implements Bench {
+    private static final int ROWS = BenchScale.of(20_000, 200);
+    private static final int ROUNDS = BenchScale.of(3, 1);
+    private static final int WARMUP_ROUNDS = BenchScale.of(3, 0);
+    private static final int NODES = 3;
+
+    @Override
+    public String name() {
+        return "embedding";
+    }
+
+    @Override
+    public String description() {
+        return "1 KiB writes at QUORUM through the Ring extension, and through the Java driver";
+    }
+
+    @Override
+    public List<BenchResult> run(Consumer<String> progress) {
+        try (var folder = BenchFolder.fresh("embedding")) {
+            var system = ActorSystem.create(Behaviors.<Void>empty(), "bench");
+            try {
+                var ring = Ring.get(system);
+                var host = ring.init(HostSettings.create(system)
+                        .withNodes("n", NODES)
+                        .withDirectory(folder.path())
+                        .withLocation(new Location("datacenter1", "rack1"))
+                        .with(new HostSettings.ClientPorts("127.0.0.1", 0)));
+                try (var driver = new CqlLoad(contactPoints(system, host), NODES)) {
+                    var table = ring.table("ringsim_bench.rows", Codec.longs(), Codec.bytes());
+                    return Stream.of(128, 32, 1)
+                            .map(inFlight -> compare(table, driver, inFlight, progress))
+                            .toList();
+                }
+            } finally {
+                system.terminate();
+                system.getWhenTerminated().toCompletableFuture().join();
+            }
+        }
+    }
+
+    private static List<InetSocketAddress> contactPoints(ActorSystem<?> system, RingHost host) {
+        var timeout = Duration.ofMinutes(1);
+        return IntStream.rangeClosed(1, NODES)
+                .mapToObj(number -> new NodeId("n-" + number))
+                .map(node -> AskPattern.<RingHost.Command, Operation.Outcome>ask(
+                                host.ref(),
+                                replyTo -> new RingHost.AwaitNode(node, replyTo),
+                                timeout,
+                                system.scheduler())
+                        .thenCompose(listening -> AskPattern.<RingHost.Command, RingHost.Found>ask(
+                                host.ref(),
+                                replyTo -> new RingHost.FindNode(node, replyTo),
+                                timeout,
+                                system.scheduler()))
+                        .toCompletableFuture()
+                        .join()
+                        .address()
+                        .orElseThrow())
+                .toList();
+    }
+
+    private static BenchResult compare(
+            Table<Long, byte[]> table, CqlLoad driver, int inFlight, Consumer<String> progress) {
+        progress.accept(inFlight + " in flight");
+        int rows = inFlight == 1 ? ROWS / 10 : ROWS;
+        var value = new byte[CqlLoad.BYTES];
+        var ours = new ArrayList<Double>();
+        var theirs = new ArrayList<Double>();
+        for (int round = 0; round < WARMUP_ROUNDS + ROUNDS; round++) {
+            ours.add(CqlLoad.run(rows, inFlight, key -> table.put(key, value, ConsistencyLevel.QUORUM))
+                    .perSecond());
+            theirs.add(driver.insert(rows, inFlight, DefaultConsistencyLevel.QUORUM)
+                    .perSecond());
+        }
+        return new BenchResult("put-" + inFlight, "rows/s", measured(ours), measured(theirs), "Java driver", true);
+    }
+
+    private static Percentiles<Double> measured(List<Double> rounds) {
+        return new Percentiles<>(rounds.subList(WARMUP_ROUNDS, rounds.size()));
+    }
+}
