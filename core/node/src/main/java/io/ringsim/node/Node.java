@@ -316,7 +316,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private ActorRef<Removals.Command> removals() {
         if (removals == null) {
             var self = getContext().messageAdapter(Removals.Streamed.class, WrappedRemovalEvent::new);
-            var setup = new Removals.Setup(settings.node(), generation, network, streamer, self);
+            var setup = new Removals.Setup(settings.node(), generation, settings.operations(), network, streamer, self);
             removals = getContext().spawn(Removals.create(setup), "removals");
         }
         return removals;

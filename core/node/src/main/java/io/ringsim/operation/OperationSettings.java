@@ -22,6 +22,8 @@ import org.apiguardian.api.API;
  * @param removalByMajority whether joins, removals, replacements, decommissions and cleanups require a majority of the metadata
  *     log's voters, and departures are recorded in that log; otherwise only gossip spreads them, as in Cassandra 5.0 and
  *     older (default true)
+ * @param quorumSources whether a replacement or removal streams each range from enough replicas to receive every write
+ *     that a quorum acknowledged; otherwise from one replica, as in Cassandra (default true)
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record OperationSettings(
@@ -32,7 +34,8 @@ public record OperationSettings(
         boolean balancedSources,
         boolean resumable,
         Optional<LegacyDelays> legacyDelays,
-        boolean removalByMajority) {
+        boolean removalByMajority,
+        boolean quorumSources) {
     /**
      * The delays that exist only in Cassandra 0.6. Immutable.
      *
@@ -73,6 +76,7 @@ public record OperationSettings(
                 balancedSources,
                 resumable,
                 Optional.empty(),
+                true,
                 true);
     }
 
@@ -103,7 +107,8 @@ public record OperationSettings(
                 balancedSources,
                 resumable,
                 legacyDelays,
-                removalByMajority);
+                removalByMajority,
+                quorumSources);
     }
 
     /**
@@ -120,7 +125,8 @@ public record OperationSettings(
                 balancedSources,
                 resumable,
                 legacyDelays,
-                removalByMajority);
+                removalByMajority,
+                quorumSources);
     }
 
     /**
@@ -137,7 +143,8 @@ public record OperationSettings(
                 balancedSources,
                 resumable,
                 legacyDelays,
-                removalByMajority);
+                removalByMajority,
+                quorumSources);
     }
 
     /** Returns how long a decommissioned node gossips LEFT before it stops. */
@@ -161,7 +168,8 @@ public record OperationSettings(
                 balancedSources,
                 false,
                 Optional.of(delays),
-                removalByMajority);
+                removalByMajority,
+                quorumSources);
     }
 
     /** {@return a copy in which only gossip spreads the departure of a node, and no operation requires a majority} */
@@ -174,6 +182,21 @@ public record OperationSettings(
                 balancedSources,
                 resumable,
                 legacyDelays,
+                false,
+                quorumSources);
+    }
+
+    /** {@return a copy in which a replacement or removal streams each range from one replica, and needs a repair afterwards} */
+    public OperationSettings withSingleSource() {
+        return new OperationSettings(
+                ringDelay,
+                replaceDelay,
+                batchlogTimeout,
+                consistentRangeMovement,
+                balancedSources,
+                resumable,
+                legacyDelays,
+                removalByMajority,
                 false);
     }
 }

@@ -33,6 +33,7 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
     public record Setup(
             NodeId node,
             int generation,
+            OperationSettings settings,
             Network network,
             ActorRef<RangeStreamer.Command> streamer,
             ActorRef<? super Streamed> subscriber) {}
@@ -129,6 +130,7 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
                                     dead.node(),
                                     dead.generation(),
                                     removal.coordinator(),
+                                    setup.settings(),
                                     setup.network(),
                                     setup.streamer(),
                                     setup.subscriber()),

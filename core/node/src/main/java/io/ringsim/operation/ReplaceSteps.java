@@ -7,6 +7,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Membership.Announce;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
  *   <li>Wait for ring information and schema agreement.
  *   <li>Sleep for the replace delay, and reject the request if the replaced node is alive.
  *   <li>Announce the replacement and sleep for the ring delay.
- *   <li>Stream each range from the closest live replica.
+ *   <li>Stream each range from the closest live replica, or from several (see {@link QuorumSources}).
  *   <li>Announce NORMAL, upon which all nodes forget the dead node.
  * </ol>
  *
@@ -150,13 +151,13 @@ final class ReplaceSteps {
     }
 
     private Behavior<Command> fetch(RingKnowledge now) {
+        Predicate<NodeId> alive = peer -> now.up().contains(peer);
+        var plan = movement(now, false, alive);
+        if (operation.settings().quorumSources()) {
+            plan = new QuorumSources(now.view().ring(), now.keyspaces(), dead, alive).addTo(plan);
+        }
         return steps.fetch(
-                request,
-                now,
-                movement(now, false, peer -> now.up().contains(peer)),
-                tokens(now),
-                "replace " + dead,
-                "NORMAL: replacement of " + dead + " completed");
+                request, now, plan, tokens(now), "replace " + dead, "NORMAL: replacement of " + dead + " completed");
     }
 
     /**

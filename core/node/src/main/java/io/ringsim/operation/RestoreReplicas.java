@@ -9,6 +9,7 @@ import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.movement.MissingData;
+import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.ring.movement.Transfer;
@@ -41,7 +42,7 @@ final class RestoreReplicas {
             NodeId dead,
             int generation,
             NodeId coordinator,
-
+            OperationSettings settings,
             Network network,
             ActorRef<RangeStreamer.Command> streamer,
             ActorRef<? super Removals.Streamed> subscriber) {}
@@ -119,8 +120,11 @@ final class RestoreReplicas {
         // the REMOVING state may arrive before this node has marked the dead node down
         var alive = now.alive(setup.node()).and(node -> !node.equals(setup.dead()));
         var sources = new SourceChoice(false, alive, Proximity.BY_LOCATION, false);
-        return RangeMovement.remove(now.view(), now.keyspaces(), setup.dead(), sources)
-                        instanceof RangeMovement movement
+        var plan = RangeMovement.remove(now.view(), now.keyspaces(), setup.dead(), sources);
+        if (setup.settings().quorumSources()) {
+            plan = new QuorumSources(now.view().ring(), now.keyspaces(), setup.dead(), alive).addTo(plan);
+        }
+        return plan instanceof RangeMovement movement
                 ? movement
                 : new RangeMovement(setup.dead(), List.of(), List.of(), List.of());
     }

@@ -110,15 +110,13 @@ final class HostJoin {
 
     private Behavior<Command> onEnded(Operation.Outcome outcome, Candidate candidate, List<Candidate> rest) {
         if (outcome instanceof Operation.Completed completed) {
-            completed.missing().forEach(data -> context.getLog().warn("{}", data));
-            if (candidate.request().dead().isPresent()) {
-                context.getLog()
-                        .warn(
-                                "{} has streamed each range from one replica, which may have missed writes; run 'ringsim"
-                                        + " admin repair --node {}' once all nodes are up",
-                                candidate.node(),
-                                candidate.node());
-            }
+            completed
+                    .missing()
+                    .forEach(data -> context.getLog()
+                            .warn(
+                                    "{}; run 'ringsim admin repair --node {}' once all nodes are up",
+                                    data,
+                                    data.replica()));
             owner.tell(new JoinResult(candidate.node(), Optional.empty()));
             context.unwatch(candidate.actor());
             return next(rest);

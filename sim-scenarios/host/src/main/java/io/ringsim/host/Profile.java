@@ -17,7 +17,8 @@ import java.util.Optional;
 public enum Profile {
     /**
      * A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, except that the cluster layer replaces
-     * gossip, that removals require a majority, and that streaming retries a corrupt file.
+     * gossip, that removals require a majority, that the ranges of a dead node stream from several replicas, and
+     * that streaming retries a corrupt file.
      */
     RINGSIM("ringsim"),
     /** Cassandra 0.6. */
@@ -76,7 +77,7 @@ public enum Profile {
 
     /** {@return the rules and default delays of topology operations} */
     public OperationSettings operations() {
-        var cassandra = OperationSettings.defaults().withRemovalByGossip();
+        var cassandra = OperationSettings.defaults().withRemovalByGossip().withSingleSource();
         return switch (this) {
             case RINGSIM -> OperationSettings.defaults();
             case V0_6 -> cassandra.withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS);

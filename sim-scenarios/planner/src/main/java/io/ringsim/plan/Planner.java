@@ -6,6 +6,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
@@ -29,6 +30,15 @@ public final class Planner {
 
     public static PlanResult plan(PlanRequest request) {
         MovementPlan movement = request.operation().movement(request.view(), request.keyspaces(), request.choice());
+        var dead = request.operation().dead();
+        if (dead.isPresent() && request.delays().quorumSources()) {
+            movement = new QuorumSources(
+                            request.view().ring(),
+                            request.keyspaces(),
+                            dead.get(),
+                            request.choice().alive())
+                    .addTo(movement);
+        }
         return movement instanceof Refusal refusal
                 ? new RejectedPlan(refusal.reason())
                 : new Planner(request).plan((RangeMovement) movement);

@@ -169,7 +169,7 @@ final class PlanOptions {
                 loaded.keyspaces(),
                 tables(loaded, notes),
                 operation,
-                OperationSettings.defaults().withRingDelay(ringDelay(model(loaded, version))),
+                OperationSettings.defaults().withSingleSource().withRingDelay(ringDelay(model(loaded, version))),
                 choice,
                 ScenarioRing.sizes(version),
                 loaded.scenario()

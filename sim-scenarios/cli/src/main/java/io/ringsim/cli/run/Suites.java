@@ -59,6 +59,8 @@ final class Suites {
             "host-regressions/undeliverable-hint",
             "host-regressions/ready-before-formed",
             "host-regressions/first-seed-loses-its-disk",
+            "host-regressions/replacement-misses-writes",
+            "host-regressions/removal-misses-writes",
             "cassandra-pitfalls/corrupt-file-2.1",
             "cassandra-pitfalls/corrupt-file-4.1",
             "cassandra-pitfalls/two-joins-0.6",

@@ -182,7 +182,9 @@ public final class HostStepGenerator {
             start(back, random.nextBoolean() ? Control.Kind.REPLACE : Control.Kind.START, host);
             corruptTransfer(back, host);
         }
-        add(back, new Control(Control.Kind.REPAIR, List.of(), Duration.ZERO));
+        if (random.nextBoolean()) { // a repair would hide the writes that streaming has missed
+            add(back, new Control(Control.Kind.REPAIR, List.of(), Duration.ZERO));
+        }
         return Long.MAX_VALUE;
     }
 

@@ -14,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -45,6 +44,7 @@ final class HostOperator {
     private final List<Task> tasks = new ArrayList<>();
     private final List<DataLoss> losses = new ArrayList<>();
     private boolean wantsRepair;
+    private boolean isTimelineOver;
     private int completed;
 
     HostOperator(Fleet fleet, Agenda agenda, HostsLog log) {
@@ -54,7 +54,9 @@ final class HostOperator {
     }
 
     List<DataLoss> losses() {
-        return List.copyOf(losses);
+        return losses.stream()
+                .map(loss -> log.streamed(loss).map(loss::streamedBy).orElse(loss))
+                .toList();
     }
 
     void run(Control step) {
@@ -96,11 +98,15 @@ final class HostOperator {
                 host.start(true);
             }
         }
-        wantsRepair |= losses.stream().anyMatch(loss -> loss.repaired().isEmpty()) && !isRepairing();
+        isTimelineOver = true;
     }
 
-    private boolean isRepairing() {
-        return tasks.stream().anyMatch(task -> task.left.peek() instanceof Repair);
+    /** Without a repair step, the ring is repaired only if streaming has not made up for a loss. */
+    private boolean isRepairDue() {
+        return wantsRepair
+                || (isTimelineOver
+                        && tasks.isEmpty()
+                        && losses().stream().anyMatch(loss -> loss.isOpenAt(agenda.now())));
     }
 
     private void loseDisk(Host host) {
@@ -114,7 +120,7 @@ final class HostOperator {
 
     private void wipe(Host host) {
         host.wipe();
-        losses.add(new DataLoss(host.number(), agenda.now(), Optional.empty()));
+        losses.add(new DataLoss(host.number(), agenda.now()));
     }
 
     private void remove(Host host) {
@@ -122,7 +128,7 @@ final class HostOperator {
             return;
         }
         host.decide(Host.Fate.REMOVING);
-        losses.add(new DataLoss(host.number(), agenda.now(), Optional.empty()));
+        losses.add(new DataLoss(host.number(), agenda.now()));
         tasks.add(new Task(host.nodes().stream().map(RemoveNode::new).toList(), () -> host.decide(Host.Fate.REMOVED)));
     }
 
@@ -144,7 +150,7 @@ final class HostOperator {
     }
 
     void tick() {
-        if (wantsRepair && fleet.members().stream().allMatch(Host::isServing)) {
+        if (isRepairDue() && fleet.members().stream().allMatch(Host::isServing)) {
             wantsRepair = false;
             repair();
         }
@@ -225,7 +231,7 @@ final class HostOperator {
     }
 
     boolean isIdle() {
-        return tasks.isEmpty() && !wantsRepair;
+        return tasks.isEmpty() && !isRepairDue();
     }
 
     /** Returns the number of completed operations, and a violation for each that is still open. */

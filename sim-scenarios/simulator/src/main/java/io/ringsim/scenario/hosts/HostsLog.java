@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -37,6 +38,9 @@ final class HostsLog {
             SortedMap<NodeId, Duration> prepared,
             List<RunResult.SessionRun> sessions) {}
 
+    /** A completed replacement or removal. */
+    private record Restoration(NodeId dead, Duration at, boolean isComplete) {}
+
     private final HostsSpec spec;
     private final Supplier<Duration> clock;
     private final List<RunEvent> unsent = new ArrayList<>();
@@ -49,6 +53,7 @@ final class HostsLog {
     private final SortedMap<NodeId, Long> bytesOut = new TreeMap<>();
     private final List<Call> uncounted = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
+    private final List<Restoration> restorations = new ArrayList<>();
     private Duration countedAt = Duration.ZERO;
 
     HostsLog(HostsSpec spec, Supplier<Duration> clock) {
@@ -204,9 +209,34 @@ final class HostsLog {
             add(new RunEvent.StepReached(now, node, request.name(), step.text()));
         } else if (event instanceof Operation.Ended ended) {
             end(node, Outcome.of(ended.outcome()), ended.outcome().reason());
+            if (ended.outcome() instanceof Operation.Completed completed) {
+                request.dead()
+                        .ifPresent(
+                                dead -> restorations.add(new Restoration(dead, now, isComplete(request, completed))));
+            }
         } else if (event instanceof Operation.Streaming streaming) {
             onStreaming(node, operation, streaming.event());
         }
+    }
+
+    /** A removal can pass ranges to another node of the dead host. That node's own removal then streams them. */
+    private static boolean isComplete(Request request, Operation.Completed outcome) {
+        return outcome.missing().stream()
+                .allMatch(data -> request instanceof RemoveNode
+                        && HostsSpec.hostOf(data.replica()) == HostsSpec.hostOf(request.node()));
+    }
+
+    /** Returns the time by which all nodes of the host were replaced or removed without a report of missing data. */
+    Optional<Duration> streamed(DataLoss loss) {
+        var nodes = spec.nodesOf(loss.host());
+        var ends = nodes.stream()
+                .flatMap(node -> restorations.stream()
+                        .filter(each -> each.dead().equals(node) && each.at().compareTo(loss.at()) >= 0)
+                        .limit(1))
+                .filter(Restoration::isComplete)
+                .map(Restoration::at)
+                .toList();
+        return ends.size() == nodes.size() ? ends.stream().max(Comparator.naturalOrder()) : Optional.empty();
     }
 
     private void onStreaming(NodeId node, Running operation, RangeStreamer.Event event) {

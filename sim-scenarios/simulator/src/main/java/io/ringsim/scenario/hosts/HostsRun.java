@@ -38,8 +38,8 @@ import java.util.function.Predicate;
  * The execution of one scenario of complete hosts with one seed.
  *
  * <p>After the timeline, the run acts as an operator would: it starts the members that are down, replaces those that
- * lost their disk, and repairs the ring if it lost data. It then waits until the hosts agree, waits for the hints, and
- * reads every table through every host. The clients' responses are checked last, when all of them are known.
+ * lost their disk, and repairs the ring if streaming was incomplete. It then waits until the hosts agree, waits for the
+ * hints, and reads every table through every host. The clients' responses are checked last, when all of them are known.
  */
 public final class HostsRun {
     private static final Duration TICK = Duration.ofSeconds(1);

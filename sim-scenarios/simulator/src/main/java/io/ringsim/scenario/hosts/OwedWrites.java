@@ -40,7 +40,7 @@ final class OwedWrites {
                 continue;
             }
             var coordinator = fleet.hostOf(call.via());
-            var excuse = table.excuse(call, now);
+            var excuse = table.replicaExcuse(call, now);
             if (excuse.isPresent()) {
                 tally.skip(excuse.get());
             } else if (!coordinator.isMember()

@@ -181,13 +181,24 @@ final class TableHistory {
                 continue;
             }
             if (losses.stream().anyMatch(other -> other.host() != loss.host() && other.isOpenAt(loss.at()))) {
-                return Optional.of(host + " lost its data before the loss of another host was repaired");
-            } else if (loss.isOpenAt(time)) {
+                return Optional.of(host + " lost its data before the loss of another host was made up for");
+            } else if (loss.streamed().isEmpty() && loss.isOpenAt(time)) {
                 return Optional.of(host + " lost its copy at " + Amounts.timestamp(loss.at())
-                        + ", and the ring had not been repaired yet");
+                        + ", streaming was not reported as complete, and the ring had not been repaired yet");
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns why a single replica can lack an acknowledged write or delete at the end of the run. */
+    Optional<String> replicaExcuse(Call mutation, Duration end) {
+        return excuse(mutation, end)
+                .or(() -> losses.stream()
+                        .filter(loss -> loss.repaired().isEmpty()
+                                && isBefore(mutation.start(), loss.streamed().orElse(end)))
+                        .findFirst()
+                        .map(loss -> "writes before " + HostsSpec.name(loss.host())
+                                + " was replaced or removed, which only a repair brings to all replicas"));
     }
 
     /** Collects the anomalies of one read into one violation. Each write or delete is reported once. */

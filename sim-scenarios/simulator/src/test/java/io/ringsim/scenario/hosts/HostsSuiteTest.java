@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scenarios of complete hosts. Select the seeds of the sweep with {@code -Dringsim.seeds=1000..2000}. */
 @Tag("agent")
@@ -66,6 +67,18 @@ class HostsSuiteTest {
         assertThat(check(run, check).status()).isEqualTo(CheckResult.Status.PASSED);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"replacement-misses-writes", "removal-misses-writes"})
+    void quorumReadsNeedNoRepairAfterTheLossOfAHost(String name) {
+        var run = run(suite("host-regressions/" + name), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(check(run, Check.NO_WRITE_IS_LOST).examined()).isPositive();
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::operation)
+                .doesNotContain("repair");
+    }
+
     static LongStream seeds() {
         return LongStream.of(BuildSeeds.upTo(4));
     }
@@ -96,6 +109,7 @@ class HostsSuiteTest {
               - { at: 18s, do: create, table: app.t, via: host3 }
               - { at: 20s, fault: lose-disk, host: host2 }
               - { at: 35s, do: replace, host: host2 }
+              - { at: 36s, do: repair }
             """);
 
         var run = run(scenario, 1);

@@ -15,7 +15,6 @@ import io.ringsim.scenario.hosts.Response.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -141,9 +140,18 @@ class TableHistoryTest {
     }
 
     @Test
-    void aLostDiskExcusesEarlierWritesOnlyUntilTheRepair() {
+    void aCompleteReplacementExcusesNoRead() {
         var write = call(WRITE, Status.OK);
-        losses.add(new DataLoss(2, write.end(), Optional.of(write.end().plusSeconds(15))));
+        losses.add(new DataLoss(2, write.end()).streamedBy(write.end().plusSeconds(15)));
+        read(create);
+
+        assertThat(lost()).hasSize(1);
+    }
+
+    @Test
+    void anIncompleteReplacementExcusesEarlierWritesOnlyUntilTheRepair() {
+        var write = call(WRITE, Status.OK);
+        losses.add(new DataLoss(2, write.end()).repairedBy(write.end().plusSeconds(15)));
         read(create);
         assertThat(history().checkReads().writes().tolerated()).hasSize(1);
         assertThat(lost()).isEmpty();
@@ -154,7 +162,7 @@ class TableHistoryTest {
 
     @Test
     void aLostDiskDoesNotExcuseLaterWrites() {
-        losses.add(new DataLoss(2, create.end(), Optional.empty()));
+        losses.add(new DataLoss(2, create.end()));
         call(WRITE, Status.OK);
         read(create);
 

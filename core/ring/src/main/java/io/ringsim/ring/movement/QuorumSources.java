@@ -1,0 +1,88 @@
+package io.ringsim.ring.movement;
+
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Proximity;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+
+/**
+ * Adds sources to the plan of a replacement or removal, so that the new replica receives every write that a quorum
+ * acknowledged.
+ *
+ * <p>Cassandra streams each range from one survivor. If the dead node acknowledged a write that this survivor missed, the
+ * write is then on less than a quorum. Half of the replicas, rounded up, intersect every quorum. The nearest are used,
+ * so the same holds for the quorums of the receiver's datacenter.
+ *
+ * @param ring the ring that still includes the dead node
+ * @param dead the node whose data is lost
+ * @param alive tests whether a node is available as a source
+ */
+@API(status = API.Status.INTERNAL)
+public record QuorumSources(TokenRing ring, List<Keyspace> keyspaces, NodeId dead, Predicate<NodeId> alive) {
+    /**
+     * Returns the plan with the additional transfers. Ranges with too few live replicas are streamed from all of them,
+     * and are reported as missing data: waiting would block the recovery of a ring that has lost two replicas.
+     */
+    public MovementPlan addTo(MovementPlan plan) {
+        if (!(plan instanceof RangeMovement movement)) {
+            return plan;
+        }
+        var transfers = new ArrayList<>(movement.transfers());
+        var doubtful = new ArrayList<Transfer>();
+        for (var keyspace : keyspaces) {
+            for (var transfer : movement.transfers()) {
+                if (!transfer.keyspace().equals(keyspace.name())) {
+                    continue;
+                }
+                var replicas =
+                        keyspace.replication().replicas(ring, transfer.range().right());
+                var live = replicas.stream().filter(this::isSource).toList();
+                Proximity.BY_LOCATION.sorted(transfer.to(), live, this::location).stream()
+                        .limit(required(replicas))
+                        .filter(source -> !source.equals(transfer.from()))
+                        .forEach(source ->
+                                transfers.add(new Transfer(keyspace.name(), transfer.range(), source, transfer.to())));
+                if (lacksSources(replicas) || lacksSources(local(replicas, keyspace.replication()))) {
+                    doubtful.add(transfer);
+                }
+            }
+        }
+        var missing = new ArrayList<>(movement.missing());
+        missing.addAll(MissingData.of(doubtful, "too few replicas were up to stream every acknowledged write"));
+        return new RangeMovement(movement.node(), transfers, missing, movement.warnings());
+    }
+
+    private long required(List<NodeId> replicas) {
+        int survivors = replicas.size() - (replicas.contains(dead) ? 1 : 0);
+        return Math.min((replicas.size() + 1) / 2, survivors);
+    }
+
+    private boolean lacksSources(List<NodeId> replicas) {
+        return replicas.stream().filter(this::isSource).count() < required(replicas);
+    }
+
+    /** Returns the replicas that form a LOCAL_QUORUM with the dead node. */
+    private List<NodeId> local(List<NodeId> replicas, ReplicationStrategy strategy) {
+        var datacenter = ring.location(dead).datacenter();
+        return strategy.replicationFactor(datacenter) == strategy.replicationFactor(ring)
+                ? replicas
+                : replicas.stream()
+                        .filter(replica -> ring.location(replica).datacenter().equals(datacenter))
+                        .toList();
+    }
+
+    private boolean isSource(NodeId node) {
+        return !node.equals(dead) && alive.test(node);
+    }
+
+    /** A replacement is not a member yet, and takes the place of the dead node. */
+    private Location location(NodeId node) {
+        return ring.location(ring.isMember(node) ? node : dead);
+    }
+}
