@@ -60,8 +60,9 @@ public record RemoveNode(NodeId node) implements Request {
     @API(status = API.Status.INTERNAL)
     public Optional<String> rejectionReason(OperationPreconditions asked) {
         if (asked.busyWith().filter(RemoveNode.class::isInstance).isPresent()) {
-            return Optional.of("This node is already processing a removal. Wait for it to complete, or use 'removenode"
-                    + " force' if this has failed.");
+            return Optional.of(
+                    "This node is already processing a removal. Wait for it to complete, or force the removal"
+                            + " if this has failed.");
         }
         return asked.rejectIfBusy().or(asked::rejectIfNotMember).or(asked::rejectIfLeaving);
     }

@@ -145,7 +145,7 @@ class ReplaceTest {
                 assertThat(outcomes)
                         .singleElement()
                         .isEqualTo(new Operation.Refused("A node with address n3 already exists, cancelling join. Use"
-                                + " replace (cassandra.replace_address) if you want to replace this node."));
+                                + " replace if you want to replace this node."));
             }
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.STARTING);
             assertThat(ring.disk("n3").record().stage()).isEqualTo(Stage.NEEDS_BOOTSTRAP);

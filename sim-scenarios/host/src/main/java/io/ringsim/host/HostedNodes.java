@@ -292,7 +292,7 @@ final class HostedNodes {
         var removing = actorsOf(node -> operations.get(node.node()) instanceof RemoveNode);
         removing.forEach(node -> node.tell(new Node.ForceRemoval()));
         return removing.isEmpty()
-                ? new Operation.Refused("No nodes to force removal on, call 'removenode' first")
+                ? new Operation.Refused("No nodes to force removal on, start the removal without force first")
                 : new Operation.Completed(List.of());
     }
 

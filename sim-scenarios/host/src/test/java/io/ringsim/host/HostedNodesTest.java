@@ -56,6 +56,7 @@ class HostedNodesTest {
         nodes.onEvent(
                 new Node.OperationProgressed(B, REMOVAL, new Operation.Ended(new Operation.Completed(List.of()))));
         assertThat(nodes.forceRemoval())
-                .isEqualTo(new Operation.Refused("No nodes to force removal on, call 'removenode' first"));
+                .isEqualTo(
+                        new Operation.Refused("No nodes to force removal on, start the removal without force first"));
     }
 }

@@ -40,7 +40,7 @@ public final class Planner {
                     .addTo(movement);
         }
         return movement instanceof Refusal refusal
-                ? new RejectedPlan(refusal.reason())
+                ? new RejectedPlan(refusal.forCassandra())
                 : new Planner(request).plan((RangeMovement) movement);
     }
 

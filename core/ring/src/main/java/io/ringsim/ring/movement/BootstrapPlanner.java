@@ -86,8 +86,8 @@ final class BootstrapPlanner {
     private static Refusal changing(RingView view, NodeId node) {
         var joining = new TreeSet<>(view.joining().keySet());
         joining.remove(node);
-        return new Refusal("Other bootstrapping/leaving/moving nodes detected, cannot bootstrap while"
-                + " cassandra.consistent.rangemovement is true. Nodes detected, bootstrapping: " + joined(joining)
+        return Refusal.inconsistent("Other bootstrapping/leaving/moving nodes detected, cannot bootstrap while"
+                + " their ranges are moving. Nodes detected, bootstrapping: " + joined(joining)
                 + "; leaving: " + joined(view.leaving()) + "; moving: "
                 + joined(view.moving().keySet()) + "; wait until they are done");
     }

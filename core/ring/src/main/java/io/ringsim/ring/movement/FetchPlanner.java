@@ -111,16 +111,15 @@ record FetchPlanner(
     }
 
     private Refusal multipleLosingReplicas(TokenRange range, List<NodeId> losing) {
-        return new Refusal(
+        return Refusal.inconsistent(
                 "more than one node loses " + range + " of keyspace " + keyspace.name() + ": " + losing
-                        + ". Expected <= 1 endpoint to move the data from consistently. If you wish to move it from a"
-                        + " potentially inconsistent replica, restart the node with -Dcassandra.consistent.rangemovement=false");
+                        + ". Expected <= 1 endpoint to move the data from consistently. Choose other tokens or another rack");
     }
 
     private Refusal strictSourceDown(TokenRange range, NodeId source) {
-        return new Refusal("A node required to move the data consistently is down (" + source + ", which loses " + range
-                + " of keyspace " + keyspace.name() + "). If you wish to move the data from a potentially inconsistent"
-                + " replica, restart the node with -Dcassandra.consistent.rangemovement=false");
+        return Refusal.inconsistent("A node required to move the data consistently is down (" + source
+                + ", which loses " + range + " of keyspace " + keyspace.name() + "). Start " + source
+                + ", or remove it if it will not return");
     }
 
     private Refusal noSource(TokenRange range) {

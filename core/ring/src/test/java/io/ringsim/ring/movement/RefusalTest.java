@@ -81,7 +81,7 @@ class RefusalTest {
     @Test
     void bootstrapWhileOthersChange() {
         var reason = "Other bootstrapping/leaving/moving nodes detected, cannot bootstrap while"
-                + " cassandra.consistent.rangemovement is true. Nodes detected, bootstrapping: ";
+                + " their ranges are moving. Nodes detected, bootstrapping: ";
         var joining = with(three(), new NodeId("n8"), Status.BOOT, 25);
 
         assertRefused(bootstrap(joining, simple(2), 5, STRICT), reason + "n8; leaving: ; moving: ");
@@ -100,8 +100,10 @@ class RefusalTest {
         assertRefused(
                 bootstrap(three(), simple(1), 15, down),
                 "A node required to move the data consistently is down (n2, which loses (10, 15] of keyspace k)."
-                        + " If you wish to move the data from a potentially inconsistent replica, restart the node"
-                        + " with -Dcassandra.consistent.rangemovement=false");
+                        + " Start n2, or remove it if it will not return");
+        var refusal = (Refusal) bootstrap(three(), simple(1), 15, down);
+        assertThat(refusal.reason()).doesNotContain("cassandra");
+        assertThat(refusal.forCassandra()).endsWith("-Dcassandra.consistent.rangemovement=false");
         assertThat(bootstrap(three(), simple(2), 15, RELAXED.withAlive(node -> !node.equals(N2))))
                 .isInstanceOf(RangeMovement.class);
     }

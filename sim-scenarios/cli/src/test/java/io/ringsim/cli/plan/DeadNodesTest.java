@@ -114,7 +114,9 @@ class DeadNodesTest {
         assertThat(planned.verdict()).as(planned.reason()).isEqualTo(verdict);
         assertThat(run.operations()).singleElement().satisfies(ran -> {
             assertThat(ran.outcome()).as(ran.reason()).isEqualTo(outcome);
-            assertThat(ran.reason()).contains(verdict == Verdict.REFUSED ? planned.reason() : "");
+            // only a plan names Cassandra's system property
+            var reason = planned.reason().replaceFirst("\\. If you wish .*rangemovement=false$", "");
+            assertThat(ran.reason()).contains(verdict == Verdict.REFUSED ? reason : "");
         });
     }
 
