@@ -16,8 +16,16 @@ groups:
         for: 10m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} cannot serve requests at QUORUM."
+          summary: "{{ $labels.instance }} is not ready for clients."
           description: The host's /ready page gives the reason. A new host is not ready until it has bootstrapped.
+
+      - alert: RingSimQuorumLost
+        expr: ringsim_keyspaces_without_quorum > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} cannot serve some ranges of {{ $value }} keyspaces at QUORUM."
+          description: Start the nodes that ringsim status shows as down.
 
       - alert: RingSimNodesDown
         expr: ringsim_ring_nodes - ringsim_ring_nodes_up > 0

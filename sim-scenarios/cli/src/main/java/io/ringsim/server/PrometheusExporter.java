@@ -49,6 +49,10 @@ final class PrometheusExporter {
                 "ready",
                 "1 if this host is ready to serve clients, as reported by /ready",
                 Readiness.notReadyReason(ring).isEmpty() ? 1 : 0);
+        gauge(
+                "keyspaces_without_quorum",
+                "Keyspaces in which some range has no quorum of live replicas",
+                Readiness.keyspacesWithoutQuorum(ring));
         var nodes = ring.host().nodes();
         gauge(
                 "nodes_running",

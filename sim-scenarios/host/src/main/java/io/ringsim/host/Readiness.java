@@ -12,7 +12,11 @@ import org.apiguardian.api.API;
 
 /**
  * Decides whether a host is ready for clients. A host is ready when all of its nodes serve requests, their CQL servers
- * are listening, and every range of every keyspace of the live schema has a quorum of live replicas.
+ * are listening, and it is not cut off from its data: for each keyspace of the live schema, a majority of the members
+ * is up, or every range has a quorum of live replicas.
+ *
+ * <p>A range without a quorum is not enough to make a host unready. All hosts would fail their probes together, and a
+ * load balancer would turn the outage of some ranges into an outage of the ring.
  *
  * <p>Members that have sent no state since the host started count as down. A node of this host does not count while its
  * disk rejects writes, or while a table of the keyspace is quarantined.
@@ -49,8 +53,27 @@ public final class Readiness {
         }
         var closed =
                 host.nodes().stream().flatMap(node -> node.cqlProblem().map(why -> node.node() + ": " + why).stream());
-        var lacking = ring.keyspaces().stream().flatMap(keyspace -> withoutQuorum(ring, keyspace).stream());
+        var lacking = ring.keyspaces().stream()
+                .filter(keyspace -> isCutOff(ring, keyspace))
+                .flatMap(keyspace -> withoutQuorum(ring, keyspace).stream());
         return Stream.concat(closed, lacking).findFirst();
+    }
+
+    /** Returns the number of keyspaces in which some range has no quorum of live replicas. */
+    public static long keyspacesWithoutQuorum(LiveRing ring) {
+        return ring.keyspaces().stream()
+                .filter(keyspace -> withoutQuorum(ring, keyspace).isPresent())
+                .count();
+    }
+
+    private static boolean isCutOff(LiveRing ring, Keyspace keyspace) {
+        var members = ring.members().nodes();
+        long up = members.stream()
+                .filter(member -> ring.serves(member, keyspace.name()))
+                .count();
+        // with one replica, each half of a ring still serves all of its own data
+        boolean isHalfEnough = quorum(keyspace, ring.members()) == 1;
+        return isHalfEnough ? 2 * up < members.size() : 2 * up <= members.size();
     }
 
     private static Optional<String> withoutQuorum(LiveRing ring, Keyspace keyspace) {

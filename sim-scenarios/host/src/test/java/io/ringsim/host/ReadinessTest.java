@@ -42,6 +42,15 @@ class ReadinessTest {
     }
 
     @Test
+    void aHostThatReachesAMajorityStaysReadyWhenSomeRangesHaveNoQuorum() {
+        var majority = ring(5, List.of("n2", "n3"));
+
+        assertThat(Readiness.notReadyReason(majority)).isEmpty();
+        assertThat(Readiness.keyspacesWithoutQuorum(majority)).isEqualTo(1);
+        assertThat(Readiness.notReadyReason(ring(6, List.of("n2", "n3")))).isPresent();
+    }
+
+    @Test
     void theOnlyNodeOfANewRingIsReady() {
         assertThat(Readiness.notReadyReason(ring(1, List.of()))).isEmpty();
     }

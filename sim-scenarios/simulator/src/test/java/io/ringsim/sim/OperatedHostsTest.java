@@ -113,11 +113,16 @@ class OperatedHostsTest {
     }
 
     @Test
-    void readinessFollowsAnAlteredReplication() {
+    void aKeyspaceWithOneReplicaMakesOnlyAMinorityUnready() {
         var alter = new Alter(new NodeId("host1-1"), Optional.of("shop"), 1, Optional.empty());
         complete(1, replyTo -> new RingHost.Operate(alter, replyTo));
 
         hosts.kill(3);
+
+        await(() -> Readiness.keyspacesWithoutQuorum(ring(2)) == 1);
+        assertThat(problem(2)).isEmpty();
+
+        hosts.kill(1);
 
         await(() -> problem(2)
                 .filter(reason -> reason.contains("keyspace shop have no quorum"))
