@@ -32,7 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Prints how soon a ring of three answers in a new JVM, and how much memory that JVM has taken.
+ * Prints how soon a ring of three answers in a new JVM, how much memory that JVM has taken, and how long
+ * CREATE TABLE takes.
  * {@code -Dringsim.starts=5} says how many JVMs to try.
  */
 @EnabledOnOs(OS.LINUX)
@@ -48,6 +49,13 @@ class StartSpeedTest {
         for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
             System.out.print(option + ": ");
             printFigures(start(Start.class, String.valueOf(System.currentTimeMillis()), option));
+        }
+    }
+
+    @Test
+    void aRingCreatesTables() throws IOException, InterruptedException {
+        for (int i = 0; i < Integer.getInteger("ringsim.starts"); i++) {
+            printFigures(start(CreateTables.class, "50"));
         }
     }
 
@@ -192,6 +200,32 @@ class StartSpeedTest {
                     "ring after %d ms in %d MB; first query after %d ms in %d MB; of a second ring after %d ms%n",
                     ringMillis, ringMemory, queryMillis, queryMemory, System.currentTimeMillis() - again);
             second.afterAll(null);
+        }
+    }
+
+    /** A JVM that times CREATE TABLE, including the driver's wait for schema agreement. Its argument is the number of tables. */
+    static final class CreateTables {
+        private CreateTables() {}
+
+        @SuppressWarnings("NullAway") // the ring does not look at JUnit's context
+        public static void main(String[] arguments) throws Exception {
+            var ring = TestRing.ofNodes(3);
+            ring.beforeAll(null);
+            var session = ring.session();
+            session.execute(
+                    "CREATE KEYSPACE timed WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
+            var millis = new double[Integer.parseInt(arguments[0])];
+            for (int i = 0; i < millis.length; i++) {
+                long began = System.nanoTime();
+                session.execute("CREATE TABLE timed.t" + i + " (id int PRIMARY KEY, v text)");
+                millis[i] = (System.nanoTime() - began) / 1e6;
+            }
+            double first = millis[0];
+            Arrays.sort(millis);
+            System.out.printf(
+                    "CREATE TABLE: first %.1f ms, median %.1f ms, p90 %.1f ms%n",
+                    first, millis[millis.length / 2], millis[millis.length * 9 / 10]);
+            ring.afterAll(null);
         }
     }
 }
