@@ -35,7 +35,12 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <ringsim.root>${maven.multiModuleProjectDirectory}</ringsim.root>
     <!-- Tests are too short for the optimizing compiler to pay off: the replay tests take 36s of CPU without it, 58s with it. -->
-    <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</ringsim.test.jvm>
+    <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm}</ringsim.test.jvm>
+    <!-- Long simulations use the optimizing compiler, with less inlining, as in the launcher. -->
+    <ringsim.seeds.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 ${ringsim.machine.jvm}</ringsim.seeds.jvm>
+    <!-- Further options for test JVMs and for Error Prone, which .ci/run sets. -->
+    <ringsim.machine.jvm/>
+    <ringsim.errorprone.options/>
     <ringsim.agent>${ringsim.root}/core/agent/target/ringsim-agent.jar</ringsim.agent>
 
     <!-- A module sets these to "package" if other modules use its test fixtures, or if it has public API. -->
@@ -676,7 +681,7 @@
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true ${ringsim.errorprone.options}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -123,7 +123,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Long tests, for which the optimizing compiler pays off: whole hosts under the agent, and many seeds. -->
+            <!-- Whole hosts under the agent. -->
             <id>seeds</id>
             <phase>${ringsim.test.phase}</phase>
             <goals>
@@ -132,7 +132,7 @@
             <configuration>
               <groups>agent | seeds</groups>
               <forkCount>2</forkCount>
-              <argLine>-XX:+UseSerialGC -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+              <argLine>${ringsim.test.jvm} -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
             </configuration>
           </execution>
           <execution>
@@ -144,6 +144,10 @@
             </goals>
             <configuration>
               <groups>processes</groups>
+              <systemPropertyVariables>
+                <!-- The jar exists by now, and the launcher's class archive halves the start of each command of a guide. -->
+                <ringsim.launcher>${ringsim.root}/ringsim</ringsim.launcher>
+              </systemPropertyVariables>
               <!-- Each test starts several JVMs. Three such tests at a time cause timeouts on two cores. -->
               <forkCount>2</forkCount>
               <properties>

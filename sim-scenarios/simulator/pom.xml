@@ -102,7 +102,7 @@
             <configuration>
               <groups>agent | seeds</groups>
               <forkCount>2</forkCount>
-              <argLine>-XX:+UseSerialGC -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+              <argLine>${ringsim.seeds.jvm} -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
             </configuration>
           </execution>
         </executions>

@@ -113,6 +113,7 @@
               </goals>
               <properties>
                 <failIfNoTests>true</failIfNoTests>
+                <argLine>${ringsim.test.jvm}</argLine>
               </properties>
               <parallelThreads>2</parallelThreads>
               <timeoutInSeconds>600</timeoutInSeconds>

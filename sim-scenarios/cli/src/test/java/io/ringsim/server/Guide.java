@@ -32,8 +32,7 @@ public final class Guide {
     /**
      * Shortens the ring delay, whose default is meant for rings with many hosts, and keeps the JVMs small.
      */
-    private static final String OPTIONS =
-            "-Dringsim.host.ring-delay=1s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -Xmn32m";
+    private static final String OPTIONS = "-Dringsim.host.ring-delay=1s -XX:TieredStopAtLevel=1 -Xmx256m -Xmn32m";
 
     /**
      * A fenced code block.
@@ -136,10 +135,12 @@ public final class Guide {
     private static void command(Path folder) throws IOException {
         Files.createDirectories(folder);
         var java = ProcessHandle.current().info().command().orElse("java");
-        Files.writeString(
-                folder.resolve("ringsim"),
-                "#!/bin/sh\nexec " + java + " $RINGSIM_JAVA_OPTS -cp '" + System.getProperty("java.class.path")
-                        + "' io.ringsim.cli.Main \"$@\"\n");
+        var launcher = System.getProperty("ringsim.launcher");
+        var command = launcher != null
+                ? "'" + launcher + "'"
+                : java + " -XX:+UseSerialGC $RINGSIM_JAVA_OPTS -cp '" + System.getProperty("java.class.path")
+                        + "' io.ringsim.cli.Main";
+        Files.writeString(folder.resolve("ringsim"), "#!/bin/sh\nexec " + command + " \"$@\"\n");
         Files.setPosixFilePermissions(folder.resolve("ringsim"), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
