@@ -18,7 +18,6 @@ import io.ringsim.storage.StreamStore.Seal;
 import io.ringsim.storage.StreamStore.SealOutcome;
 import io.ringsim.storage.StreamStore.Sealed;
 import io.ringsim.streaming.StreamMessage.FileHeader;
-import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -42,41 +41,12 @@ final class ReceiveTask {
     /** Signals that the store failed to sync a file or to make the files visible. */
     record NotStored(String reason) implements Command {}
 
-    /** The files that have arrived and those that are durable, by sequence number. */
-    private record Files(int expected, SortedMap<Integer, FileHeader> arrived, SortedMap<Integer, FileHeader> durable) {
-        Files {
-            arrived = Collections.unmodifiableSortedMap(new TreeMap<>(arrived));
-            durable = Collections.unmodifiableSortedMap(new TreeMap<>(durable));
-        }
-
-        Files arrived(int sequence, FileHeader header) {
-            var more = new TreeMap<>(arrived);
-            more.put(sequence, header);
-            return new Files(expected, more, durable);
-        }
-
-        Files durable(int sequence, FileHeader header) {
-            var more = new TreeMap<>(durable);
-            more.put(sequence, header);
-            return new Files(expected, arrived, more);
-        }
-
-        Files without(int sequence) {
-            var fewer = new TreeMap<>(arrived);
-            fewer.remove(sequence);
-            return new Files(expected, fewer, durable);
-        }
-
-        boolean isComplete() {
-            return durable.values().stream().mapToInt(FileHeader::components).sum() >= expected;
-        }
-    }
-
     private final ReceiveId id;
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<? super StreamSession.Command> session;
     private final ActorRef<SealOutcome> sealed;
     private final ActorRef<CommitOutcome> committed;
+    private final SortedMap<Integer, FileHeader> arrived = new TreeMap<>();
 
     private ReceiveTask(
             ActorContext<Command> context,
@@ -113,48 +83,46 @@ final class ReceiveTask {
             int files,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super StreamSession.Command> session) {
-        return Behaviors.setup(context -> new ReceiveTask(context, id, store, session)
-                .receiving(new Files(files, Collections.emptySortedMap(), Collections.emptySortedMap())));
+        return Behaviors.setup(context -> new ReceiveTask(context, id, store, session).receiving(files));
     }
 
-    /** Waits until all files are durable, then commits them. */
-    private Behavior<Command> receiving(Files files) {
+    /** Waits until the remaining number of files is durable, then commits all files. */
+    private Behavior<Command> receiving(int remaining) {
         return Behaviors.receive(Command.class)
-                .onMessage(Arrived.class, file -> onArrived(file, files))
-                .onMessage(Durable.class, file -> onDurable(file.sequence(), files))
-                .onMessage(Rejected.class, file -> onRejected(file, files))
+                .onMessage(Arrived.class, this::onArrived)
+                .onMessage(Durable.class, file -> onDurable(file.sequence(), remaining))
+                .onMessage(Rejected.class, this::onRejected)
                 .onMessage(NotStored.class, this::onNotStored)
                 .onAnyMessage(early -> Behaviors.unhandled())
                 .build();
     }
 
-    private Behavior<Command> onArrived(Arrived file, Files files) {
-        if (files.arrived().containsKey(file.sequence())) {
+    private Behavior<Command> onArrived(Arrived file) {
+        if (arrived.putIfAbsent(file.sequence(), file.header()) != null) {
             return violated(file);
         }
         var header = file.header();
         store.tell(new Seal(id, file.sequence(), Coverage.of(header.sections()), header.stored(), sealed));
-        return receiving(files.arrived(file.sequence(), header));
+        return Behaviors.same();
     }
 
-    private Behavior<Command> onDurable(int sequence, Files files) {
-        var header = files.arrived().get(sequence);
+    private Behavior<Command> onDurable(int sequence, int remaining) {
+        var header = arrived.get(sequence);
         if (header == null) {
             throw new IllegalStateException("file " + sequence + " of " + id + " is durable but never arrived");
         }
         session.tell(new StreamSession.FileReceived(id.table(), sequence, header));
-        var now = files.durable(sequence, header);
-        if (!now.isComplete()) {
-            return receiving(now);
+        if (remaining > header.components()) {
+            return receiving(remaining - header.components());
         }
         store.tell(new Commit(id, committed));
         return committing();
     }
 
-    private Behavior<Command> onRejected(Rejected file, Files files) {
-        var header = requireNonNull(files.arrived().get(file.sequence()));
+    private Behavior<Command> onRejected(Rejected file) {
+        var header = requireNonNull(arrived.remove(file.sequence()));
         session.tell(FileReception.corruption(id.peer(), id.table(), file.sequence(), header, file.reason(), 0));
-        return receiving(files.without(file.sequence()));
+        return Behaviors.same();
     }
 
     /** Waits until the files are visible, then stops. */

@@ -10,6 +10,7 @@ import io.ringsim.storage.StreamableFile;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -79,7 +80,7 @@ final class TransferTask {
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Begin.INSTANCE, () -> {
                     files.entrySet().stream().limit(oneByOne ? 1 : files.size()).forEach(this::send);
-                    return sending(files);
+                    return sending(new TreeMap<>(files));
                 })
                 .onAnyMessage(early -> violated("responded to a file of " + table + " before it was sent"))
                 .build();
@@ -90,7 +91,7 @@ final class TransferTask {
     }
 
     /** Waits until every file is acknowledged, then stops. */
-    private Behavior<Command> sending(SortedMap<Integer, StreamableFile> unacknowledged) {
+    private Behavior<Command> sending(NavigableMap<Integer, StreamableFile> unacknowledged) {
         return Behaviors.receive(Command.class)
                 .onMessage(Acknowledge.class, received -> onAcknowledge(received.sequence(), unacknowledged))
                 .onMessage(SendAgain.class, retry -> onSendAgain(retry, unacknowledged))
@@ -98,23 +99,22 @@ final class TransferTask {
                 .build();
     }
 
-    private Behavior<Command> onAcknowledge(int sequence, SortedMap<Integer, StreamableFile> unacknowledged) {
+    private Behavior<Command> onAcknowledge(int sequence, NavigableMap<Integer, StreamableFile> unacknowledged) {
         var file = unacknowledged.get(sequence);
         if (file == null) {
             return violated("acknowledged file " + sequence + " of " + table + ", which is not in flight");
         }
         store.tell(new Release(selection, table, file.sstable()));
         session.tell(new StreamSession.FileSent(file));
-        var remaining = new TreeMap<>(unacknowledged);
-        remaining.remove(sequence);
-        if (remaining.isEmpty()) {
+        unacknowledged.remove(sequence);
+        if (unacknowledged.isEmpty()) {
             session.tell(new StreamSession.TableSent(table));
             return Behaviors.stopped();
         }
         if (oneByOne) {
-            send(remaining.firstEntry());
+            send(unacknowledged.firstEntry());
         }
-        return sending(Collections.unmodifiableSortedMap(remaining));
+        return Behaviors.same();
     }
 
     private Behavior<Command> onSendAgain(SendAgain retry, SortedMap<Integer, StreamableFile> unacknowledged) {
