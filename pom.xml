@@ -762,7 +762,7 @@
               <doclint>all</doclint>
               <failOnWarnings>true</failOnWarnings>
               <additionalOptions>
-                <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.host,io.ringsim.junit,io.ringsim.sim</option>
+                <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.streaming.files,io.ringsim.host,io.ringsim.junit,io.ringsim.sim</option>
               </additionalOptions>
               <!-- The internal types of the API packages. -->
               <sourceFileExcludes>

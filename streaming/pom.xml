@@ -10,10 +10,11 @@
 
   <artifactId>ringsim-streaming</artifactId>
   <name>ringsim-streaming</name>
-  <description>Stream sessions, which transfer SSTables between nodes.</description>
+  <description>Stream sessions, which transfer SSTables between nodes and file sets between cluster members.</description>
 
   <properties>
     <ringsim.module>io.ringsim.streaming</ringsim.module>
+    <ringsim.api.phase>package</ringsim.api.phase>
   </properties>
 
   <dependencies>
@@ -41,4 +42,31 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>agent</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>with-agent</id>
+            <phase>${ringsim.test.phase}</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>agent</groups>
+              <argLine>${ringsim.test.jvm} -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

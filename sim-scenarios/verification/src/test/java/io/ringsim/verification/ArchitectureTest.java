@@ -184,6 +184,7 @@ class ArchitectureTest {
         server: Node$StreamedForPeer Operation$PersistState Operation$Streaming RangeStreamer$Finished
         sim: Clients$Counted Operation$Ended RangeStreamer$Finished
         streaming: RangeStreamer$Finished
+        streaming.files: StreamStore$Discard StreamStore$Open StreamStore$Receive
         """;
 
     /**

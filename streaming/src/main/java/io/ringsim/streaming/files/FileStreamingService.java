@@ -1,0 +1,158 @@
+package io.ringsim.streaming.files;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import io.ringsim.network.Network;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.RangeStreamer;
+import io.ringsim.storage.StreamStore;
+import io.ringsim.streaming.Streamer;
+import io.ringsim.streaming.files.FileStreamingException.Reason;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The parent of a member's file streaming actors: one {@link Streamer} that sends from the {@link OfferedSets}, one that
+ * receives, and a {@link FileFetch} per transfer. Acts as the receiving streamer's store, and routes content to the
+ * fetch that requested it.
+ */
+final class FileStreamingService extends AbstractBehavior<FileStreamingService.Command> {
+    static final String STOPPED = "file streaming was stopped on this member";
+
+    sealed interface Command {}
+
+    record Fetch(FileTransfer transfer) implements Command {}
+
+    /** Cancels all fetches, and stops the service when they have ended. */
+    enum Stop implements Command {
+        INSTANCE
+    }
+
+    private record FromSession(LocalStore.Command command) implements Command {}
+
+    private record FromStreamer(RangeStreamer.Event event) implements Command {}
+
+    private record FetchEnded(String name, FileTransfer transfer) implements Command {}
+
+    private final FileFetch.Setup setup;
+    private final Runnable onStopped;
+    private final Map<String, ActorRef<FileFetch.Command>> fetches = new TreeMap<>();
+    private long spawned;
+    private boolean stopping;
+
+    static Behavior<Command> create(
+            Network network,
+            Map<String, FileSet> offers,
+            FileSetCalls calls,
+            FileStreamingSettings settings,
+            Runnable onStopped) {
+        return Behaviors.setup(context -> {
+            var system = context.getSystem();
+            var sessions = settings.forSessions();
+            var offered = context.spawn(OfferedSets.create(offers, calls), "offers");
+            var sending = new Streamer.Setup(
+                    senderAt(system.address()), sessions, network, offered, peer -> false, system.ignoreRef());
+            var self = new NodeId(system.address() + "/receiver");
+            var store = context.messageAdapter(LocalStore.Command.class, FromSession::new);
+            var events = context.messageAdapter(RangeStreamer.Event.class, FromStreamer::new);
+            var receiving = new Streamer.Setup(self, sessions, network, store, peer -> false, events);
+            var receiver = context.spawn(Streamer.create(receiving), "receiver");
+            context.watch(offered);
+            context.watch(receiver);
+            context.watch(context.spawn(Streamer.create(sending), "sender"));
+            return new FileStreamingService(context, new FileFetch.Setup(self, receiver, calls, settings), onStopped);
+        });
+    }
+
+    private FileStreamingService(ActorContext<Command> context, FileFetch.Setup setup, Runnable onStopped) {
+        super(context);
+        this.setup = setup;
+        this.onStopped = onStopped;
+    }
+
+    /** Returns the name of a member's sending streamer on the network. */
+    static NodeId senderAt(Address member) {
+        return new NodeId(member.toString());
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(FromSession.class, from -> onStoreCommand(from.command()))
+                .onMessage(FromStreamer.class, from -> onEvent(from.event()))
+                .onMessage(Fetch.class, fetch -> onFetch(fetch.transfer()))
+                .onMessage(FetchEnded.class, this::onFetchEnded)
+                .onMessageEquals(Stop.INSTANCE, this::onStop)
+                .onSignal(PostStop.class, signal -> onPostStop())
+                .build();
+    }
+
+    private Behavior<Command> onFetch(FileTransfer transfer) {
+        var name = "fetch-" + spawned++;
+        var fetch = getContext().spawn(FileFetch.create(setup, transfer), name);
+        getContext().watchWith(fetch, new FetchEnded(name, transfer));
+        fetches.put(name, fetch);
+        return this;
+    }
+
+    /** Staged files outlive a session, so only the fetch begins, commits and aborts the target. */
+    private Behavior<Command> onStoreCommand(LocalStore.Command command) {
+        if (command instanceof StreamStore.Write write) {
+            route(write.id().plan(), new FileFetch.ChunkArrived(write));
+        } else if (command instanceof StreamStore.Rewind rewind) {
+            route(rewind.id().plan(), new FileFetch.CorruptFileEnded(rewind));
+        } else if (command instanceof StreamStore.Seal seal) {
+            seal.replyTo().tell(new StreamStore.Sealed(seal.sequence()));
+        } else if (command instanceof StreamStore.Commit commit) {
+            commit.replyTo().tell(new StreamStore.Committed(commit.id(), 0));
+        } else if (!(command instanceof StreamStore.Begin
+                || command instanceof StreamStore.Abort
+                || command instanceof StreamStore.ReleaseAll)) {
+            return Behaviors.unhandled();
+        }
+        return this;
+    }
+
+    private Behavior<Command> onEvent(RangeStreamer.Event event) {
+        if (event instanceof RangeStreamer.Finished finished) {
+            route(
+                    finished.plan(),
+                    new FileFetch.SessionEnded(finished.sessions().get(0)));
+        }
+        return this;
+    }
+
+    private void route(String plan, FileFetch.Command command) {
+        var fetch = fetches.get(FileFetch.ownerOf(plan));
+        if (fetch != null) {
+            fetch.tell(command);
+        }
+    }
+
+    private Behavior<Command> onFetchEnded(FetchEnded ended) {
+        fetches.remove(ended.name());
+        var transfer = ended.transfer();
+        if (!transfer.hasEnded()) {
+            transfer.fail(transfer.failure(Reason.CANCELLED, "its actor stopped unexpectedly: see the log", null));
+        }
+        return stopping && fetches.isEmpty() ? Behaviors.stopped() : this;
+    }
+
+    private Behavior<Command> onStop() {
+        stopping = true;
+        fetches.values().forEach(fetch -> fetch.tell(new FileFetch.Cancel(STOPPED)));
+        return fetches.isEmpty() ? Behaviors.stopped() : this;
+    }
+
+    private Behavior<Command> onPostStop() {
+        onStopped.run();
+        return this;
+    }
+}

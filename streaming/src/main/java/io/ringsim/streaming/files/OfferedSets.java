@@ -1,0 +1,179 @@
+package io.ringsim.streaming.files;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.util.ByteString;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.StreamStore;
+import io.ringsim.storage.StreamableFile;
+import io.ringsim.streaming.files.FileStreamingException.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+
+/** The store from which a member's sending sessions read: serves {@link StreamStore} from the offered sets. */
+final class OfferedSets extends AbstractBehavior<LocalStore.Command> {
+    private static final TableId TABLE = new TableId("files", "set");
+
+    private record Listed(StreamStore.Select select, Content content) implements LocalStore.Extension {}
+
+    private record NotListed(StreamStore.Select select, String reason) implements LocalStore.Extension {}
+
+    private record ReadEnded(StreamStore.Read read, StreamStore.ReadOutcome outcome) implements LocalStore.Extension {}
+
+    private interface Reader {
+        CompletionStage<ByteString> read(FileSet.Entry file, long offset, int length);
+    }
+
+    /** The files of one session, which knows each file by its index. */
+    private record Content(List<FileTail> tails, Reader reader) {}
+
+    private final Map<String, FileSet> offers;
+    private final FileSetCalls calls;
+    private final TreeSet<String> beingListed = new TreeSet<>();
+    private final Map<String, Content> selections = new TreeMap<>();
+
+    /** Creates the store over a thread-safe map, which may change at any time. */
+    static Behavior<LocalStore.Command> create(Map<String, FileSet> offers, FileSetCalls calls) {
+        return Behaviors.setup(context -> new OfferedSets(context, offers, calls));
+    }
+
+    private OfferedSets(ActorContext<LocalStore.Command> context, Map<String, FileSet> offers, FileSetCalls calls) {
+        super(context);
+        this.offers = offers;
+        this.calls = calls;
+    }
+
+    @Override
+    public Receive<LocalStore.Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(StreamStore.Select.class, this::onSelect)
+                .onMessage(Listed.class, this::onListed)
+                .onMessage(NotListed.class, this::onNotListed)
+                .onMessage(StreamStore.Read.class, this::onRead)
+                .onMessage(ReadEnded.class, this::onReadEnded)
+                .onMessage(StreamStore.ReleaseAll.class, this::onReleaseAll)
+                .onMessage(StreamStore.Release.class, nothingHeld -> this)
+                .onMessage(StreamStore.Abort.class, nothingReceived -> this)
+                .build();
+    }
+
+    private Behavior<LocalStore.Command> onSelect(StreamStore.Select select) {
+        var ranges = select.requests().get(0);
+        var request = FileSetRequest.parse(ranges.keyspace());
+        var set = offers.get(request.set());
+        if (set == null) {
+            var detail = "the member does not offer this set; it offers " + offers.keySet();
+            select.replyTo().tell(new FileSetRequest.Rejection(Reason.UNKNOWN_SET, detail).toReply());
+            return this;
+        }
+        beingListed.add(select.selection());
+        var content = calls.run(
+                () -> set.list().thenApply(files -> select(set, new FileListing(files), request, ranges.ranges())));
+        getContext()
+                .pipeToSelf(
+                        content,
+                        (selected, failure) -> failure != null
+                                ? new NotListed(select, "cannot list the source: " + FileSetCalls.describe(failure))
+                                : selected.isPresent()
+                                        ? new Listed(select, selected.get())
+                                        : new NotListed(
+                                                select, "the source changed during the transfer: fetch the set again"));
+        return this;
+    }
+
+    /** Returns the requested content, or empty if the set has changed since the peer fetched its listing. */
+    private static Optional<Content> select(
+            FileSet set, FileListing listing, FileSetRequest request, List<TokenRange> ranges) {
+        if (request.digest().isEmpty()) {
+            var encoded = listing.encode();
+            var whole = new FileTail(new FileSet.Entry(FileListing.NAME, encoded.size(), ""), 0);
+            return Optional.of(new Content(
+                    List.of(whole),
+                    (file, offset, length) -> completedFuture(encoded.slice((int) offset, (int) offset + length))));
+        }
+        return request.digest().equals(listing.digest())
+                ? Optional.of(new Content(listing.tails(ranges), set::read))
+                : Optional.empty();
+    }
+
+    private Behavior<LocalStore.Command> onListed(Listed listed) {
+        if (beingListed.remove(listed.select().selection())) {
+            selections.put(listed.select().selection(), listed.content());
+            var files = new ArrayList<StreamableFile>();
+            for (var tail : listed.content().tails()) {
+                long bytes = tail.file().size() - tail.from();
+                files.add(new StreamableFile(
+                        TABLE, String.valueOf(files.size()), Coverage.NONE, FileTail.wireBytes(bytes), bytes, 1));
+            }
+            listed.select().replyTo().tell(new StreamStore.Selected(files));
+        }
+        return this;
+    }
+
+    private Behavior<LocalStore.Command> onNotListed(NotListed failed) {
+        if (beingListed.remove(failed.select().selection())) {
+            failed.select().replyTo().tell(sourceFailed(failed.reason()));
+        }
+        return this;
+    }
+
+    private Behavior<LocalStore.Command> onRead(StreamStore.Read read) {
+        var content = selections.get(read.selection());
+        if (content == null) {
+            return this; // the session has ended
+        }
+        var tail = content.tails().get(Integer.parseInt(read.sstable()));
+        var file = tail.file();
+        long offset = tail.fileOffset(read.offset());
+        int length = (int) Math.min(FileTail.CONTENT_BYTES, file.size() - offset);
+        var chunk = calls.run(() ->
+                content.reader().read(file, offset, length).thenApply(bytes -> chunk(file, offset, length, bytes)));
+        getContext()
+                .pipeToSelf(
+                        chunk,
+                        (outcome, failure) -> new ReadEnded(
+                                read,
+                                failure == null
+                                        ? outcome
+                                        : sourceFailed("cannot read '" + file.name() + "': "
+                                                + FileSetCalls.describe(failure))));
+        return this;
+    }
+
+    private static StreamStore.ReadOutcome chunk(FileSet.Entry file, long offset, int length, ByteString content) {
+        return content.size() == length
+                ? new StreamStore.ChunkRead(false, FileTail.encode(file.name(), offset, content))
+                : sourceFailed("reading '" + file.name() + "' at offset " + offset + " returned " + content.size()
+                        + " bytes instead of " + length + ": the file changed, or its listed size is wrong");
+    }
+
+    private Behavior<LocalStore.Command> onReadEnded(ReadEnded ended) {
+        if (selections.containsKey(ended.read().selection())) {
+            ended.read().replyTo().tell(ended.outcome());
+        }
+        return this;
+    }
+
+    private Behavior<LocalStore.Command> onReleaseAll(StreamStore.ReleaseAll release) {
+        beingListed.remove(release.selection());
+        selections.remove(release.selection());
+        return this;
+    }
+
+    private static StreamStore.IoFailed sourceFailed(String detail) {
+        return new FileSetRequest.Rejection(Reason.SOURCE_FAILED, detail).toReply();
+    }
+}
