@@ -1,5 +1,7 @@
 package io.ringsim.streaming;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ringsim.ring.NodeId;
 
 /**
@@ -9,6 +11,13 @@ import io.ringsim.ring.NodeId;
  * @param index the zero-based index among the plan's sessions with the same peer
  */
 public record SessionId(String plan, NodeId initiator, int index) {
+    /** Rejects a corrupted id when it is read, because a reply that repeats the id could not be serialized. */
+    public SessionId {
+        if (!UTF_8.newEncoder().canEncode(plan + " " + initiator)) {
+            throw new IllegalArgumentException("a session id contains malformed Unicode");
+        }
+    }
+
     @Override
     public String toString() {
         return plan + " of " + initiator + " idx:" + index;

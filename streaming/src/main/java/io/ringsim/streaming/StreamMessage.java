@@ -278,6 +278,11 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
 
     /** Reports that the session failed at the sender's end. The receiver never replies. */
     record SessionFailed(SessionId session, String reason) implements StreamMessage {
+        /** Replaces malformed Unicode, which cannot be serialized. The reason may quote a corrupted message. */
+        public SessionFailed {
+            reason = Bytes.utf8(reason).toUtf8();
+        }
+
         @Override
         public long wireBytes() {
             return HEADER_BYTES + (long) reason.length();
