@@ -147,7 +147,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.links = HostLinks.open(system, settings, layer.hosts());
         this.wiring = new HostWiring(settings, parts, layer, links);
         this.nodes = new HostedNodes(starts.nodes());
-        context.spawn(ReadinessLogger.create(context.getSelf(), settings), "readiness");
+        context.spawn(ReadinessLogger.create(context.getSelf(), settings, supervisor.isPresent()), "readiness");
         var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
         this.listeners = settings.clients()
                 .map(ports -> new CqlListeners(

@@ -35,21 +35,27 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
 
     private final ActorRef<RingHost.Command> host;
     private final HostSettings settings;
+
+    /** An embedded host has its own definition of readiness, which its {@link RingGateway} logs. */
+    private final boolean isEmbedded;
+
     private Optional<String> lastLogged = Optional.of("");
     private StoreProblems problems = StoreProblems.NONE;
     private List<String> drift = List.of();
 
-    static Behavior<Command> create(ActorRef<RingHost.Command> host, HostSettings settings) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new ReadinessLogger(context, timers, host, settings)));
+    static Behavior<Command> create(ActorRef<RingHost.Command> host, HostSettings settings, boolean isEmbedded) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new ReadinessLogger(context, timers, host, settings, isEmbedded)));
     }
 
     private ReadinessLogger(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             ActorRef<RingHost.Command> host,
-            HostSettings settings) {
+            HostSettings settings,
+            boolean isEmbedded) {
         super(context);
+        this.isEmbedded = isEmbedded;
         this.host = host;
         this.settings = settings;
         context.setLoggerName(ReadinessLogger.class);
@@ -96,7 +102,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         var ring = settings.ring();
         var reason = Readiness.notReadyReason(new LiveRing(ring.partitioner(), state, node));
         node.filter(member -> member.mode() == Mode.NORMAL).ifPresent(member -> logDrift(member.schema()));
-        if (state.phase() == RingHost.Phase.RUNNING && !reason.equals(lastLogged)) {
+        if (!isEmbedded && state.phase() == RingHost.Phase.RUNNING && !reason.equals(lastLogged)) {
             lastLogged = reason;
             reason.ifPresentOrElse(
                     why -> getContext().getLog().warn("not ready for clients: {}", why),

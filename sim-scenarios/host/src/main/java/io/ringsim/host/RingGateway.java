@@ -304,10 +304,11 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         publish();
         var reason = notReadyReason();
         router.expire(reason);
-        boolean isAwaited = !awaitingReady.isEmpty()
-                || router.hasWaiting()
-                || startingReason().isPresent();
+        boolean isAwaited = !awaitingReady.isEmpty() || router.hasWaiting() || !supervisors.isEmpty();
         if (reason.isEmpty() || !isAwaited) {
+            if (reason.isEmpty() && !lastWarning.isEmpty()) {
+                getContext().getLog().info("the ring is ready");
+            }
             ticksWaited = 0;
             lastWarning = "";
         } else if (++ticksWaited >= (reason.get().equals(lastWarning) ? SAME_WARNING_TICKS : FIRST_WARNING_TICKS)) {
