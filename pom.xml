@@ -805,6 +805,7 @@
                 <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
                 <exclude>io/ringsim/sim/DataLocation.java</exclude>
                 <exclude>io/ringsim/sim/DiskObserver.java</exclude>
+                <exclude>io/ringsim/sim/LibraryConfig.java</exclude>
                 <exclude>io/ringsim/sim/SimulatedHosts.java</exclude>
                 <exclude>io/ringsim/sim/StreamLedger.java</exclude>
                 <exclude>io/ringsim/sim/UnreadableDisk.java</exclude>

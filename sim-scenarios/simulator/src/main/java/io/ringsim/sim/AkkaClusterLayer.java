@@ -127,6 +127,6 @@ final class AkkaClusterLayer implements SimulatedMembershipLayer {
         for (var entry : own.entrySet()) {
             config = config.withValue(entry.getKey(), ConfigValueFactory.fromAnyRef(entry.getValue()));
         }
-        return config.withFallback(ClusterLayer.recommended()).withFallback(ConfigFactory.load());
+        return config.withFallback(ClusterLayer.recommended()).withFallback(LibraryConfig.DEFAULTS);
     }
 }

@@ -77,7 +77,7 @@ public final class SimulatedHosts implements AutoCloseable {
         var all = new ArrayList<HostConfig>();
         for (int number = 1; number <= hosts; number++) {
             var written = ConfigFactory.parseString(configuration.apply(number));
-            all.add(HostConfig.of(Path.of("host" + number + ".conf"), written));
+            all.add(HostConfig.of(Path.of("host" + number + ".conf"), written, () -> LibraryConfig.DEFAULTS));
         }
         return of(world, all);
     }

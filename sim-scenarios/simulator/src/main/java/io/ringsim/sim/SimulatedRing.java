@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import com.typesafe.config.ConfigFactory;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
@@ -135,7 +134,7 @@ public final class SimulatedRing implements AutoCloseable {
         this.disks = NodeDisks.of(design, settings, simulation);
         this.wiring = new Wiring(settings, design.seeds(), simulation, network, this::node, this::onMembershipEnded);
         this.system = simulation.start(
-                "ringsim", Guardian.create(this::onNodeEvent, this::onNotStarted), ConfigFactory.load());
+                "ringsim", Guardian.create(this::onNodeEvent, this::onNotStarted), LibraryConfig.DEFAULTS);
         this.subsystems = subsystems.apply(wiring);
         this.workloads = new Workloads(this, settings, system::tell);
     }

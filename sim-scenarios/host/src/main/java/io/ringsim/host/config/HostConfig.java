@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The configuration of a host, read from a HOCON file with {@code ringsim.host} and any Akka settings. This module's
@@ -73,12 +74,17 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
      * @throws BadInput with all errors in the configuration
      */
     public static HostConfig of(Path file, Config written) {
+        return of(file, written, ConfigFactory::load);
+    }
+
+    /** Builds a configuration whose unset keys come from the given defaults instead of {@code ConfigFactory.load()}. */
+    public static HostConfig of(Path file, Config written, Supplier<Config> defaults) {
         var problems = new Problems();
 
         Config whole;
         try {
             whole = HoconExpansion.resolve(
-                    file, written.withFallback(RECOMMENDED).withFallback(ConfigFactory.load()));
+                    file, written.withFallback(RECOMMENDED).withFallback(defaults.get()));
         } catch (ConfigException unresolved) {
             throw problem(file, line(unresolved), plain(unresolved), "give it a value");
         }

@@ -23,6 +23,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.HostStep.Statement;
 import io.ringsim.scenario.HostsSpec;
+import io.ringsim.sim.LibraryConfig;
 import io.ringsim.sim.SimulatedHosts;
 import io.ringsim.spi.LocalStore;
 import java.nio.ByteBuffer;
@@ -128,7 +129,10 @@ final class Host {
                 "akka.loglevel = OFF", // Akka logs by sending messages, so the log level would change the run
                 "akka.stream.materializer.io.tcp.coalesce-writes = 0", // waits for more bytes, but in zero virtual time
                 "akka.cluster.split-brain-resolver.stable-after = 7s");
-        return HostConfig.of(Path.of(HostsSpec.name(number) + ".conf"), ConfigFactory.parseString(text));
+        return HostConfig.of(
+                Path.of(HostsSpec.name(number) + ".conf"),
+                ConfigFactory.parseString(text),
+                () -> LibraryConfig.DEFAULTS);
     }
 
     /** Returns the partition key of the row with the given {@code id}. */

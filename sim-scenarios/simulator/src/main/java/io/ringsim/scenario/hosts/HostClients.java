@@ -11,6 +11,7 @@ import io.ringsim.scenario.HostStep.Statement;
 import io.ringsim.scenario.HostStep.Statement.Kind;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.hosts.Response.Status;
+import io.ringsim.sim.LibraryConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ final class HostClients {
         var config = ConfigFactory.parseString(
                 "akka.actor.provider = local, akka.loglevel = OFF, akka.remote.artery.canonical.hostname = \"10.0.1.1\","
                         + " akka.stream.materializer.io.tcp.coalesce-writes = 0");
-        this.system = simulation.start("clients", Behaviors.empty(), config.withFallback(ConfigFactory.load()));
+        this.system = simulation.start("clients", Behaviors.empty(), config.withFallback(LibraryConfig.DEFAULTS));
     }
 
     /** Returns the calls that have ended, in that order. */
