@@ -762,7 +762,7 @@
               <doclint>all</doclint>
               <failOnWarnings>true</failOnWarnings>
               <additionalOptions>
-                <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.streaming.files,io.ringsim.host,io.ringsim.junit,io.ringsim.sim</option>
+                <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.streaming.files,io.ringsim.host,io.ringsim.junit,io.ringsim.sim,io.ringsim.testkit</option>
               </additionalOptions>
               <!-- The internal types of the API packages. -->
               <sourceFileExcludes>
@@ -797,15 +797,18 @@
                 <exclude>io/ringsim/runtime/DurationText.java</exclude>
                 <exclude>io/ringsim/runtime/Stages.java</exclude>
                 <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
+                <exclude>io/ringsim/runtime/TestSeed.java</exclude>
                 <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
                 <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
                 <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>
                 <exclude>io/ringsim/runtime/WorldThreadPool.java</exclude>
                 <exclude>io/ringsim/runtime/WorldTimer.java</exclude>
                 <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
+                <exclude>io/ringsim/runtime/junit/SeededTests.java</exclude>
                 <exclude>io/ringsim/sim/DataLocation.java</exclude>
                 <exclude>io/ringsim/sim/DiskObserver.java</exclude>
                 <exclude>io/ringsim/sim/LibraryConfig.java</exclude>
+                <exclude>io/ringsim/sim/RingDriver.java</exclude>
                 <exclude>io/ringsim/sim/SimulatedHosts.java</exclude>
                 <exclude>io/ringsim/sim/StreamLedger.java</exclude>
                 <exclude>io/ringsim/sim/UnreadableDisk.java</exclude>

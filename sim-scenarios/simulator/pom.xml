@@ -36,6 +36,13 @@
       <artifactId>jackson-datatype-jdk8</artifactId>
     </dependency>
     <dependency>
+      <!-- For io.ringsim.testkit. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- Builds the agent before the tests that run under it. -->
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-agent</artifactId>
@@ -60,6 +67,11 @@
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-planner</artifactId>
       <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.github.luben</groupId>

@@ -1,44 +1,41 @@
 package com.example;
 
+import static io.ringsim.client.ConsistencyLevel.QUORUM;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.data.TableId;
-import io.ringsim.sim.Invariant;
 import io.ringsim.sim.SimulatedRing;
-import io.ringsim.workload.Workload;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import io.ringsim.testkit.RingScenario;
+import io.ringsim.testkit.RingTest;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class GrowingRingTest {
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void aNodeJoinsWithItsData(long seed) {
-        try (var ring = SimulatedRing.of(5).replicating(3).seed(seed).start()) {
-            var joining = ring.add("n6").bootstrap();
-            ring.runUntil(joining::isDone, Duration.ofHours(1)); // virtual time
+    @RegisterExtension
+    static final RingScenario RING =
+            RingScenario.ofNodes(5).replicating(3).profile("4.1").rows(2_000).seeds(50);
 
-            assertThat(joining.isCompleted()).as("%s", joining.outcome()).isTrue();
-            ring.runFor(Duration.ofSeconds(30)); // all nodes learn of the new member
-            ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges());
-        }
-    }
+    @RingTest // once for each seed
+    void aNodeJoinsThroughAPartitionAndAnotherLeaves(SimulatedRing ring) {
+        var clients = ring.clients(QUORUM);
 
-    @Test
-    void quorumReadsSeeQuorumWritesAcrossAPartition() {
-        try (var ring = SimulatedRing.of(5).rows(200, 100).start()) {
-            var clients = ring.run(Workload.on(new TableId("ks", "t")));
-            ring.runFor(Duration.ofSeconds(5));
+        var joining = ring.add("n6").bootstrap();
+        joining.awaitPercent(30);
+        ring.partition("n2", "n6").during(ofSeconds(10));
+        joining.await(); // fails unless it completes
 
-            ring.partition("n2");
-            ring.runFor(Duration.ofSeconds(20));
-            ring.heal();
-            clients.finish();
+        ring.node("n1").decommission().await(ofHours(1)); // virtual hours
 
-            assertThat(ring.runUntil(clients::isDone, Duration.ofMinutes(5))).isTrue();
-            assertThat(clients.history().writes().succeeded()).isPositive();
-            ring.expect(Invariant.clientsReadWhatTheyWrote(clients));
-        }
+        assertThat(ring.members()).containsExactly("n2", "n3", "n4", "n5", "n6");
+        assertThat(joining.bytesReceived()).isPositive();
+        assertThat(clients.acknowledgedWritesLost()).isZero();
+    } // the ring settles, and all invariants are checked
+
+    @TestFactory
+    Stream<DynamicTest> suites() {
+        return RingScenario.files("src/test/scenarios").seeds(20).tests();
     }
 }

@@ -18,6 +18,7 @@ import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.data.TableId;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
+import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -240,8 +241,9 @@ public final class SimulatedTarget implements Target {
                 case "CRASH" -> each(rest, "is down", SimulatedNode::isRunning, SimulatedNode::crash);
                 case "RESTART" -> each(rest, "is running", node -> !node.isRunning(), SimulatedNode::restart);
                 case "PARTITION" -> {
-                    ring.partition(
-                            nodes(rest).stream().map(node -> node.id().value()).toArray(String[]::new));
+                    ring.network()
+                            .partition(LinkSet.around(
+                                    nodes(rest).stream().map(SimulatedNode::id).toList()));
                     yield Optional.of(
                             String.join(" ", rest) + " | all other nodes; failure detection takes a few seconds");
                 }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * A listener that verifies that a replay reproduces a stored run. It compares the events byte for byte, and stops the
  * replay at the first difference.
  *
- * <p>If the stored run was interrupted, events from its last timestamp onwards are ignored, because the interrupt
- * caused some of them.
+ * <p>If the stored run was interrupted or ended by its Java test, events from its last timestamp onwards are ignored,
+ * because the early end caused some of them.
  */
 public final class ReplayCheck implements RunListener, AutoCloseable {
     private final StoredRun stored;
@@ -43,7 +43,9 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
                     stored,
                     file,
                     Files.newBufferedReader(file),
-                    stored.isPartial() ? Optional.of(lastTimestamp(file)) : Optional.empty());
+                    stored.isPartial() || stored.result().reason().startsWith(RunResult.TEST_FAILED)
+                            ? Optional.of(lastTimestamp(file))
+                            : Optional.empty());
         } catch (IOException unreadable) {
             throw RunFolderException.badInput(file.toString(), "cannot be read", "run the scenario again");
         }

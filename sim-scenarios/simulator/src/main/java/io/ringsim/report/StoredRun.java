@@ -60,7 +60,8 @@ public record StoredRun(
         return isSaved() ? RunFolderReader.history(folder) : Optional.empty();
     }
 
-    private static String quoted(Path path) {
+    /** Quotes a path for a shell command, if necessary. */
+    public static String quoted(Path path) {
         String text = path.toString();
         return text.matches("[\\w./@%+=:,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }

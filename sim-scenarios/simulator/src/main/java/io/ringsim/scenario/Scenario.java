@@ -179,6 +179,26 @@ public record Scenario(
         return this;
     }
 
+    /**
+     * Returns this scenario, for a caller that is about to run it.
+     *
+     * @throws BadInput if the scenario only describes a ring
+     */
+    public Scenario requireActivity(String file) {
+        if (!hasHosts()
+                && timeline.isEmpty()
+                && workload.isEmpty()
+                && operations.isEmpty()
+                && faults.isEmpty()
+                && expect.isEmpty()) {
+            throw BadInput.in(
+                    file,
+                    "the scenario has no timeline, workload, faults or expectations, so there is nothing to run",
+                    "add a timeline, or pass the file to ringsim plan, which needs none");
+        }
+        return this;
+    }
+
     /** Returns the bootstrap actions of the timeline, in order. */
     public List<OperatorAction.Bootstrap> bootstraps() {
         return timeline.stream()

@@ -454,7 +454,7 @@ public interface Invariant {
             }
             boolean member = view.get().ring().isMember(node.id());
             boolean leaves = leaves(last.get());
-            boolean joined = last.get().isCompleted()
+            boolean joined = last.get().hasCompleted()
                     || (last.get().wasInterrupted() && node.disk().stage() == NodeRecord.Stage.COMPLETED);
             if (!leaves && member != joined && !wasMember(ring, node)) {
                 violations.add(node
@@ -463,7 +463,7 @@ public interface Invariant {
                                 : " joined but is not a member"));
             }
             boolean left =
-                    isCompletedMeanwhile(ring, last.get()) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
+                    hasCompletedMeanwhile(ring, last.get()) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;
             boolean isOpen = !left && last.get().leadsTo(Status.REMOVED) && wasInterrupted(ring, node);
             if (leaves && !isOpen && member == left) {
                 violations.add(node
@@ -477,12 +477,12 @@ public interface Invariant {
      * Returns whether the operation, or a concurrent one of the same kind, completed. Of two concurrent removals of a
      * node, one fails.
      */
-    private static boolean isCompletedMeanwhile(SimulatedRing ring, RunningOperation operation) {
+    private static boolean hasCompletedMeanwhile(SimulatedRing ring, RunningOperation operation) {
         return ring.operations().stream()
                 .filter(each ->
                         each.node().equals(operation.node()) && each.name().equals(operation.name()))
-                .anyMatch(
-                        each -> each.isCompleted() && each.ended().orElseThrow().compareTo(operation.started()) >= 0);
+                .anyMatch(each ->
+                        each.hasCompleted() && each.ended().orElseThrow().compareTo(operation.started()) >= 0);
     }
 
     /**
@@ -502,7 +502,7 @@ public interface Invariant {
     private static boolean wasMember(SimulatedRing ring, SimulatedNode node) {
         return ring.operations().stream()
                         .anyMatch(operation ->
-                                operation.node().equals(node.id()) && !leaves(operation) && operation.isCompleted())
+                                operation.node().equals(node.id()) && !leaves(operation) && operation.hasCompleted())
                 || ring.design().members().stream()
                         .anyMatch(member -> member.node().equals(node.id()));
     }

@@ -81,6 +81,7 @@ public interface NodeDisk {
     Optional<String> damage();
 
     /** Simulates a power loss: data that was not fsynced is lost. */
+    @API(status = API.Status.INTERNAL)
     void crash();
 
     /**
@@ -89,6 +90,7 @@ public interface NodeDisk {
      *
      * @param files the number of files to corrupt
      */
+    @API(status = API.Status.INTERNAL)
     void corruptFiles(int files);
 
     /**
@@ -96,6 +98,7 @@ public interface NodeDisk {
      *
      * @param factor the multiplier of each operation's duration; 1 clears the fault
      */
+    @API(status = API.Status.INTERNAL)
     default void slowDown(double factor) {
         slowDown(factor, Optional.empty());
     }
@@ -107,6 +110,7 @@ public interface NodeDisk {
      * @param factor the multiplier of each operation's duration
      * @param duration the virtual time until the fault will be cleared; empty if unknown
      */
+    @API(status = API.Status.INTERNAL)
     void slowDown(double factor, Optional<Duration> duration);
 
     /**
@@ -114,6 +118,7 @@ public interface NodeDisk {
      *
      * @param duration the virtual time of the stall
      */
+    @API(status = API.Status.INTERNAL)
     void stall(Duration duration);
 
     /**
@@ -124,6 +129,7 @@ public interface NodeDisk {
      * @param duration the virtual time for which a size-only disk stalls
      * @return an action that cancels the fault
      */
+    @API(status = API.Status.INTERNAL)
     Runnable hang(int changes, Duration duration);
 
     /**
@@ -131,6 +137,7 @@ public interface NodeDisk {
      *
      * @param readOnly true to inject the fault, false to clear it
      */
+    @API(status = API.Status.INTERNAL)
     void readOnly(boolean readOnly);
 
     /**
@@ -138,5 +145,6 @@ public interface NodeDisk {
      *
      * @param full true to inject the fault, false to clear it
      */
+    @API(status = API.Status.INTERNAL)
     void full(boolean full);
 }

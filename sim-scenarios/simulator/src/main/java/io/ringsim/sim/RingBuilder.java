@@ -10,6 +10,7 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.runtime.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -31,7 +32,7 @@ public final class RingBuilder {
     private int sstables = 8;
     private int rows;
     private int rowBytes;
-    private long seed = 42;
+    private long seed = TestSeed.current().orElse(42L);
     private RingSettings settings = RingSettings.defaults();
 
     RingBuilder(int nodes) {
@@ -102,7 +103,8 @@ public final class RingBuilder {
     }
 
     /**
-     * Sets the random seed, which determines the whole run. The default is 42.
+     * Sets the random seed, which determines the whole run. The default is the seed of the running
+     * {@code @SimulationTest}, or else 42.
      *
      * @param other the seed
      * @return this builder
@@ -110,6 +112,19 @@ public final class RingBuilder {
     public RingBuilder seed(long other) {
         seed = other;
         return this;
+    }
+
+    /**
+     * Sets the subsystem settings to those of a profile. The tokens and the partitioner remain unchanged.
+     *
+     * @param name the name in scenario files, such as {@code 4.1}; the default is {@code ringsim}
+     * @return this builder
+     * @throws IllegalArgumentException if the profile is unknown
+     */
+    public RingBuilder profile(String name) {
+        return settings(RingSettings.of(Profile.of(name)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "profile '" + name + "' is not known; use one of " + List.of(Profile.values())))));
     }
 
     /**

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -39,6 +40,7 @@ public final class RingClients {
     private static final Duration LONGEST_TIMEOUT =
             CoordinatorSettings.defaults().rangeRequestTimeout();
 
+    private final SimulatedRing ring;
     private final Workload workload;
     private final TableRequests table;
 
@@ -64,13 +66,16 @@ public final class RingClients {
 
     private boolean isStopped;
     private boolean isDone;
+    private Optional<History> finalHistory = Optional.empty();
 
     RingClients(
+            SimulatedRing ring,
             Workload workload,
             TableRequests table,
             NodeTimelines timelines,
             RingViewHistory views,
             Function<RingClients, History> history) {
+        this.ring = ring;
         this.timelines = timelines;
         this.views = views;
         this.workload = workload;
@@ -120,7 +125,30 @@ public final class RingClients {
 
     /** {@return a snapshot of all requests and responses so far} */
     public History history() {
-        return history.apply(this);
+        var snapshot = history.apply(this);
+        finalHistory = isDone ? Optional.of(snapshot) : Optional.empty();
+        return snapshot;
+    }
+
+    /**
+     * Ends the workload and counts its lost writes, as {@code acknowledged_writes_lost} does in a scenario file. A loss is
+     * known only after a read, so this runs the simulation until the clients have stopped and read every key a final time.
+     * A scenario first waits for its operations and timed faults to end.
+     *
+     * @return the number of lost writes, including losses that the invariants tolerate
+     * @throws AssertionError if the number is unknown, because a key could not be read
+     */
+    public long acknowledgedWritesLost() {
+        ring.perform(RingDriver::finishClients, this::finish);
+        if (!isDone) {
+            ring.waitFor("the final reads of the clients", this::isDone, Optional.empty());
+        }
+        var unread = finalHistory.orElseGet(this::history).unread();
+        if (!unread.isEmpty()) {
+            throw ring.failure("the number of lost writes is unknown, because the final read of "
+                    + Amounts.count(unread.size(), "key") + " failed; restart the replicas and heal the faults first");
+        }
+        return anomalies.stream().filter(Anomaly::isLoss).count();
     }
 
     /** {@return one message for each request that got no response although its coordinator was running throughout} */

@@ -18,27 +18,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * A handle to an operation requested from a node. It is updated as the simulation runs, and remains valid after the
  * operation has ended. Not thread-safe.
+ *
+ * <p>In a {@code @RingTest}, an operation that does not complete fails the test, unless the test has seen that outcome
+ * through {@link #awaitFailure}, {@link #outcome}, {@link #isCompleted}, or an error of {@link #await} that it caught.
  */
 public final class RunningOperation {
+    private final SimulatedRing ring;
     private final String name;
     private final Optional<Request> request;
     private final NodeId node;
     private final Duration started;
     private final StreamProgress progress = new StreamProgress();
     private boolean wasInterrupted;
+    private boolean wasInspected;
+    private Optional<Throwable> thrown = Optional.empty();
     private String step = "";
     private Duration ended = Duration.ZERO;
     private @Nullable Outcome outcome;
 
-    private RunningOperation(String name, NodeId node, Optional<Request> request, Duration started) {
+    private RunningOperation(SimulatedRing ring, String name, NodeId node, Optional<Request> request) {
+        this.ring = ring;
         this.name = name;
         this.node = node;
         this.request = request;
-        this.started = started;
+        this.started = ring.now();
     }
 
-    static RunningOperation of(Request request, Duration now) {
-        return new RunningOperation(request.name(), request.node(), Optional.of(request), now);
+    static RunningOperation of(SimulatedRing ring, Request request) {
+        return new RunningOperation(ring, request.name(), request.node(), Optional.of(request));
     }
 
     /**
@@ -46,15 +53,125 @@ public final class RunningOperation {
      *
      * @param name the operation's name
      * @param node the node that the operation applies to
-     * @param now the virtual time of the rejection
+     * @param ring the ring of the node
      * @param reason the reason for the rejection
      * @return an operation that is already done
      */
     @API(status = API.Status.INTERNAL)
-    public static RunningOperation refused(String name, NodeId node, Duration now, String reason) {
-        var operation = new RunningOperation(name, node, Optional.empty(), now);
-        operation.end(new Refused(reason), now);
+    public static RunningOperation refused(String name, NodeId node, SimulatedRing ring, String reason) {
+        var operation = new RunningOperation(ring, name, node, Optional.empty());
+        operation.end(new Refused(reason), ring.now());
         return operation;
+    }
+
+    /**
+     * Runs the simulation until the operation has completed. A scenario waits as long as the operation makes progress, and
+     * a standalone ring for one virtual day.
+     *
+     * @throws AssertionError if the operation fails, is refused, leaves data missing, or hangs
+     */
+    public void await() {
+        ring.waitFor(this + " to complete", this::isDone, Optional.empty());
+        requireSuccess();
+    }
+
+    /**
+     * Runs the simulation until the operation has completed.
+     *
+     * @param within the timeout, in virtual time from now
+     * @throws AssertionError if the operation fails, is refused, leaves data missing, or does not end in time
+     */
+    public void await(Duration within) {
+        ring.await(this + " to complete", this::isDone, within);
+        requireSuccess();
+    }
+
+    /**
+     * Runs the simulation until the operation has streamed at least a share of the bytes of its prepared sessions.
+     *
+     * @param percent the share, from 1 to 100
+     * @throws AssertionError if the operation fails, hangs, or completes without streaming
+     * @throws IllegalArgumentException if the share is out of range
+     */
+    public void awaitPercent(int percent) {
+        if (percent < 1 || percent > 100) {
+            throw new IllegalArgumentException("percent must be from 1 to 100, but is " + percent);
+        }
+        ring.waitFor(
+                this + " to stream " + percent + "%", () -> isDone() || progress.hasReached(percent), Optional.empty());
+        if (isDone()) {
+            requireSuccess();
+            if (progress.bytes() == 0) {
+                throw ring.failure(this + " completed without streaming, so it never reached " + percent + "%");
+            }
+        }
+    }
+
+    /**
+     * Runs the simulation until the operation has failed, has been refused, or has ended with data missing.
+     *
+     * @return the reason
+     * @throws AssertionError if the operation completes with all its data, or hangs
+     */
+    public String awaitFailure() {
+        ring.waitFor(this + " to fail", this::isDone, Optional.empty());
+        if (hasSucceeded()) {
+            throw ring.failure(this + " completed, but was expected to fail");
+        }
+        return outcome().orElseThrow().reason();
+    }
+
+    private boolean hasSucceeded() {
+        return outcome instanceof Completed completed && completed.missing().isEmpty();
+    }
+
+    private void requireSuccess() {
+        if (!hasSucceeded()) {
+            var how = hasCompleted() ? " left data missing: " : isBegun() ? " failed: " : " was refused: ";
+            var error = ring.failure(this + how + outcome().orElseThrow().reason());
+            thrown = Optional.of(error);
+            throw error;
+        }
+    }
+
+    /**
+     * {@return whether the test has seen the outcome, and did not fail by awaiting it}
+     *
+     * @param testFailure the exception that ended the test, if any
+     */
+    @API(status = API.Status.INTERNAL)
+    public boolean wasHandled(Optional<Throwable> testFailure) {
+        return wasInspected && (testFailure.isEmpty() || !testFailure.equals(thrown));
+    }
+
+    /** {@return the bytes that the operation's stream sessions have received so far} */
+    public long bytesReceived() {
+        return progress.received();
+    }
+
+    /** {@return the bytes that the operation's stream sessions have sent so far} */
+    public long bytesSent() {
+        return progress.bytes() - progress.received();
+    }
+
+    String describeWait() {
+        var open = progress.openSessions();
+        return this
+                + (step.isEmpty() ? " waits for its node to accept the request" : " is at step '" + step + "'")
+                + (open.isEmpty() ? "" : ", and waits for its streams with " + String.join(", ", open));
+    }
+
+    /** Returns the other node that this operation has removed or replaced. */
+    Optional<NodeId> evicted() {
+        return request.filter(any -> hasCompleted())
+                .flatMap(done -> done.isRunByAnotherNode()
+                        ? Optional.of(node)
+                        : done.dead().filter(dead -> !dead.equals(node)));
+    }
+
+    @Override
+    public String toString() {
+        return name + " " + node;
     }
 
     /** {@return the operation's name, as in {@link Request#name}} */
@@ -78,7 +195,7 @@ public final class RunningOperation {
 
     /** {@return whether this is a completed repair of all the node's data} */
     public boolean hasRepaired() {
-        return isCompleted() && isFor(new Repair(node, RepairOptions.ALL));
+        return hasCompleted() && isFor(new Repair(node, RepairOptions.ALL));
     }
 
     /**
@@ -140,11 +257,18 @@ public final class RunningOperation {
 
     /** {@return whether the operation has ended successfully} */
     public boolean isCompleted() {
+        wasInspected |= ring.isCalledByTest() && isDone() && !hasCompleted();
+        return hasCompleted();
+    }
+
+    /** Like {@link #isCompleted}, for invariants: their calls do not count as an inspection by the test. */
+    boolean hasCompleted() {
         return outcome instanceof Completed;
     }
 
     /** {@return the outcome, or empty while the operation is running} */
     public Optional<Outcome> outcome() {
+        wasInspected |= ring.isCalledByTest() && isDone();
         return Optional.ofNullable(outcome);
     }
 

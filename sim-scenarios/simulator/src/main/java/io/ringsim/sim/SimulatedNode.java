@@ -6,17 +6,21 @@ import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.input.Units;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.yaml.YamlText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +46,8 @@ public final class SimulatedNode {
     private @Nullable NodeId replaced;
     private @Nullable Runnable pause;
     private boolean startsAgain;
+    private boolean isMember;
+    private boolean isEvicted;
     private Duration clockAhead = Duration.ZERO;
 
     SimulatedNode(SimulatedRing ring, NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
@@ -165,6 +171,28 @@ public final class SimulatedNode {
     }
 
     /**
+     * Starts removing a dead member, as {@link #remove(NodeId)} does.
+     *
+     * @param dead the name of the member to remove
+     * @return the running operation
+     * @throws IllegalArgumentException if the ring has no node with that name
+     * @throws IllegalStateException if this node is not running
+     */
+    public RunningOperation remove(String dead) {
+        return remove(ring.node(dead).id());
+    }
+
+    /**
+     * Starts a full repair of all ranges of the node, as {@code nodetool repair -full} does.
+     *
+     * @return the running operation
+     * @throws IllegalStateException if the node is not running
+     */
+    public RunningOperation repair() {
+        return operate(new Repair(id, RepairOptions.ALL));
+    }
+
+    /**
      * Starts any operation on this node.
      *
      * @param request the operation to run
@@ -172,7 +200,7 @@ public final class SimulatedNode {
      * @throws IllegalStateException if the node is not running
      */
     public RunningOperation operate(Request request) {
-        return ring.operate(this, request);
+        return ring.route(run -> run.operate(this, request), () -> ring.operate(this, request));
     }
 
     /**
@@ -182,7 +210,11 @@ public final class SimulatedNode {
      * @throws IllegalStateException if the node is not running
      */
     public void forceRemoval() {
-        process().tell(new Node.ForceRemoval());
+        var running = process();
+        var dead = operation().map(RunningOperation::node).orElse(id);
+        ring.perform(
+                run -> run.step("do: remove, force: true, node: " + YamlText.quoted(dead.value())),
+                () -> running.tell(new Node.ForceRemoval()));
     }
 
     /**
@@ -236,14 +268,24 @@ public final class SimulatedNode {
      * Pauses the process, as a long GC pause does, until {@link #resume} or {@link #crash}. Messages to and from the
      * node are held back.
      *
+     * @return the fault, whose end resumes the node
      * @throws IllegalStateException if the node is already paused, or is not running
      */
-    public void pause() {
+    public InjectedFault pause() {
+        process();
         if (pause != null) {
             throw new IllegalStateException(id + " is already paused");
         }
-        pause = ring.pause(this);
-        ring.onProcessChanged(this);
+        return ring.route(run -> run.step(fault("pause")), () -> {
+            var own = ring.pause(this);
+            pause = own;
+            ring.onProcessChanged(this);
+            return ring.endingWith(() -> {
+                if (own.equals(pause)) {
+                    resume();
+                }
+            });
+        });
     }
 
     /** {@return whether the node is paused} */
@@ -253,6 +295,10 @@ public final class SimulatedNode {
 
     /** Resumes a paused node, and delivers the messages that were held back. Does nothing if the node is not paused. */
     public void resume() {
+        ring.perform(run -> run.clear("pause", id), this::endPause);
+    }
+
+    private void endPause() {
         if (pause != null) {
             pause.run();
             pause = null;
@@ -266,6 +312,19 @@ public final class SimulatedNode {
      * @param ahead the offset from the simulation's clock; negative if the node is behind, zero to clear the skew
      */
     public void setClock(Duration ahead) {
+        ring.perform(
+                run -> {
+                    run.clear("wrong-clock", id);
+                    if (!ahead.isZero()) {
+                        run.step(fault("wrong-clock")
+                                + (ahead.isNegative() ? ", behind: " : ", ahead: ")
+                                + Units.formatDuration(ahead.abs()));
+                    }
+                },
+                () -> skewClock(ahead));
+    }
+
+    private void skewClock(Duration ahead) {
         clockAhead = ahead;
         if (process != null) {
             ring.simulation().setClock(process, ahead);
@@ -281,12 +340,22 @@ public final class SimulatedNode {
      * Kills the process immediately, as a power loss does. Data that was not fsynced is lost, and the node's running
      * operations fail.
      *
+     * @return the fault, whose end restarts the node
      * @throws IllegalStateException if the node is not running
      */
-    public void crash() {
-        startsAgain = false;
-        resume();
-        ring.crash(this);
+    public InjectedFault crash() {
+        process();
+        return ring.route(run -> run.step(fault("crash")), () -> {
+            startsAgain = false;
+            resume();
+            ring.crash(this);
+            int crashed = starts;
+            return ring.endingWith(() -> {
+                if (starts == crashed) {
+                    ring.spawn(this);
+                }
+            });
+        });
     }
 
     /**
@@ -298,7 +367,7 @@ public final class SimulatedNode {
         if (isRunning()) {
             throw new IllegalStateException(id + " is running; crash it first");
         }
-        disk = ring.emptyDisk(id);
+        ring.directly(() -> disk = ring.emptyDisk(id));
     }
 
     /**
@@ -307,7 +376,10 @@ public final class SimulatedNode {
      * @throws IllegalStateException if the node is already running
      */
     public void restart() {
-        ring.start(this);
+        if (isRunning()) {
+            throw new IllegalStateException(id + " is already running");
+        }
+        ring.perform(run -> run.step(fault("restart")), () -> ring.start(this));
     }
 
     /** {@return the node's current or most recent operation, or empty if it has had none} */
@@ -356,6 +428,22 @@ public final class SimulatedNode {
 
     void become(Mode next) {
         mode = next;
+        isMember = next == Mode.NORMAL || (isMember && !next.hasLeft());
+        isEvicted &= next != Mode.JOINING;
+    }
+
+    boolean isMember() {
+        return isMember && !isEvicted;
+    }
+
+    /** Records that the node has been removed or replaced, which the node itself may never learn. */
+    void evict() {
+        isMember = false;
+        isEvicted = true;
+    }
+
+    private String fault(String kind) {
+        return "fault: " + kind + ", node: " + YamlText.quoted(id.value());
     }
 
     void operating(RunningOperation next) {

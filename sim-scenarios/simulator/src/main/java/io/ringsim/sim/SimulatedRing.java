@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
@@ -40,6 +41,7 @@ import io.ringsim.streaming.Streamer;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.History;
 import io.ringsim.workload.Workload;
+import io.ringsim.yaml.YamlText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,9 +58,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A complete ring in one deterministic simulation: real node actors and subsystems on a simulated network and simulated
@@ -67,20 +70,23 @@ import org.apiguardian.api.API;
  * <p>Virtual time advances only inside methods that run the simulation, such as {@link #runFor} and {@link #runUntil}.
  * They execute all nodes on the calling thread. This class is not thread-safe.
  *
+ * <p>A test method annotated with {@code @RingTest} receives a ring that checks all invariants and writes a report; see
+ * {@link io.ringsim.testkit.RingScenario}. Every method that runs such a ring throws an {@link AssertionError} as soon as
+ * the run has to end, because of a violated invariant or a limit. A standalone ring from {@link #of} checks only the
+ * invariants that are passed to {@link #expect}:
+ *
  * <pre>{@code
  * try (var ring = SimulatedRing.of(5).replicating(3).seed(seed).start()) {
- *     var joining = ring.add("n6").bootstrap();
- *     ring.runUntil(joining::isDone, Duration.ofHours(1)); // virtual time
- *
- *     assertThat(joining.isCompleted()).as("%s", joining.outcome()).isTrue();
- *     ring.runFor(Duration.ofSeconds(30)); // all nodes learn of the new member
+ *     ring.add("n6").bootstrap().await();
+ *     ring.settle();
  *     ring.expect(Invariant.viewsAgree(), Invariant.replicasHoldTheirRanges());
  * }
  * }</pre>
  */
 public final class SimulatedRing implements AutoCloseable {
     private static final Duration STARTING = Duration.ofMinutes(1);
-    private static final Duration CLEANING_MAX = Duration.ofDays(1);
+    private static final Duration WAITING_MAX = Duration.ofDays(1);
+    private static final Duration AGREEING_MAX = Duration.ofMinutes(2);
     private static final Duration FORMING_MAX = Duration.ofMinutes(5);
     private static final Duration INSTANT = Duration.ofNanos(1);
     private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
@@ -117,6 +123,7 @@ public final class SimulatedRing implements AutoCloseable {
     private final Workloads workloads;
     private final long seed;
     private Duration began = Duration.ZERO;
+    private @Nullable RingDriver driver;
     private Optional<DiskObserver> diskObserver = Optional.empty();
 
     private SimulatedRing(
@@ -231,20 +238,50 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     /**
-     * Adds and starts a node with an empty disk. It gets as many random tokens as the first member has, and is not a
-     * member until it {@linkplain SimulatedNode#bootstrap bootstraps}.
+     * Adds and starts a node with an empty disk and the ring's number of tokens. The racks are filled evenly. The node is
+     * not a member until it {@linkplain SimulatedNode#bootstrap bootstraps}.
      *
      * @param name the name of the new node
      * @return the new node
-     * @throws IllegalArgumentException if the name is already in use
+     * @throws IllegalArgumentException if the name is already in use, or the scenario has several datacenters
      */
     public SimulatedNode add(String name) {
-        var id = new NodeId(name);
+        return add(new NodeId(name), Optional.empty());
+    }
+
+    /**
+     * Adds and starts a node in the given rack, as {@link #add(String)} does.
+     *
+     * @param name the name of the new node
+     * @param datacenter its datacenter
+     * @param rack its rack
+     * @return the new node
+     * @throws IllegalArgumentException if the name is already in use, or the scenario has no such datacenter or rack
+     */
+    public SimulatedNode add(String name, String datacenter, String rack) {
+        return add(new NodeId(name), Optional.of(new Location(datacenter, rack)));
+    }
+
+    private SimulatedNode add(NodeId id, Optional<Location> location) {
+        return route(
+                run -> run.add(id, location),
+                () -> add(
+                        id,
+                        location.orElse(RingBuilder.location(nodes.size() + 1)),
+                        newTokens(id, design.members().get(0).tokens().size())));
+    }
+
+    /**
+     * {@return unused tokens for a new node, generated from the seed}
+     *
+     * @param id the name of the node
+     * @param count the number of tokens
+     */
+    @API(status = API.Status.INTERNAL)
+    public List<Token> newTokens(NodeId id, int count) {
         var taken = new TreeSet<Token>();
         nodes.values().forEach(node -> taken.addAll(node.tokens()));
-        int count = design.members().get(0).tokens().size();
-        var tokens = RingDesign.generateTokens(design.partitioner(), Randomness.of(seed), id, count, taken);
-        return add(id, RingBuilder.location(nodes.size() + 1), tokens);
+        return RingDesign.generateTokens(design.partitioner(), Randomness.of(seed), id, count, taken);
     }
 
     /**
@@ -261,9 +298,11 @@ public final class SimulatedRing implements AutoCloseable {
         if (nodes.containsKey(id)) {
             throw new IllegalArgumentException("node " + id + " already exists");
         }
-        var node = enter(id, location, tokens, emptyDisk(id));
-        start(node);
-        return node;
+        return route(run -> run.add(id, location, tokens), () -> {
+            var node = enter(id, location, tokens, emptyDisk(id));
+            start(node);
+            return node;
+        });
     }
 
     private SimulatedNode enter(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
@@ -319,14 +358,11 @@ public final class SimulatedRing implements AutoCloseable {
 
     /** Starts a stopped node from the data on its disk. */
     void start(SimulatedNode node) {
-        if (node.isRunning()) {
-            throw new IllegalStateException(node + " is already running");
-        }
         spawn(node);
         simulation.runUntil(node::isRunning, INSTANT);
     }
 
-    private void spawn(SimulatedNode node) {
+    void spawn(SimulatedNode node) {
         node.startsAgain(false);
         node.become(Mode.STARTING);
         var nodeSettings = settingsOf(node.id(), node.location());
@@ -415,6 +451,34 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     /**
+     * Starts the {@linkplain Workload#on default workload} on the first table with rows. Returns immediately.
+     *
+     * @param level the consistency level of all writes and reads
+     * @return a handle to the clients
+     * @throws IllegalArgumentException if the level is ANY or serial
+     * @throws IllegalStateException if the ring has no rows, or its scenario already has clients
+     */
+    public RingClients clients(ConsistencyLevel level) {
+        if (!design.hasRows()) {
+            throw new IllegalStateException(
+                    "clients need a table with rows, but this ring models only sizes; set rows(...)");
+        }
+        return run(Workload.on(design.rowTables().get(0).id()).at(level, level));
+    }
+
+    /**
+     * {@return the clients that were started first, such as those of the scenario's {@code workload}}
+     *
+     * @throws IllegalStateException if no clients have been started
+     */
+    public RingClients clients() {
+        return workloads
+                .first()
+                .orElseThrow(
+                        () -> new IllegalStateException("the ring has no clients; start them with clients(QUORUM)"));
+    }
+
+    /**
      * Starts workload clients, which write and read while the simulation runs.
      *
      * @param workload the table, request mix and rate
@@ -434,6 +498,10 @@ public final class SimulatedRing implements AutoCloseable {
      * @throws IllegalArgumentException if the workload's table is not a row table of this ring
      */
     public RingClients run(Workload workload, List<Token> joining) {
+        return route(run -> run.startClients(workload, joining), () -> startClients(workload, joining));
+    }
+
+    private RingClients startClients(Workload workload, List<Token> joining) {
         return workloads.start(workload, joining, clients -> {
             var histories = new ArrayList<History>();
             ask(History.class, replyTo -> clients.actor().tell(new Clients.GetHistory(replyTo)), histories::add);
@@ -443,8 +511,8 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     void cleanUp(SimulatedNode node) {
-        var cleanup = operate(node, new Cleanup(node.id()));
-        runUntil(cleanup::isDone, CLEANING_MAX);
+        var cleanup = node.operate(new Cleanup(node.id()));
+        runUntil(cleanup::isDone, WAITING_MAX);
         if (!cleanup.isCompleted()) {
             throw new IllegalStateException(node + " failed to complete its cleanup: " + cleanup.outcome());
         }
@@ -452,7 +520,7 @@ public final class SimulatedRing implements AutoCloseable {
 
     RunningOperation operate(SimulatedNode node, Request request) {
 
-        var operation = RunningOperation.of(request, now());
+        var operation = RunningOperation.of(this, request);
         var process = node.process();
         if (node.operation().filter(last -> !last.isDone()).isEmpty()) {
             node.operating(operation);
@@ -469,6 +537,7 @@ public final class SimulatedRing implements AutoCloseable {
     private void end(RunningOperation operation, Outcome outcome) {
         if (unfinished.remove(operation) != null) {
             operation.end(outcome, now());
+            operation.evicted().map(id -> nodes.get(id)).ifPresent(SimulatedNode::evict);
         }
     }
 
@@ -490,7 +559,8 @@ public final class SimulatedRing implements AutoCloseable {
      * immediately.
      */
     private void await(BooleanSupplier answered) {
-        if (!simulation.runUntil(answered, INSTANT)
+        directly(() -> simulation.runUntil(answered, INSTANT));
+        if (!answered.getAsBoolean()
                 && nodes().stream().noneMatch(node -> node.isRunning() && node.mode() == Mode.STARTING)) {
             throw new IllegalStateException(
                     "a node did not reply at " + Amounts.timestamp(now()) + " (seed " + seed + ")");
@@ -530,18 +600,94 @@ public final class SimulatedRing implements AutoCloseable {
      * @param duration the virtual time to advance
      */
     public void runFor(Duration duration) {
-        simulation.runFor(duration);
+        runUntil(() -> false, duration);
     }
 
     /**
-     * Runs the simulation on the calling thread until a condition is true.
+     * Runs the simulation on the calling thread until a condition is true. Use {@link #await} to fail on timeout.
      *
      * @param condition the condition, which is evaluated repeatedly as the simulation runs
      * @param within the timeout, in virtual time
      * @return true if the condition became true, false on timeout
      */
     public boolean runUntil(BooleanSupplier condition, Duration within) {
-        return simulation.runUntil(condition, within);
+        return advance(condition, Optional.of(within));
+    }
+
+    private boolean advance(BooleanSupplier condition, Optional<Duration> within) {
+        return route(
+                run -> run.runUntil(condition, within),
+                () -> simulation.runUntil(condition, within.orElse(WAITING_MAX)));
+    }
+
+    /**
+     * Runs the simulation on the calling thread until a condition is true.
+     *
+     * @param description what the caller waits for, for the failure message
+     * @param condition the condition, which is evaluated after each simulation step and must not change the ring
+     * @param within the timeout, in virtual time
+     * @throws AssertionError on timeout; the message lists the running operations, the faults and the nodes that are down
+     */
+    public void await(String description, BooleanSupplier condition, Duration within) {
+        waitFor(description, condition, Optional.of(within));
+    }
+
+    void waitFor(String description, BooleanSupplier condition, Optional<Duration> within) {
+        var since = now();
+        if (!advance(condition, within)) {
+            throw failure("timed out after " + Amounts.duration(now().minus(since)) + " of virtual time, waiting for "
+                    + description);
+        }
+    }
+
+    /**
+     * Runs the simulation until the operations have ended and all nodes agree on the ring. A scenario also waits for its
+     * timeline, the minimum duration of its workload, and the faults that have a duration.
+     *
+     * @throws AssertionError if an operation does not end, or the nodes disagree two virtual minutes later
+     */
+    public void settle() {
+        perform(RingDriver::settle, () -> waitFor("all operations to end", unfinished::isEmpty, Optional.empty()));
+        var end = now().plus(AGREEING_MAX);
+        while (now().compareTo(end) < 0
+                && !Invariant.viewsAgree().violations(this).isEmpty()) {
+            runFor(Duration.ofSeconds(1));
+        }
+        expect(Invariant.viewsAgree());
+    }
+
+    AssertionError failure(String problem) {
+        return failure(problem, route(RingDriver::activeFaults, List::of));
+    }
+
+    /**
+     * {@return an error that also says what each running operation waits for, and which nodes are unavailable}
+     *
+     * @param problem what failed
+     * @param faults the active faults
+     */
+    @API(status = API.Status.INTERNAL)
+    public AssertionError failure(String problem, List<String> faults) {
+        var lines = new ArrayList<String>();
+        lines.add(problem + " (at " + Amounts.timestamp(now()) + ", seed " + seed + ")");
+        unfinished.keySet().forEach(operation -> lines.add(operation.describeWait()));
+        nodes.values().stream()
+                .filter(node -> !node.isRunning() || node.isPaused())
+                .forEach(node -> lines.add(node + (node.isPaused() ? " is paused" : " is down")));
+        faults.forEach(fault -> lines.add("active fault: " + fault));
+        return new AssertionError(String.join("\n  ", lines));
+    }
+
+    /**
+     * {@return the names of the members, ordered like {@link #nodes}, as an immutable list} A node is a member from the
+     * time it reports NORMAL until it has left, or its removal or replacement has completed, also while it is down. Its
+     * peers may learn of that later; {@link #nodeStates} has their views.
+     */
+    public List<String> members() {
+        return nodes.values().stream()
+                .filter(SimulatedNode::isMember)
+                .map(node -> node.id().value())
+                .toList();
     }
 
     /**
@@ -657,19 +803,140 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     /**
-     * Partitions the network between the given nodes and all others, in both directions, until {@link #heal}.
+     * Partitions the network between two nodes, in both directions. Both still reach all other nodes; see {@link #isolate}.
      *
-     * @param names the nodes on one side of the partition
-     * @throws IllegalArgumentException if a node does not exist
+     * @param one the name of a node
+     * @param other the name of another node
+     * @return the fault, which lasts until it is ended
+     * @throws IllegalArgumentException if a node does not exist, or the names are equal
      */
-    public void partition(String... names) {
-        network.partition(
-                LinkSet.around(Stream.of(names).map(name -> node(name).id()).toList()));
+    public InjectedFault partition(String one, String other) {
+        return partition(List.of(one), List.of(other));
     }
 
-    /** Heals all partitions and clears all other network faults. */
+    /**
+     * Partitions the network between two groups of nodes, in both directions. Other nodes reach both groups.
+     *
+     * @param one the names of the nodes on one side
+     * @param other the names of the nodes on the other side
+     * @return the fault, which lasts until it is ended
+     * @throws IllegalArgumentException if a node does not exist or is on both sides, or a side is empty
+     */
+    public InjectedFault partition(List<String> one, List<String> other) {
+        if (one.isEmpty() || other.isEmpty() || !Collections.disjoint(one, other)) {
+            throw new IllegalArgumentException(
+                    "a partition needs two disjoint groups of at least one node, but got " + one + " and " + other);
+        }
+        var links = LinkSet.between(ids(one), ids(other));
+        return route(
+                run -> run.step("fault: partition, groups: [" + quoted(one) + ", " + quoted(other) + "]"),
+                () -> endingWith(network.partition(links)::heal));
+    }
+
+    /**
+     * Partitions the network between the given nodes and all other nodes that exist now.
+     *
+     * @param names the nodes on one side of the partition
+     * @return the fault, which lasts until it is ended
+     * @throws IllegalArgumentException if a node does not exist, or a side is empty
+     */
+    public InjectedFault isolate(String... names) {
+        var side = List.of(names);
+        return partition(
+                side,
+                nodes.keySet().stream()
+                        .map(NodeId::value)
+                        .filter(name -> !side.contains(name))
+                        .toList());
+    }
+
+    private List<NodeId> ids(List<String> names) {
+        return names.stream().map(name -> node(name).id()).toList();
+    }
+
+    private static List<String> quoted(List<String> names) {
+        return names.stream().map(YamlText::quoted).toList();
+    }
+
+    /**
+     * Injects any fault that a scenario file can name, for example {@code inject("slow-disk", "node: n1, factor: 10")}.
+     *
+     * @param kind the value of {@code fault:} in a scenario file
+     * @param options the other keys of the step, in YAML flow style without braces; may be empty
+     * @return the fault, which lasts until it is ended unless the options limit it
+     * @throws IllegalArgumentException if the kind or an option is invalid
+     * @throws IllegalStateException if this is a standalone ring
+     */
+    public InjectedFault inject(String kind, String options) {
+        return route(run -> run.step("fault: " + YamlText.quoted(kind) + ", " + options), () -> {
+            throw new IllegalStateException("inject needs a scenario run; call it from the body of a @RingTest method");
+        });
+    }
+
+    /**
+     * Clears the active faults, as the step {@code fault: heal} does. Crashed nodes stay down, and stuck or hung disks
+     * recover only when their time is up. A standalone ring clears only its network faults.
+     */
     public void heal() {
-        network.heal();
+        perform(run -> run.step("fault: heal"), network::heal);
+    }
+
+    /** Returns the handle of a fault that no driver manages. The action must tolerate repeated calls. */
+    InjectedFault endingWith(Runnable end) {
+        return new InjectedFault(this, delay -> {
+            if (delay.isZero()) {
+                end.run();
+                simulation.runFor(Duration.ZERO);
+            } else {
+                simulation.events().schedule(delay.toNanos(), end);
+            }
+        });
+    }
+
+    /**
+     * Sets the driver that executes all further operations, faults and waits.
+     *
+     * @param other the driver, or null to execute them directly
+     */
+    @API(status = API.Status.INTERNAL)
+    public void driveWith(@Nullable RingDriver other) {
+        driver = other;
+    }
+
+    /** Returns whether the caller is a test with a driver, and not the driver, a check or an actor. */
+    boolean isCalledByTest() {
+        return driver != null;
+    }
+
+    /** Passes a call to the driver, or executes it directly if there is none or the call comes from the driver. */
+    <T> T route(Function<RingDriver, T> driven, Supplier<T> direct) {
+        var current = driver;
+        if (current == null) {
+            return direct.get();
+        }
+        driver = null;
+        try {
+            return driven.apply(current);
+        } finally {
+            driver = current;
+        }
+    }
+
+    /** Like {@link #route}, for a call without a result. */
+    void perform(Consumer<RingDriver> driven, Runnable direct) {
+        var current = driver;
+        directly(current == null ? direct : () -> driven.accept(current));
+    }
+
+    /** Runs an action whose calls bypass the driver. */
+    void directly(Runnable action) {
+        var current = driver;
+        driver = null;
+        try {
+            action.run();
+        } finally {
+            driver = current;
+        }
     }
 
     /** {@return the simulated network, for injecting network faults} */

@@ -1,10 +1,13 @@
 package io.ringsim.sim;
 
+import io.ringsim.data.Amounts;
+import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Event;
 import io.ringsim.spi.RangeStreamer.Prepared;
 import io.ringsim.spi.RangeStreamer.Progress;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,11 +26,24 @@ public final class StreamProgress {
         private long total;
         private long inFiles;
         private long inEnded;
+        private long receivedInFiles;
+        private long receivedInEnded;
         private int open;
+        private final String peer;
+
+        Sessions(String peer) {
+            this.peer = peer;
+        }
 
         void moved(Progress file) {
             var before = files.put(file.direction() + file.file(), file.bytes());
-            inFiles += file.bytes() - (before == null ? 0 : before);
+            long more = file.bytes() - (before == null ? 0 : before);
+            inFiles += more;
+            receivedInFiles += file.direction() == RangeStreamer.Direction.RECEIVED ? more : 0;
+        }
+
+        long received() {
+            return open > 0 && inFiles > inEnded ? receivedInFiles : receivedInEnded;
         }
 
         /**
@@ -52,12 +68,30 @@ public final class StreamProgress {
         } else if (event instanceof SessionEnded ended) {
             var known = with(event, ended.result().peer().value());
             known.inEnded += ended.result().bytesSent() + ended.result().bytesReceived();
+            known.receivedInEnded += ended.result().bytesReceived();
             known.open--;
         }
     }
 
     private Sessions with(Event event, String peer) {
-        return sessions.computeIfAbsent(event.plan() + " " + peer, any -> new Sessions());
+        return sessions.computeIfAbsent(event.plan() + " " + peer, any -> new Sessions(peer));
+    }
+
+    long received() {
+        return sessions.values().stream().mapToLong(Sessions::received).sum();
+    }
+
+    boolean hasReached(int percent) {
+        return began != null && total() > 0 && 100.0 * bytes() >= (double) percent * total();
+    }
+
+    /** Describes the peer and the progress of each open session. */
+    List<String> openSessions() {
+        return sessions.values().stream()
+                .filter(known -> known.open > 0)
+                .map(known ->
+                        known.peer + " (" + Amounts.bytes(known.bytes()) + " of " + Amounts.bytes(known.total) + ")")
+                .toList();
     }
 
     /** {@return the virtual time of the first stream event, or empty if streaming has not started} */

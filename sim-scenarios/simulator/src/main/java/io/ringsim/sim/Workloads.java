@@ -82,7 +82,7 @@ final class Workloads {
         var name = "clients of " + table + " " + running.size();
         var random = ring.simulation().randomness().fork(name);
         var requests = TableRequests.of(workload, replication, ring.design().partitioner(), tokens, random);
-        var clients = new RingClients(workload, requests, timelines, views, history);
+        var clients = new RingClients(ring, workload, requests, timelines, views, history);
         if (running.isEmpty()) {
             ring.nodes().stream().filter(SimulatedNode::isRunning).forEach(this::subscribe);
         }
@@ -112,6 +112,10 @@ final class Workloads {
                 .filter(clients -> tables.test(clients.table().table()))
                 .flatMap(this::keysOf)
                 .toList();
+    }
+
+    Optional<RingClients> first() {
+        return running.stream().findFirst();
     }
 
     TokenRing latestMembers() {
@@ -241,7 +245,7 @@ final class Workloads {
      * Cassandra, misses the writes made meanwhile by coordinators that did not know the node.
      */
     private static boolean willBeResumed(RunningOperation operation) {
-        return operation.is(Bootstrap.class) && operation.isBegun() && operation.isDone() && !operation.isCompleted();
+        return operation.is(Bootstrap.class) && operation.isBegun() && operation.isDone() && !operation.hasCompleted();
     }
 
     private Contact contact(SimulatedNode node, List<NodeId> members) {

@@ -174,6 +174,56 @@ public record Workload(
         return copy(clients, rate, other);
     }
 
+    /**
+     * {@return a copy with the given consistency levels}
+     *
+     * @param write the level of all writes
+     * @param read the level of all reads
+     * @throws IllegalArgumentException if a level is serial, or the read level is ANY
+     */
+    public Workload at(ConsistencyLevel write, ConsistencyLevel read) {
+        if (write.isSerial() || read.isSerial()) {
+            throw new IllegalArgumentException(
+                    "plain writes and reads cannot use a serial level; use Mix.adds for conditional writes");
+        }
+        return new Workload(
+                table,
+                clients,
+                rate,
+                mix,
+                keys,
+                List.of(write),
+                List.of(read),
+                timeout,
+                retries,
+                equalTimestamps,
+                valueBytes,
+                duration,
+                requests);
+    }
+
+    /**
+     * {@return a copy that a scenario runs for at least the given time}
+     *
+     * @param minimum the virtual time from the start of the clients
+     */
+    public Workload lasting(Duration minimum) {
+        return new Workload(
+                table,
+                clients,
+                rate,
+                mix,
+                keys,
+                writeLevels,
+                readLevels,
+                timeout,
+                retries,
+                equalTimestamps,
+                valueBytes,
+                minimum,
+                requests);
+    }
+
     private Workload copy(int clients, double rate, KeyChoice keys) {
         return new Workload(
                 table,

@@ -33,10 +33,7 @@ final class Replay extends Exception {
     }
 
     private static String command(long seed, ExtensionContext context) {
-        var test = context.getRequiredTestClass().getName();
-        var selected = test.substring(test.lastIndexOf('.') + 1) + "#"
-                + context.getRequiredTestMethod().getName();
-        var quoted = selected.contains("$") ? "'" + selected + "'" : selected;
-        return "mvn test -Dtest=" + quoted + " -D" + Seeds.SEED_PROPERTY + "=" + seed;
+        return SeededTests.command(
+                context.getRequiredTestClass(), context.getRequiredTestMethod().getName(), seed);
     }
 }

@@ -6,7 +6,6 @@ import io.ringsim.runtime.Recorder.Message;
 import io.ringsim.runtime.diagram.SequenceDiagram;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,23 +37,7 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Li
             }
             text.append("\nDiagram: ").append(save(diagram(lines).toSvg()));
         }
-        return withDetails(thrown, text.toString());
-    }
-
-    /**
-     * Returns a copy of the failure with text appended to its message. The stack trace, the expected and actual values
-     * and the cause are kept.
-     */
-    static AssertionFailedError withDetails(Throwable thrown, String text) {
-        boolean isAssertion = thrown instanceof AssertionError;
-        var message = (isAssertion ? thrown.getMessage() : thrown) + "\n\n" + text;
-        var cause = isAssertion ? thrown.getCause() : thrown;
-        var withDetails =
-                thrown instanceof AssertionFailedError known && known.isExpectedDefined() && known.isActualDefined()
-                        ? new AssertionFailedError(message, known.getExpected(), known.getActual(), cause)
-                        : new AssertionFailedError(message, cause);
-        withDetails.setStackTrace(thrown.getStackTrace());
-        return withDetails;
+        return SeededTests.withDetails(thrown, text.toString());
     }
 
     private static String table(List<MessageLine> lines) {
@@ -102,8 +85,7 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Li
 
     @RealWorld("writes the diagram to a real file")
     private String save(String diagram) {
-        var build = Files.isDirectory(Path.of("build")) && !Files.isDirectory(Path.of("target")) ? "build" : "target";
-        var file = Path.of(build, "ringsim", test.replaceAll("[^A-Za-z0-9.$-]", "-") + "-" + seed + ".svg");
+        var file = SeededTests.reports().resolve(test.replaceAll("[^A-Za-z0-9.$-]", "-") + "-" + seed + ".svg");
         try {
             Files.createDirectories(file.getParent());
             Files.writeString(file, diagram);
@@ -119,6 +101,6 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Li
     }
 
     static String name(Class<?> type, @Nullable String method) {
-        return type.getName().substring(type.getName().lastIndexOf('.') + 1) + "." + method;
+        return SeededTests.name(type) + "." + method;
     }
 }

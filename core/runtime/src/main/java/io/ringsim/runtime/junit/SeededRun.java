@@ -4,6 +4,7 @@ import io.ringsim.runtime.DurationText;
 import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.runtime.TestSeed;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -42,6 +43,7 @@ final class SeededRun
 
     @Override
     public void beforeEach(ExtensionContext context) {
+        TestSeed.set(settings.seed());
         simulation();
     }
 
@@ -80,6 +82,7 @@ final class SeededRun
 
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
+        TestSeed.clear();
         var ended = simulation();
         if (context.getExecutionException().isPresent()) {
             ended.leave();

@@ -146,7 +146,7 @@ final class Sweep {
                 counts, settings.seed(failing.seed).recorder(recorder), recorder, new SeedOutcomeHandler() {
                     @Override
                     public void passed() {
-                        throw SeedFailureReport.withDetails(
+                        throw SeededTests.withDetails(
                                 failing.thrown,
                                 counts + ". The seed passed when it was rerun, so the test is nondeterministic."
                                         + " Check that RingSim's Java agent is loaded, and that no state in static"

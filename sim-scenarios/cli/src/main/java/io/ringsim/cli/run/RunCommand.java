@@ -206,17 +206,8 @@ public final class RunCommand implements Callable<Integer> {
             var problems = new Problems();
             try {
                 Scenario scenario = ScenarioFiles.read(name, settings, problems, shell);
-                if (!dryRun
-                        && !scenario.hasHosts()
-                        && scenario.timeline().isEmpty()
-                        && scenario.workload().isEmpty()
-                        && scenario.operations().isEmpty()
-                        && scenario.faults().isEmpty()
-                        && scenario.expect().isEmpty()) {
-                    throw BadInput.in(
-                            name,
-                            "the scenario has no timeline, workload, faults or expectations, so there is nothing to run",
-                            "add a timeline, or pass the file to ringsim plan, which needs none");
+                if (!dryRun) {
+                    scenario.requireActivity(name);
                 }
                 scenarios.add(end.map(endTime -> endingAt(scenario, endTime)).orElse(scenario));
             } catch (BadInput bad) {

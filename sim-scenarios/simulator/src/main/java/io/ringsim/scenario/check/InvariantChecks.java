@@ -8,6 +8,7 @@ import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.SimulatedRing;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class InvariantChecks {
     private final Map<Check, Long> evaluations = new EnumMap<>(Check.class);
     private Optional<String> firstViolation = Optional.empty();
     private boolean hasFatalViolation;
+    private boolean hasClients;
 
     public InvariantChecks(SimulatedRing ring, RunLog log, Scenario scenario) {
         this.scenario = scenario;
@@ -48,12 +50,17 @@ public final class InvariantChecks {
 
     /** Records one evaluation of a check. A violation fails the run, which continues to its end. */
     public void report(Check check, CheckResult result) {
+        report(check, result, ring.now());
+    }
+
+    /** Like {@link #report(Check, CheckResult)}, for a result that belongs to the given time. */
+    public void report(Check check, CheckResult result, Duration at) {
         tallies.computeIfAbsent(check, any -> new CheckTally()).add(result);
         if (result.examined() > 0 || !result.violations().isEmpty()) {
             evaluations.merge(check, 1L, Long::sum);
         }
         for (var violation : result.violations()) {
-            log.violated(ring.now(), check.title(), violation);
+            log.violated(at, check.title(), violation);
             if (firstViolation.isEmpty() && !isExpectedToFail(check)) {
                 firstViolation = Optional.of(check.title() + ": " + violation);
             }
@@ -72,7 +79,12 @@ public final class InvariantChecks {
     }
 
     private boolean applies(Check check) {
-        return check.scope() != Check.Scope.CLIENTS || scenario.workload().isPresent();
+        return check.scope() != Check.Scope.CLIENTS || hasClients;
+    }
+
+    /** Enables the checks that need clients. */
+    public void clientsStarted() {
+        hasClients = true;
     }
 
     /** Returns whether the scenario expects a violation. That expectation then decides the verdict. */

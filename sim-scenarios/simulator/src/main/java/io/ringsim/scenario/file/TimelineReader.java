@@ -363,7 +363,7 @@ final class TimelineReader {
         }
     }
 
-    private static boolean altersWorkloadKeyspace(Step step, Optional<Workload> workload) {
+    static boolean altersWorkloadKeyspace(Step step, Optional<Workload> workload) {
         return workload.isPresent()
                 && step.action() instanceof OperatorAction.Requested readRequest
                 && readRequest.request() instanceof Alter alter

@@ -64,6 +64,9 @@ public record RunResult(
         List<NodeRun> nodes,
 
         Optional<ClientsRun> clients) {
+    /** The start of the {@link #reason} of a run that ended because its Java test threw an exception. */
+    public static final String TEST_FAILED = "the test failed: ";
+
     public RunResult {
         operations = List.copyOf(operations);
         invariants = List.copyOf(invariants);

@@ -24,13 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Evaluates a scenario's expectations against a run, and determines which results can still change. */
 final class ExpectationChecker implements Observations {
     private final Scenario scenario;
     private final SimulatedRing ring;
     private final RunLog log;
-    private final Optional<RingClients> clients;
+    private final Supplier<Optional<RingClients>> clients;
     private final SettlingTracker settling;
     private final InvariantChecks invariants;
     private final HangDetector hangs;
@@ -40,7 +41,7 @@ final class ExpectationChecker implements Observations {
             Scenario scenario,
             SimulatedRing ring,
             RunLog log,
-            Optional<RingClients> clients,
+            Supplier<Optional<RingClients>> clients,
             SettlingTracker settling,
             InvariantChecks invariants,
             HangDetector hangs) {
@@ -96,7 +97,7 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public Optional<RingClients> clients() {
-        return clients;
+        return clients.get();
     }
 
     @Override

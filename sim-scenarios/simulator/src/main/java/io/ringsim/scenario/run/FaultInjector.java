@@ -1,5 +1,6 @@
 package io.ringsim.scenario.run;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
@@ -20,10 +21,28 @@ import java.util.function.Predicate;
 /** Tracks the active faults of a run, logs them, and clears each one when its duration ends. */
 final class FaultInjector implements FaultContext {
     /** An active fault and the action that clears it. */
-    private record ActiveFault(Fault fault, String detail, boolean hasEnd, Duration began, Runnable end) {
+    static final class ActiveFault {
+        private final Fault fault;
+        private final String detail;
+        private final Duration began;
+        private final Runnable end;
+        private Optional<Duration> endsAt = Optional.empty();
+
+        private ActiveFault(Fault fault, String detail, Duration began, Runnable end) {
+            this.fault = fault;
+            this.detail = detail;
+            this.began = began;
+            this.end = end;
+        }
+
+        @Override
+        public String toString() {
+            return fault.name() + " " + detail + ", since " + Amounts.timestamp(began);
+        }
+
         /** Returns false for a permanent crash, which does not prevent the ring from settling. */
         private boolean disturbs() {
-            return hasEnd || !(fault instanceof Crash);
+            return endsAt.isPresent() || !(fault instanceof Crash);
         }
     }
 
@@ -63,7 +82,7 @@ final class FaultInjector implements FaultContext {
     public void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end) {
         var ending = listener.apply(fault);
         var impact = health.began(fault.impact(), ring.now());
-        var one = new ActiveFault(fault, detail, duration.isPresent(), ring.now(), () -> {
+        var one = new ActiveFault(fault, detail, ring.now(), () -> {
             impact.at(ring.now());
             ending.run();
             end.run();
@@ -71,7 +90,19 @@ final class FaultInjector implements FaultContext {
         active.add(one);
         lastChange = ring.now();
         log.faultBegan(ring.now(), fault, detail);
-        duration.ifPresent(length -> agenda.at(ring.now().plus(length), () -> end(one)));
+        duration.ifPresent(length -> endAfter(one, length));
+    }
+
+    /** Schedules the end of a fault, in place of any end that was scheduled before. */
+    void endAfter(ActiveFault one, Duration delay) {
+        var time = ring.now().plus(delay);
+        one.endsAt = Optional.of(time);
+        agenda.at(time, () -> one.endsAt.filter(time::equals).ifPresent(due -> end(one)));
+    }
+
+    /** Returns a snapshot of the active faults, oldest first. */
+    List<ActiveFault> active() {
+        return List.copyOf(active);
     }
 
     @Override
@@ -94,16 +125,16 @@ final class FaultInjector implements FaultContext {
 
     @Override
     public boolean end(Predicate<Fault> filter) {
-        var matching = active.stream().filter(one -> filter.test(one.fault())).toList();
+        var matching = active.stream().filter(one -> filter.test(one.fault)).toList();
         matching.forEach(this::end);
         return !matching.isEmpty();
     }
 
-    private void end(ActiveFault one) {
+    void end(ActiveFault one) {
         if (active.remove(one)) {
-            one.end().run();
+            one.end.run();
             lastChange = ring.now();
-            log.faultEnded(ring.now(), one.fault(), one.detail(), one.began());
+            log.faultEnded(ring.now(), one.fault, one.detail, one.began);
         }
     }
 
@@ -122,12 +153,12 @@ final class FaultInjector implements FaultContext {
 
     /** Returns whether an active fault matches the predicate. */
     boolean isActive(Predicate<Fault> filter) {
-        return active.stream().anyMatch(one -> filter.test(one.fault()));
+        return active.stream().anyMatch(one -> filter.test(one.fault));
     }
 
     /** Returns whether an active fault will end by itself. */
     boolean isAnyEndScheduled() {
-        return active.stream().anyMatch(ActiveFault::hasEnd);
+        return active.stream().anyMatch(one -> one.endsAt.isPresent());
     }
 
     /** Returns the time at which a fault last started or ended. */
@@ -138,7 +169,7 @@ final class FaultInjector implements FaultContext {
     /** Logs the end of the faults that are still active when the run ends. */
     void close() {
         end(VerbFault.class::isInstance); // reports those that matched no message
-        active.forEach(one -> log.faultEnded(ring.now(), one.fault(), one.detail(), one.began()));
+        active.forEach(one -> log.faultEnded(ring.now(), one.fault, one.detail, one.began));
         active.clear();
     }
 }

@@ -13,6 +13,7 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.InvariantChecks;
+import io.ringsim.scenario.expectation.OperationEnds;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.Restart;
 import io.ringsim.scenario.log.RunLog;
@@ -55,6 +56,12 @@ final class OperationDriver {
     private final IdentityHashMap<RunningOperation, Step> retried = new IdentityHashMap<>();
 
     private final List<RunLog.RequestedOperation> reported = new ArrayList<>();
+    /** The operations of a running test, which may still inspect their outcomes. */
+    private final List<RunLog.RequestedOperation> deferred = new ArrayList<>();
+
+    /** The operations whose outcomes the test has accepted. */
+    private final List<RunLog.RequestedOperation> handled = new ArrayList<>();
+
     private boolean hasStoppedNodes;
 
     OperationDriver(
@@ -83,6 +90,41 @@ final class OperationDriver {
         if (step.retry().isPresent()) {
             retried.put(begun, step);
         }
+    }
+
+    /** Records an operation that a test has started. Its outcome is not checked before {@link #checkDeferred}. */
+    void startedByTest(String name, RunningOperation operation) {
+        log.requested(ring.now(), name, operation);
+        deferred.add(new RunLog.RequestedOperation(name, operation));
+    }
+
+    /** Checks the outcomes that the test has not handled. Returns the failures that it has handled, as expectations. */
+    List<Expectation> checkDeferred(Optional<Throwable> testFailure) {
+        var expected = new ArrayList<Expectation>();
+        for (var requested : deferred) {
+            var operation = requested.operation();
+            if (operation.wasHandled(testFailure)) {
+                handled.add(requested);
+                operation
+                        .outcome()
+                        .map(Expectation.Outcome::of)
+                        .filter(how -> how != Expectation.Outcome.COMPLETED)
+                        .ifPresent(how -> expected.add(
+                                new OperationEnds(requested.word(), operation.node(), how, Optional.empty())));
+            }
+            if (reported.contains(requested)) {
+                check(
+                        requested,
+                        operation.outcome().orElseThrow(),
+                        operation.ended().orElseThrow());
+            }
+        }
+        deferred.clear();
+        return expected;
+    }
+
+    private void check(RunLog.RequestedOperation requested, Outcome outcome, Duration at) {
+        invariants.report(Check.OPERATIONS_COMPLETE, CheckResult.of(1, unexpected(requested, outcome)), at);
     }
 
     /** Retries an operation, unless its goal has been reached in the meantime. */
@@ -202,9 +244,8 @@ final class OperationDriver {
 
                             abort((OperatorAction) step.action());
                             retryLater(step, (OperatorAction) step.action());
-                        } else {
-                            invariants.report(
-                                    Check.OPERATIONS_COMPLETE, CheckResult.of(1, unexpected(requested, outcome)));
+                        } else if (!deferred.contains(requested)) {
+                            check(requested, outcome, ring.now());
                         }
                     });
         }
@@ -224,12 +265,13 @@ final class OperationDriver {
                         .outcome()
                         .filter(end -> isRetried(requested, end))
                         .isPresent()
+                || handled.contains(requested)
                 || checker.isExpected(requested, outcome);
     }
 
     private List<String> unexpected(RunLog.RequestedOperation requested, Outcome outcome) {
         var how = Expectation.Outcome.of(outcome);
-        return checker.isExpected(requested, how)
+        return isExpected(requested, how)
                 ? List.of()
                 : List.of(requested.word() + " " + requested.operation().node() + " " + how.word() + ": "
                         + outcome.reason());

@@ -127,7 +127,7 @@ final class Operator {
     }
 
     private RunningOperation refused(OperatorAction operation, String reason) {
-        return RunningOperation.refused(operation.name(), operation.node(), ring.now(), reason);
+        return RunningOperation.refused(operation.name(), operation.node(), ring, reason);
     }
 
     private Optional<SimulatedNode> find(NodeId id) {

@@ -5,6 +5,7 @@ import io.ringsim.check.CheckResult;
 import io.ringsim.input.Units;
 import io.ringsim.node.Subsystems;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.ActorFailed;
 import io.ringsim.runtime.SimulationSettings;
@@ -34,19 +35,26 @@ import io.ringsim.sim.SimulatedRing;
 import io.ringsim.sim.UnreadableDisk;
 import io.ringsim.storage.StoreNotOpened;
 import io.ringsim.workload.History;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The execution of one scenario with one seed, from the first step to the verdict. */
+/**
+ * The execution of one scenario with one seed, from the first step to the verdict. A {@link ScriptedRun} adds the steps
+ * of a Java test before it calls {@link #run}.
+ */
 final class RingRun implements AutoCloseable {
     /** The time allowed for the ring to settle after the last step. It exceeds the longest timeout of a node. */
     private static final Duration SETTLING_MAX = Duration.ofMinutes(30);
@@ -73,7 +81,7 @@ final class RingRun implements AutoCloseable {
 
     private static final int TURNS_PER_REPORT = 5_000;
 
-    private final Scenario scenario;
+    private Scenario scenario;
     private final RunListener listener;
     private final ScenarioRing start;
     private final SimulatedRing ring;
@@ -91,8 +99,13 @@ final class RingRun implements AutoCloseable {
     private final OperationDriver operations;
 
     private final HangDetector hangs;
-    private final Optional<RunClients> clients;
-    private final Optional<Availability> availability;
+    private final RingHealth health;
+    private Optional<RunClients> clients = Optional.empty();
+    private Optional<Availability> availability = Optional.empty();
+    private Optional<String> testFailure = Optional.empty();
+    private boolean hasBegun;
+    private boolean hasFinishedSteps;
+    private boolean hasFinishedClients;
     private int ended;
     private int turns;
     private Duration reportedAt = Duration.ZERO;
@@ -107,16 +120,15 @@ final class RingRun implements AutoCloseable {
         this.ring = SimulatedRing.start(
                 start.design(), start.settings(), SimulationSettings.defaults().seed(seed), subsystems);
         this.log = new RunLog(listener, ring);
-        this.clients = RunClients.start(scenario, ring, start, log);
-        var health = new RingHealth(scenario);
+        this.health = new RingHealth(scenario);
         this.faults = new FaultInjector(ring, agenda, log, scenario.model().disk(), health);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
         this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
-        this.availability = clients.map(
-                running -> Availability.watch(running.clients(), ring, start.settings(), health, invariants));
+        var joining = start.joiners().values().stream().flatMap(List::stream).toList();
+        scenario.workload().ifPresent(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
-                scenario, ring, log, clients.map(RunClients::clients), settling, invariants, hangs);
+                scenario, ring, log, () -> clients.map(RunClients::clients), settling, invariants, hangs);
         this.membership = new MembershipChecks(ring, start.settings(), scenario.model(), invariants);
         var quarantine = start.settings().gossip().timeouts().quarantine();
         this.quarantines =
@@ -136,6 +148,63 @@ final class RingRun implements AutoCloseable {
         ring.network().observe(log.sessions());
     }
 
+    SimulatedRing ring() {
+        return ring;
+    }
+
+    FaultInjector faults() {
+        return faults;
+    }
+
+    RingHealth health() {
+        return health;
+    }
+
+    /** Returns the scenario, with the steps, workload and expectations that a test has added so far. */
+    Scenario scenario() {
+        return scenario;
+    }
+
+    /** Updates the record of the timeline, from which the checks derive their exemptions. Executes no step. */
+    void amend(Consumer<List<Step>> change) {
+        var timeline = new ArrayList<>(scenario.timeline());
+        change.accept(timeline);
+        scenario = scenario.withTimeline(timeline);
+        hasFinishedSteps = false;
+    }
+
+    RingClients startClients(Workload workload, List<Token> joining) {
+        var started = RunClients.start(scenario, workload, joining, ring, log);
+        scenario = scenario.withWorkload(Optional.of(workload));
+        clients = Optional.of(started);
+        invariants.clientsStarted();
+        availability = Optional.of(Availability.watch(started.clients(), ring, start.settings(), health, invariants));
+        agenda.at(workload.duration().plus(hasBegun ? ring.now() : Duration.ZERO), () -> {});
+        hasFinishedSteps = false;
+        return started.clients();
+    }
+
+    /** Records an operation that a test has started as a step. */
+    void started(OperatorAction action, RunningOperation operation) {
+        var step = new Step(new Step.At(ring.now()), action);
+        amend(timeline -> timeline.add(step));
+        settling.planned();
+        settling.begun(step);
+        operations.startedByTest(action.name(), operation);
+    }
+
+    /** Ends the steps of a test, and returns the result. If the test has passed, the run first continues to its end. */
+    RunResult runAfterTest(Optional<Throwable> thrown) {
+        var expected = operations.checkDeferred(thrown);
+        scenario = scenario.withExpect(
+                Stream.concat(scenario.expect().stream(), expected.stream()).toList());
+        testFailure = thrown.map(failure -> RunResult.TEST_FAILED
+                + String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure)
+                        .strip()
+                        .replaceAll("\\s+", " "));
+        return thrown.flatMap(this::abortIfFatal).orElseGet(this::run);
+    }
+
     /**
      * Runs the scenario to the end. The caller fills in the wall-clock time. An exception in an actor, or an unreadable
      * disk, ends the run with a failed result instead of an exception, so that a sweep can continue and the run can be
@@ -144,14 +213,26 @@ final class RingRun implements AutoCloseable {
     RunResult run() {
         try {
             return execute();
-        } catch (ActorFailed failure) {
-            return abort(Check.NO_ACTOR_THROWS, rootCause(failure));
-        } catch (UnreadableDisk damage) {
-            return abort(Check.FILES_ARE_READABLE, String.valueOf(damage.getMessage()));
+        } catch (ActorFailed | UnreadableDisk failure) {
+            return abortIfFatal(failure).orElseThrow();
         }
     }
 
-    private RunResult execute() {
+    private Optional<RunResult> abortIfFatal(Throwable failure) {
+        if (failure instanceof ActorFailed) {
+            return Optional.of(abort(Check.NO_ACTOR_THROWS, rootCause(failure)));
+        }
+        return failure instanceof UnreadableDisk
+                ? Optional.of(abort(Check.FILES_ARE_READABLE, String.valueOf(failure.getMessage())))
+                : Optional.empty();
+    }
+
+    /** Schedules the timeline and the periodic checks. Only the first call has an effect. */
+    void begin() {
+        if (hasBegun) {
+            return;
+        }
+        hasBegun = true;
         listener.onRing(ring);
         ring.runFor(Duration.ZERO);
         listener.onStart(nodes());
@@ -164,16 +245,62 @@ final class RingRun implements AutoCloseable {
                 waiting.add(step);
             }
         }
-        scenario.workload().ifPresent(workload -> agenda.at(workload.duration(), () -> {}));
         checker.comparisonTimes().forEach(dueTime -> scheduledChecks.at(dueTime, () -> checker.compareViews(dueTime)));
         pollHangs();
-        var limit = runTimeline();
+    }
+
+    /** Runs the timeline and its follow-up operations. Returns the limit that was reached first, if any. */
+    Optional<String> finishSteps() {
+        if (hasFinishedSteps) {
+            return Optional.empty();
+        }
+        var limit = runTimeline(this::isOver, () -> false);
         while (limit.isEmpty() && !invariants.hasFatalViolation() && followUp()) {
-            limit = runTimeline();
+            limit = runTimeline(this::isOver, () -> false);
         }
-        if (limit.isEmpty() && !invariants.hasFatalViolation()) {
-            limit = finishClients();
+        hasFinishedSteps = limit.isEmpty();
+        return limit;
+    }
+
+    /** Like {@link #finishSteps}, and then ends the workload. */
+    Optional<String> finishWorkload() {
+        var limit = finishSteps();
+        return limit.isEmpty() && !invariants.hasFatalViolation() ? finishClients() : limit;
+    }
+
+    /**
+     * Runs the timeline until a condition is true or the timeout expires. Returns the limit that was reached first, if any.
+     * A timeout counts as a pending step, because the caller may then unblock an operation that seems to hang.
+     */
+    Optional<String> runUntil(BooleanSupplier condition, Optional<Duration> within) {
+        if (within.isEmpty()) {
+            return runTimeline(condition, condition);
         }
+        var end = ring.now()
+                .plus(Collections.min(
+                        List.of(within.get(), scenario.limits().virtual().plusNanos(1))));
+        scheduledChecks.at(end, () -> {});
+        settling.planned();
+        try {
+            return runTimeline(() -> condition.getAsBoolean() || ring.now().compareTo(end) >= 0, condition);
+        } finally {
+            settling.cancelled();
+            if (!hasFinishedClients && ring.now().compareTo(end) >= 0) {
+                // The clients of the recorded scenario must run as long as the test has let them.
+                scenario = scenario.withWorkload(scenario.workload()
+                        .map(workload -> workload.duration().compareTo(end) < 0 ? workload.lasting(end) : workload));
+            }
+        }
+    }
+
+    /** Returns the first violation, if a violation has ended the run. */
+    Optional<String> fatalViolation() {
+        return invariants.firstViolation().filter(any -> invariants.hasFatalViolation());
+    }
+
+    private RunResult execute() {
+        begin();
+        var limit = testFailure.isPresent() ? Optional.of("the test failed") : finishWorkload();
         if (limit.isEmpty() && !invariants.hasFatalViolation()) {
             limit = settle();
         }
@@ -191,8 +318,13 @@ final class RingRun implements AutoCloseable {
         return conclude(limit, history);
     }
 
-    /** Runs until the timeline has finished. Returns a description of the limit if one was reached first. */
-    private Optional<String> runTimeline() {
+    /**
+     * Runs the timeline and the checks. Returns a description of the limit if one was reached first.
+     *
+     * @param isFinished whether to return; evaluated after each step, check and logged event
+     * @param wakeUp whether to evaluate {@code isFinished} now; evaluated after each turn of an actor
+     */
+    private Optional<String> runTimeline(BooleanSupplier isFinished, BooleanSupplier wakeUp) {
         while (true) {
             sources.poll();
             agenda.runDue(ring.now());
@@ -209,7 +341,7 @@ final class RingRun implements AutoCloseable {
             }
             clients.filter(RunClients::hasFindings).ifPresent(this::checkClients);
             listener.pollInteractiveActions().forEach(this::runInteractive);
-            if ((invariants.hasFatalViolation() || isOver()) && !listener.keepsRunning()) {
+            if ((invariants.hasFatalViolation() || isFinished.getAsBoolean()) && !listener.keepsRunning()) {
                 return Optional.empty();
             }
             var limit = limitReached();
@@ -218,7 +350,7 @@ final class RingRun implements AutoCloseable {
             }
             ended = ring.endedOperations();
             log.clearNewEvents();
-            ring.runUntil(this::wantsAttention, untilNext());
+            ring.runUntil(() -> wantsAttention() || wakeUp.getAsBoolean(), untilNext());
             if (ring.now().compareTo(nextReport()) >= 0) {
                 reportedAt = ring.now();
                 reportProgress();
@@ -348,9 +480,10 @@ final class RingRun implements AutoCloseable {
 
     /** Stops the workload, reads all keys a final time, and checks the client invariants. */
     private Optional<String> finishClients() {
-        if (clients.isEmpty()) {
+        if (clients.isEmpty() || hasFinishedClients) {
             return Optional.empty();
         }
+        hasFinishedClients = true;
         var workloadClients = clients.get().clients();
         if (!awaitHints(workloadClients)) {
             return Optional.of("interrupted");
@@ -471,8 +604,8 @@ final class RingRun implements AutoCloseable {
         }
     }
 
-    /** Executes an action that was requested interactively. */
-    private void runInteractive(Step.Action action) {
+    /** Executes an action that was requested interactively or by a test. */
+    void runInteractive(Step.Action action) {
         settling.planned();
         act(new Step(new Step.At(ring.now()), action));
     }
@@ -614,7 +747,7 @@ final class RingRun implements AutoCloseable {
                 .filter(RunResult.ExpectationRun::failsRun)
                 .map(expectation -> expectation.name() + ": " + expectation.detail())
                 .findFirst();
-        return invariants.firstViolation().or(() -> unmet);
+        return testFailure.or(invariants::firstViolation).or(() -> unmet);
     }
 
     private Optional<String> untriggeredStep() {

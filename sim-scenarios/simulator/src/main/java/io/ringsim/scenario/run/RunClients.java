@@ -2,6 +2,7 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckTally;
+import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Scenario;
@@ -9,7 +10,6 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.availability.Availability;
 import io.ringsim.scenario.fault.Crash;
-import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.RingClients;
@@ -18,6 +18,7 @@ import io.ringsim.workload.Anomaly;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.ConsistencyLevelCheck;
 import io.ringsim.workload.History;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -41,21 +42,18 @@ final class RunClients {
         this.mayLoseWrites = mayLoseWrites;
     }
 
-    /** Starts the clients, if the scenario has a workload. */
-    static Optional<RunClients> start(Scenario scenario, SimulatedRing ring, ScenarioRing start, RunLog log) {
-        var tokens = start.joiners().values().stream().flatMap(List::stream).toList();
-        return scenario.workload().map(workload -> {
-            var clients = ring.run(workload, tokens);
-            var run = new RunClients(
-                    clients,
-                    scenario.expect().stream().anyMatch(Expectation::allowsLostWrites),
-                    ring.design().ring().size() + tokens.size());
-            clients.listen(event -> {
-                run.succeeded += event instanceof Clients.Counted counted ? counted.succeeded() : 0;
-                log.onEvent(ring.now(), event);
-            });
-            return run;
+    /** Starts the clients. Their keys may also lie on the given tokens of joining nodes. */
+    static RunClients start(Scenario scenario, Workload workload, List<Token> tokens, SimulatedRing ring, RunLog log) {
+        var clients = ring.run(workload, tokens);
+        var run = new RunClients(
+                clients,
+                scenario.expect().stream().anyMatch(Expectation::allowsLostWrites),
+                ring.design().ring().size() + tokens.size());
+        clients.listen(event -> {
+            run.succeeded += event instanceof Clients.Counted counted ? counted.succeeded() : 0;
+            log.onEvent(ring.now(), event);
         });
+        return run;
     }
 
     /**

@@ -33,6 +33,11 @@ final class SettlingTracker {
         pendingSteps++;
     }
 
+    /** Withdraws a pending step. */
+    void cancelled() {
+        pendingSteps--;
+    }
+
     void begun(Step step) {
         pendingSteps -= step.start() instanceof Step.At ? 1 : 0;
         lastStep = ring.now();

@@ -53,7 +53,7 @@ public final class RingHealth {
     private final Map<Direction, Duration> disturbances = new HashMap<>();
 
     public RingHealth(Scenario scenario) {
-        this.nodes = scenario.nodes();
+        this.nodes = new ArrayList<>(scenario.nodes());
         this.isLossless = scenario.model().network().loss() == 0;
         this.detectionTime = detectionTime(scenario.model());
     }
@@ -62,6 +62,11 @@ public final class RingHealth {
     public static Duration detectionTime(Model model) {
         double rounds = DETECTION_ROUNDS * Math.max(1, model.phiConvictThreshold() / DEFAULT_THRESHOLD);
         return model.gossipInterval().multipliedBy((long) Math.ceil(rounds));
+    }
+
+    /** Records a node that the scenario did not declare. */
+    public void added(NodeId node) {
+        nodes.add(node);
     }
 
     Duration detectionTime() {

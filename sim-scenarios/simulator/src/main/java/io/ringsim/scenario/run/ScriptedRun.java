@@ -1,0 +1,227 @@
+package io.ringsim.scenario.run;
+
+import io.ringsim.host.Profile;
+import io.ringsim.input.Units;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.Crash;
+import io.ringsim.scenario.fault.HungDisk;
+import io.ringsim.scenario.fault.StuckDisk;
+import io.ringsim.scenario.file.StepReader;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.sim.InjectedFault;
+import io.ringsim.sim.RingClients;
+import io.ringsim.sim.RingDriver;
+import io.ringsim.sim.RunningOperation;
+import io.ringsim.sim.SimulatedNode;
+import io.ringsim.sim.SimulatedRing;
+import io.ringsim.workload.Workload;
+import io.ringsim.yaml.YamlText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * A run whose steps come from Java code. Each call on {@link #ring} becomes a step of a {@link RingRun}, so the checks,
+ * the settling and the result are those of a scenario file. The steps are recorded in {@link #scenario}.
+ */
+public final class ScriptedRun implements RingDriver, AutoCloseable {
+    private static final Duration INSTANT = Duration.ofNanos(1);
+
+    /** A step of the test, its index in the timeline, and the faults that it started. */
+    private record Injection(
+            String keys, int index, Duration at, Step.Action action, List<FaultInjector.ActiveFault> started) {}
+
+    private final RingRun run;
+    private final SimulatedRing ring;
+    private final List<Injection> injections = new ArrayList<>();
+
+    /** Whether the last wait was ended by its condition, possibly between two events of the same instant. */
+    private boolean wasConditionMet;
+
+    public ScriptedRun(Scenario scenario, long seed, RunListener listener) {
+        run = new RingRun(scenario, seed, listener, UnaryOperator.identity());
+        ring = run.ring();
+        ring.driveWith(this);
+    }
+
+    public SimulatedRing ring() {
+        return ring;
+    }
+
+    /** Returns the scenario with the steps so far. */
+    public Scenario scenario() {
+        return run.scenario();
+    }
+
+    /** Ends the run, and returns its result. Unless the test has failed, the ring first settles. */
+    public RunResult finish(Optional<Throwable> testFailure) {
+        ring.driveWith(null);
+        return run.runAfterTest(testFailure);
+    }
+
+    @Override
+    public boolean runUntil(BooleanSupplier condition, Optional<Duration> within) {
+        wasConditionMet = false;
+        advance(() -> run.runUntil(() -> isMet(condition), within));
+        return wasConditionMet;
+    }
+
+    private boolean isMet(BooleanSupplier condition) {
+        wasConditionMet = wasConditionMet || condition.getAsBoolean();
+        return wasConditionMet;
+    }
+
+    @Override
+    public void settle() {
+        advance(run::finishSteps);
+    }
+
+    @Override
+    public void finishClients() {
+        advance(run::finishWorkload);
+    }
+
+    /** Executes a phase of the run, and throws if a violation or a limit has ended the run. */
+    private void advance(Supplier<Optional<String>> phase) {
+        run.begin();
+        var limit = phase.get();
+        var problem = run.fatalViolation().or(() -> limit);
+        if (problem.isPresent()) {
+            throw ring.failure(problem.get(), activeFaults());
+        }
+    }
+
+    /** Moves to a point that {@code at:} can name, so that the recorded scenario repeats the run. */
+    private void beforeStep() {
+        run.begin();
+        if (wasConditionMet) {
+            runUntil(() -> false, Optional.of(INSTANT));
+        }
+    }
+
+    @Override
+    public InjectedFault step(String keys) {
+        var action = read(keys);
+        beforeStep();
+        var at = ring.now();
+        int index = scenario().timeline().size();
+        var before = run.faults().active();
+        run.amend(timeline -> timeline.add(new Step(new Step.At(at), action)));
+        run.runInteractive(action);
+        var started = run.faults().active().stream()
+                .filter(fault -> !before.contains(fault))
+                .toList();
+        var injection = new Injection(keys, index, at, action, started);
+        injections.add(injection);
+        return new InjectedFault(ring, delay -> end(injection, delay));
+    }
+
+    /** Ends a fault after a delay, and records its duration in its step. */
+    private void end(Injection injection, Duration delay) {
+        beforeStep();
+        var lasted = ring.now().plus(delay).minus(injection.at());
+        var key = injection.action() instanceof Crash ? "restart_after" : "for";
+        var limited = read(injection.keys(), key + "=" + Units.formatDuration(lasted.isZero() ? INSTANT : lasted));
+        if (limited instanceof StuckDisk || limited instanceof HungDisk) {
+            throw new IllegalArgumentException(
+                    "the duration of " + limited.name() + " cannot be changed; set it with for: in its options");
+        }
+        for (var fault : injection.started()) {
+            if (run.faults().active().contains(fault)) {
+                run.amend(timeline -> timeline.set(injection.index(), new Step(new Step.At(injection.at()), limited)));
+                if (delay.isZero()) {
+                    run.faults().end(fault);
+                } else {
+                    run.faults().endAfter(fault, delay);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void clear(String kind, NodeId node) {
+        Predicate<Fault> matches =
+                fault -> fault.name().equals(kind) && fault.target().equals(node.value());
+        for (var injection : injections) {
+            if (injection.action() instanceof Fault fault && matches.test(fault)) {
+                end(injection, Duration.ZERO);
+            }
+        }
+        run.faults().end(matches); // those of the scenario's own timeline
+    }
+
+    @Override
+    public SimulatedNode add(NodeId node, Optional<Location> location) {
+        if (location.isEmpty() && scenario().ring().datacenters().size() > 1) {
+            throw new IllegalArgumentException(
+                    "the ring has several datacenters; use add(\"" + node + "\", datacenter, rack)");
+        }
+        var place = location.map(
+                in -> ", dc: " + YamlText.quoted(in.datacenter()) + ", rack: " + YamlText.quoted(in.rack()));
+        var join = (OperatorAction.Bootstrap)
+                read("do: bootstrap, node: " + YamlText.quoted(node.value()) + place.orElse(""));
+        boolean asksForToken = scenario().profile() == Profile.V0_6;
+        return add(node, join.location(), asksForToken ? List.of() : ring.newTokens(node, join.numTokens()));
+    }
+
+    @Override
+    public SimulatedNode add(NodeId node, Location location, List<Token> tokens) {
+        beforeStep();
+        run.health().added(node);
+        return ring.add(node, location, tokens);
+    }
+
+    @Override
+    public RunningOperation operate(SimulatedNode node, Request request) {
+        var action = RequestSteps.of(request, node.id(), scenario());
+        StepReader.requireCompatible(
+                List.of(new Step(new Step.At(ring.now()), action)), scenario().workload());
+        beforeStep();
+        var operation = node.operate(request);
+        run.started(action, operation);
+        return operation;
+    }
+
+    @Override
+    public RingClients startClients(Workload workload, List<Token> joining) {
+        if (scenario().workload().isPresent()) {
+            throw new IllegalStateException(
+                    "a scenario has one workload, which has already been started; ring.clients() returns it");
+        }
+        StepReader.requireCompatible(scenario().timeline(), Optional.of(workload));
+        return run.startClients(workload, joining);
+    }
+
+    @Override
+    public List<String> activeFaults() {
+        return run.faults().active().stream().map(Object::toString).toList();
+    }
+
+    private Step.Action read(String keys, String... overrides) {
+        var nodes = ring.nodes().stream()
+                .map(node -> new RingSpec.Node(
+                        node.id(), node.location(), node.tokens().size(), node.tokens()))
+                .toList();
+        return StepReader.read(keys, List.of(overrides), scenario(), nodes);
+    }
+
+    @Override
+    public void close() {
+        ring.driveWith(null);
+        run.close();
+    }
+}

@@ -1,0 +1,131 @@
+package io.ringsim.testkit;
+
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.report.StoredRun;
+import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.junit.SeededTests;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.run.RingRunner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+
+/**
+ * Scenario files as dynamic tests, one for each file and seed. Obtain it from {@link RingScenario#files}. Immutable and
+ * thread-safe.
+ *
+ * <p>The system properties {@code ringsim.seed} and {@code ringsim.seeds} select seeds as for a {@link RingTest}, and
+ * {@code ringsim.scenario} selects one file by its path.
+ */
+public final class ScenarioFolder {
+    private static final String FILE_PROPERTY = "ringsim.scenario";
+
+    private final Path folder;
+    private final Optional<SeedRange> seeds;
+
+    ScenarioFolder(Path folder, Optional<SeedRange> seeds) {
+        this.folder = folder;
+        this.seeds = seeds;
+    }
+
+    /**
+     * Runs each file with the seeds from 1 to {@code count}. By default, a file runs once with its {@code seed}.
+     *
+     * @param count the number of seeds
+     * @return a modified copy
+     * @throws IllegalArgumentException if the count is less than 1
+     */
+    public ScenarioFolder seeds(int count) {
+        return new ScenarioFolder(folder, Optional.of(new SeedRange(1, RingScenario.positive("seeds", count))));
+    }
+
+    /**
+     * Returns the tests, ordered by path and seed. An invalid file gives one test that fails with all its errors.
+     *
+     * @return the tests, to be returned from a {@code @TestFactory} method
+     * @throws IllegalArgumentException if the folder or the selected file is missing, or the folder has no scenario file
+     * @throws UncheckedIOException if the folder cannot be listed
+     */
+    public Stream<DynamicTest> tests() {
+        var factory = TestMethod.calling(ScenarioFolder.class);
+        var only = property(FILE_PROPERTY).map(name -> absolute(Path.of(name)));
+        if (only.isPresent() && !Files.isRegularFile(only.get())) {
+            throw new IllegalArgumentException(only.get() + " is not a file; correct -D" + FILE_PROPERTY);
+        }
+        return list().stream()
+                .filter(file -> only.map(absolute(file)::equals).orElse(true))
+                .flatMap(file -> testsOf(file, factory));
+    }
+
+    private List<Path> list() {
+        if (!Files.exists(folder)) {
+            throw new IllegalArgumentException(
+                    absolute(folder) + " does not exist; give the path of a folder with scenario files");
+        }
+        try (var all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            var files = all.filter(
+                            file -> !Files.isDirectory(file) && file.toString().matches("(?i).*\\.ya?ml"))
+                    .sorted()
+                    .toList();
+            if (files.isEmpty()) {
+                throw new IllegalArgumentException(
+                        absolute(folder) + " has no .yaml or .yml file; add a scenario, or correct the path");
+            }
+            return files;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("cannot list " + absolute(folder), unreadable);
+        }
+    }
+
+    private Stream<DynamicTest> testsOf(Path file, TestMethod factory) {
+        var name = String.valueOf(file.equals(folder) ? file.getFileName() : folder.relativize(file));
+        Scenario scenario;
+        try {
+            scenario = read(Source.read(file), absolute(file.resolve("..")), List.of())
+                    .requireActivity(file.toString());
+        } catch (BadInput invalid) {
+            return Stream.of(DynamicTest.dynamicTest(name, () -> {
+                throw new AssertionError(invalid.getMessage());
+            }));
+        }
+        var selected = SeededTests.selected(ScenarioFolder::property);
+        boolean isSingle = selected.filter(range -> range.count() == 1).isPresent();
+        var range = selected.or(() -> seeds).orElse(new SeedRange(scenario.seed(), scenario.seed()));
+        return range.stream()
+                .mapToObj(seed -> DynamicTest.dynamicTest(name + ", seed " + seed, () -> {
+                    var command = factory.command(seed) + " -D" + FILE_PROPERTY + "=" + StoredRun.quoted(file);
+                    run(scenario, seed, new TestReport(factory.folder().resolve(name), command, isSingle));
+                }));
+    }
+
+    private static void run(Scenario scenario, long seed, TestReport report) {
+        report.startTimer();
+        report.requirePassed(scenario, report.guarded(seed, () -> new RingRunner().run(scenario, seed, report)));
+    }
+
+    /** Reads a scenario. Its warnings go to the JDK's logger, which prints them even without a logging backend. */
+    static Scenario read(Source source, Path imports, List<String> overrides) {
+        var problems = new Problems();
+        var scenario = ScenarioReader.read(source, imports, overrides, problems);
+        var log = System.getLogger(RingScenario.class.getName());
+        problems.warnings().forEach(warning -> log.log(System.Logger.Level.WARNING, warning.headline()));
+        return scenario;
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    private static Optional<String> property(String name) {
+        return Optional.ofNullable(System.getProperty(name));
+    }
+}

@@ -1,0 +1,143 @@
+package io.ringsim.testkit;
+
+import io.ringsim.report.RunFolder;
+import io.ringsim.report.RunFolderException;
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.runtime.junit.SeededTests;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.explain.HistoryRecorder;
+import io.ringsim.scenario.explain.Offender;
+import io.ringsim.scenario.file.ScenarioLock;
+import io.ringsim.scenario.log.RunEvent;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.workload.History;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Turns the result of one run into the outcome of its test. The events are buffered, because only a failed or selected
+ * seed gets a run folder.
+ */
+final class TestReport implements RunListener {
+    private final Path parent;
+    private final String command;
+    private final boolean isAlwaysSaved;
+    private final List<RunEvent> events = new ArrayList<>();
+    private List<RunResult.NodeRun> nodes = List.of();
+    private Optional<History> history = Optional.empty();
+    private long began;
+
+    /**
+     * Creates the report of one seed.
+     *
+     * @param parent the directory that gets the folder of the seed
+     * @param command the command that repeats the test with this seed
+     */
+    TestReport(Path parent, String command, boolean isAlwaysSaved) {
+        this.parent = parent;
+        this.command = command;
+        this.isAlwaysSaved = isAlwaysSaved;
+    }
+
+    void startTimer() {
+        began = wallNanos();
+    }
+
+    @RealWorld("wall-clock time is only reported; the simulation never reads it")
+    private static long wallNanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void onStart(List<RunResult.NodeRun> initial) {
+        nodes = initial;
+    }
+
+    @Override
+    public void onEvent(RunEvent event) {
+        // A test's operations are judged after the test, with the time at which they ended.
+        int index = events.size();
+        while (event instanceof RunEvent.InvariantViolated
+                && index > 0
+                && events.get(index - 1).at().compareTo(event.at()) > 0) {
+            index--;
+        }
+        events.add(index, event);
+    }
+
+    @Override
+    public void onHistory(History requests) {
+        history = Optional.of(requests);
+    }
+
+    /** Stops the run when the thread is interrupted, as JUnit's {@code @Timeout} does. */
+    @Override
+    public boolean onProgress(Progress progress) {
+        return !Thread.currentThread().isInterrupted();
+    }
+
+    /** Executes a part of the run, and adds the seed and the command to any exception. */
+    <T> T guarded(long seed, Supplier<T> part) {
+        try {
+            return part.get();
+        } catch (RuntimeException thrown) {
+            throw withoutReport(thrown, seed, thrown);
+        }
+    }
+
+    /** Throws unless the run has passed. A run without a verdict fails its test. */
+    void requirePassed(Scenario scenario, RunResult result) {
+        if (result.outcome() != RunResult.Verdict.PASSED) {
+            throw failure(new AssertionError(result.reason()), scenario, result);
+        }
+        if (isAlwaysSaved) {
+            save(scenario, result);
+        }
+    }
+
+    /** Writes the run folder, and returns the failure with the seed, the command and the path of the report. */
+    AssertionError failure(Throwable thrown, Scenario scenario, RunResult result) {
+        try {
+            return withDetails(
+                    thrown,
+                    result.seed(),
+                    save(scenario, result).resolve("report.html").toString());
+        } catch (RunFolderException unwritten) {
+            return withoutReport(thrown, result.seed(), unwritten);
+        }
+    }
+
+    AssertionError withoutReport(Throwable thrown, long seed, RuntimeException reason) {
+        return withDetails(thrown, seed, "none, because of " + reason);
+    }
+
+    private AssertionError withDetails(Throwable thrown, long seed, String report) {
+        return SeededTests.withDetails(thrown, "Seed " + seed + " failed.\nRepeat: " + command + "\nReport: " + report);
+    }
+
+    private Path save(Scenario scenario, RunResult result) {
+        var wall = Duration.ofNanos(wallNanos() - began);
+        var lock = ScenarioLock.text(scenario, result.seed());
+        try (var folder = RunFolder.open(
+                parent.resolve("..").normalize(), String.valueOf(parent.getFileName()), result.seed(), lock)) {
+            folder.onStart(nodes);
+            events.forEach(folder::onEvent);
+            history.ifPresent(folder::onHistory);
+            if (Offender.first(result).isPresent()) {
+                var recorder = new HistoryRecorder(result, "", "");
+                var replay = new RingRunner().run(scenario, result.seed(), recorder);
+                if (replay.traceHash().equals(result.traceHash())) {
+                    folder.explain(recorder.history(replay));
+                }
+            }
+            folder.finish(result.took(wall));
+            return folder.path();
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.ringsim.testkit;
+
+import static io.ringsim.client.ConsistencyLevel.QUORUM;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ringsim.operation.Cleanup;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.runtime.junit.SimulationTest;
+import io.ringsim.sim.SimulatedRing;
+import io.ringsim.workload.Attempt;
+import java.time.Duration;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests that must pass, with all invariants. {@link FailedRingTestsTest} has those that must fail. */
+class RingScenarioTest {
+    @RegisterExtension
+    static final RingScenario RING = RingScenario.ofNodes(4).tokens(4).seeds(1);
+
+    @RingTest
+    void anExpectedFailureCanBeResumed(SimulatedRing ring) {
+        var joining = ring.add("n5").bootstrap();
+        joining.awaitPercent(30);
+        assertThat(joining.bytesReceived()).isBetween(1L, joining.progress().total() - 1);
+        ring.node("n5").crash().during(ofSeconds(5));
+        assertThat(joining.awaitFailure()).contains("n5 crashed");
+        ring.runFor(ofMinutes(3));
+
+        ring.node("n5").resumeOperation().await();
+
+        assertThat(ring.members()).contains("n5");
+    }
+
+    @RingTest
+    void aFailureThatTheTestInspectedOrCaughtIsAccepted(SimulatedRing ring) {
+        assertThatThrownBy(ring.node("n1").remove("n2")::await).hasMessageContaining("remove n2 was refused");
+        var again = ring.node("n1").remove("n3");
+        ring.await("the refusal", again::isDone, ofMinutes(1));
+        assertThat(again.isCompleted()).isFalse();
+    }
+
+    @RingTest
+    void aDeadNodeIsAMemberUntilItIsReplacedOrRemoved(SimulatedRing ring) {
+        ring.node("n2").crash();
+        ring.runFor(ofMinutes(1));
+        assertThat(ring.members()).contains("n2");
+        ring.add("n5").replace("n2").await();
+        ring.settle();
+        ring.node("n3").crash();
+        ring.runFor(ofMinutes(1));
+        ring.node("n1").remove("n3").await();
+
+        assertThat(ring.members()).containsExactly("n1", "n4", "n5");
+    }
+
+    @RingTest
+    void anOperationDoesNotHangWhileTheTestMayStillUnblockIt(SimulatedRing ring) {
+        ring.node("n1").pause();
+        var cleanup = ring.node("n1").operate(new Cleanup(new NodeId("n1")));
+        ring.runFor(ofMinutes(10));
+        ring.node("n1").resume();
+        ring.await("the cleanup", cleanup::isDone, ofHours(1));
+        assertThat(cleanup.outcome()).isPresent();
+    }
+
+    @RingTest
+    void invalidCallsAreRejectedWithARemedy(SimulatedRing ring) {
+        assertThatThrownBy(() -> ring.inject("slow-dsk", "node: n1")).hasMessageContaining("slow-disk");
+        assertThatThrownBy(() -> ring.inject("slow-disk", "node: n9, factor: 2"))
+                .hasMessageContaining("unknown node n9");
+        assertThatThrownBy(() -> ring.add("n5", "dc1", "r7")).hasMessageContaining("unknown rack r7");
+        assertThatThrownBy(() -> ring.clients(QUORUM)).hasMessageContaining("rows(");
+        assertThatThrownBy(() -> ring.partition("n1", "n1")).hasMessageContaining("disjoint");
+    }
+
+    @SimulationTest(seeds = 2)
+    void aStandaloneRingHasTheSeedOfItsSimulationTest(SimulationSettings settings) {
+        try (var ring = SimulatedRing.of(3).profile("4.1").start()) {
+            ring.node("n2").crash().during(ofSeconds(2));
+            ring.runFor(ofSeconds(20));
+            ring.add("n4").bootstrap().await();
+            ring.settle();
+
+            assertThat(ring.seed()).isEqualTo(settings.seed());
+        }
+    }
+
+    @Nested
+    class WithRows {
+        @RegisterExtension
+        static final RingScenario ROWS = RING.rows(100).set("model.commitlog_sync", "batch");
+
+        @RingTest
+        void faultsExcuseTheRequestsThatTheyFail(SimulatedRing ring) {
+            var clients = ring.clients(QUORUM);
+            ring.runFor(ofSeconds(2));
+            ring.isolate("n1", "n2");
+            ring.runFor(ofSeconds(15));
+            ring.heal();
+            ring.node("n3").pause().during(ofSeconds(5));
+            ring.node("n1").setClock(ofSeconds(-2));
+            ring.inject("disk-full", "node: n2").during(ofSeconds(4));
+            ring.node("n4").crash();
+            ring.runFor(ofSeconds(10));
+            ring.node("n4").restart();
+            ring.node("n1").setClock(Duration.ZERO);
+
+            assertThat(clients.acknowledgedWritesLost()).isZero();
+            assertThat(clients.history().attempts()).anyMatch(attempt -> attempt.result() instanceof Attempt.Failure);
+        }
+
+        @RingTest
+        void clientsCanStartAfterTheRingHasChanged(SimulatedRing ring) {
+            ring.add("n5").bootstrap().await();
+            ring.settle();
+            ring.node("n1").decommission().await();
+            ring.node("n2").crash().during(ofSeconds(10));
+
+            assertThat(ring.clients(QUORUM).acknowledgedWritesLost()).isZero();
+            assertThatThrownBy(() -> ring.clients(QUORUM)).hasMessageContaining("one workload");
+        }
+    }
+
+    @Nested
+    class WithTheOldestProfile {
+        @RegisterExtension
+        static final RingScenario OLD =
+                RingScenario.ofNodes(3).profile("0.6").data("100MiB").seeds(1);
+
+        @RingTest
+        void aJoiningNodeAsksForItsToken(SimulatedRing ring) {
+            ring.add("n4").bootstrap().await();
+            assertThat(ring.node("n4").tokens()).hasSize(1);
+        }
+    }
+
+    @Nested
+    class WithTwoDatacenters {
+        @RegisterExtension
+        static final RingScenario WIDE =
+                RING.datacenter("west", 2).racks(2).replicating(2).set("model.ring_delay", "5s");
+
+        @RingTest
+        void theRingHasTheDeclaredShape(SimulatedRing ring) {
+            assertThat(ring.node("n6").location()).isEqualTo(new Location("west", "r2"));
+            assertThatThrownBy(() -> ring.add("n7")).hasMessageContaining("several datacenters");
+
+            ring.add("n7", "west", "r1").bootstrap().await();
+            ring.settle();
+
+            assertThat(ring.node("n7").tokens()).hasSize(4);
+            assertThat(ring.streams().bytesOut(new NodeId("n5")))
+                    .isEqualTo(ring.streams().bytesIn(new NodeId("n7")))
+                    .isPositive();
+        }
+    }
+}
