@@ -762,7 +762,7 @@
               <doclint>all</doclint>
               <failOnWarnings>true</failOnWarnings>
               <additionalOptions>
-                <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.streaming.files,io.ringsim.host,io.ringsim.junit,io.ringsim.sim,io.ringsim.testkit</option>
+                <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.plugin,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.streaming.files,io.ringsim.host,io.ringsim.junit,io.ringsim.sim,io.ringsim.testkit</option>
               </additionalOptions>
               <!-- The internal types of the API packages. -->
               <sourceFileExcludes>
@@ -789,6 +789,12 @@
                 <exclude>io/ringsim/node/MembershipObserver.java</exclude>
                 <exclude>io/ringsim/node/NodeSettings.java</exclude>
                 <exclude>io/ringsim/node/Subsystems.java</exclude>
+                <exclude>io/ringsim/plugin/ConfiguredPlugin.java</exclude>
+                <exclude>io/ringsim/plugin/InstalledPlugin.java</exclude>
+                <exclude>io/ringsim/plugin/InvalidPluginOptions.java</exclude>
+                <exclude>io/ringsim/plugin/PluginException.java</exclude>
+                <exclude>io/ringsim/plugin/PluginKind.java</exclude>
+                <exclude>io/ringsim/ring/CustomStrategy.java</exclude>
                 <exclude>io/ringsim/ring/NaiveReplicas.java</exclude>
                 <exclude>io/ringsim/ring/Proximity.java</exclude>
                 <exclude>io/ringsim/runtime/*Hooks.java</exclude>
@@ -811,6 +817,7 @@
                 <exclude>io/ringsim/sim/RingDriver.java</exclude>
                 <exclude>io/ringsim/sim/SimulatedHosts.java</exclude>
                 <exclude>io/ringsim/sim/StreamLedger.java</exclude>
+                <exclude>io/ringsim/sim/TokenAllocation.java</exclude>
                 <exclude>io/ringsim/sim/UnreadableDisk.java</exclude>
               </sourceFileExcludes>
               <!-- Javadoc finds the excluded types in the module's own jar. -->

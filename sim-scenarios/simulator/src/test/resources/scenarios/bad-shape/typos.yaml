@@ -10,7 +10,7 @@ model:
 timeline:
   - { at: 10, do: bootstrap, node: n7 }
   - { at: 10s, do: bootstrap, node: n8, rak: r1 }
-  - { at: 10s, fault: partitions, between: [n1, n2] }
+  - { at: 10s, fault: partition, between: [n1, n2], fro: 5s }
 expect:
   - { nodes: n7, state: NORMAL }
 limit: { virtual: 24h }

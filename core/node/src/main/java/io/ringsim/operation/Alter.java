@@ -6,6 +6,7 @@ import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.RequestForm.Arguments;
 import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.operation.RequestForm.Kind;
+import io.ringsim.ring.CustomStrategy;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
@@ -88,7 +89,11 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     /** Returns the strategy with the new replication factor, or empty if the strategy has no matching option. */
     private Optional<ReplicationStrategy> replication(ReplicationStrategy strategy) {
         var options = new TreeMap<>(strategy.options());
-        if (options.isEmpty() || (datacenter.isPresent() && options.containsKey(FACTOR))) {
+        if (options.containsKey(FACTOR) && datacenter.isEmpty()) {
+            options.put(FACTOR, Integer.toString(replicas));
+            return Optional.of(ReplicationStrategy.of(strategy.name(), options));
+        }
+        if (options.isEmpty() || options.containsKey(FACTOR) || strategy instanceof CustomStrategy) {
             return Optional.empty();
         }
         datacenter.ifPresentOrElse(

@@ -1,5 +1,7 @@
 package io.ringsim.operation;
 
+import io.ringsim.ring.StreamSourcePolicy;
+import io.ringsim.ring.movement.SourcePolicies;
 import java.time.Duration;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -14,8 +16,7 @@ import org.apiguardian.api.API;
  *     timeout, default 4 s)
  * @param consistentRangeMovement whether a joining node streams each range from the replica that loses it, and is
  *     rejected while other nodes are changing their ranges ({@code cassandra.consistent.rangemovement}, default true)
- * @param balancedSources whether non-strict stream sources are balanced with a maximum flow algorithm; all Cassandra
- *     releases in effect pick the closest source (default false)
+ * @param sources the policy that chooses among several stream sources (default: the nearest, as in Cassandra)
  * @param resumable whether a retry skips the ranges that were received before a failure, as in Cassandra 2.2 and later
  *     (default true)
  * @param legacyDelays the delays specific to Cassandra 0.6; empty for later versions (the default)
@@ -31,7 +32,7 @@ public record OperationSettings(
         Duration replaceDelay,
         Duration batchlogTimeout,
         boolean consistentRangeMovement,
-        boolean balancedSources,
+        StreamSourcePolicy sources,
         boolean resumable,
         Optional<LegacyDelays> legacyDelays,
         boolean removalByMajority,
@@ -73,7 +74,7 @@ public record OperationSettings(
                 replaceDelay,
                 batchlogTimeout,
                 consistentRangeMovement,
-                balancedSources,
+                balancedSources ? SourcePolicies.BALANCED : SourcePolicies.NEAREST,
                 resumable,
                 Optional.empty(),
                 true,
@@ -104,7 +105,7 @@ public record OperationSettings(
                 replaceDelay,
                 batchlogTimeout,
                 consistentRangeMovement,
-                balancedSources,
+                sources,
                 resumable,
                 legacyDelays,
                 removalByMajority,
@@ -122,7 +123,7 @@ public record OperationSettings(
                 delay,
                 batchlogTimeout,
                 consistentRangeMovement,
-                balancedSources,
+                sources,
                 resumable,
                 legacyDelays,
                 removalByMajority,
@@ -140,7 +141,7 @@ public record OperationSettings(
                 replaceDelay,
                 batchlogTimeout,
                 consistent,
-                balancedSources,
+                sources,
                 resumable,
                 legacyDelays,
                 removalByMajority,
@@ -165,7 +166,7 @@ public record OperationSettings(
                 replaceDelay,
                 batchlogTimeout,
                 consistentRangeMovement,
-                balancedSources,
+                sources,
                 false,
                 Optional.of(delays),
                 removalByMajority,
@@ -179,7 +180,7 @@ public record OperationSettings(
                 replaceDelay,
                 batchlogTimeout,
                 consistentRangeMovement,
-                balancedSources,
+                sources,
                 resumable,
                 legacyDelays,
                 false,
@@ -193,10 +194,28 @@ public record OperationSettings(
                 replaceDelay,
                 batchlogTimeout,
                 consistentRangeMovement,
-                balancedSources,
+                sources,
                 resumable,
                 legacyDelays,
                 removalByMajority,
                 false);
+    }
+
+    /**
+     * {@return a copy with the given stream source policy}
+     *
+     * @param policy chooses among several stream sources
+     */
+    public OperationSettings withSources(StreamSourcePolicy policy) {
+        return new OperationSettings(
+                ringDelay,
+                replaceDelay,
+                batchlogTimeout,
+                consistentRangeMovement,
+                policy,
+                resumable,
+                legacyDelays,
+                removalByMajority,
+                quorumSources);
     }
 }

@@ -119,7 +119,8 @@ final class RestoreReplicas {
     private RangeMovement movement(RingKnowledge now) {
         // the REMOVING state may arrive before this node has marked the dead node down
         var alive = now.alive(setup.node()).and(node -> !node.equals(setup.dead()));
-        var sources = new SourceChoice(false, alive, Proximity.BY_LOCATION, false);
+        var sources = new SourceChoice(
+                false, alive, Proximity.BY_LOCATION, setup.settings().sources());
         var plan = RangeMovement.remove(now.view(), now.keyspaces(), setup.dead(), sources);
         if (setup.settings().quorumSources()) {
             plan = new QuorumSources(now.view().ring(), now.keyspaces(), setup.dead(), alive).addTo(plan);

@@ -517,7 +517,7 @@ final class Steps {
     /** Returns the rules for selecting stream sources. */
     SourceChoice sources(boolean strict, Predicate<NodeId> alive) {
         return new SourceChoice(
-                strict, alive, Proximity.BY_LOCATION, operation.settings().balancedSources());
+                strict, alive, Proximity.BY_LOCATION, operation.settings().sources());
     }
 
     Behavior<Command> refused(String reason) {

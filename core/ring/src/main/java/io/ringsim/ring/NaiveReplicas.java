@@ -40,6 +40,9 @@ public final class NaiveReplicas {
     }
 
     public List<NodeId> of(ReplicationStrategy strategy, Token token) {
+        if (strategy instanceof CustomStrategy) {
+            return strategy.replicas(ring, token); // a plug-in is its own specification
+        }
         var walk = walk(token);
         if (strategy instanceof SimpleStrategy) {
             return walk.stream().distinct().limit(strategy.replicationFactor()).toList();

@@ -27,6 +27,9 @@ interface Placement {
         if (strategy instanceof DatacenterShardStrategy shard) {
             return new ShardPlacement(ring, shard.datacenters());
         }
+        if (strategy instanceof CustomStrategy custom) {
+            return custom.placement(ring);
+        }
         var same = strategy instanceof EverywhereStrategy
                 ? IntStream.range(0, ring.nodes().size()).toArray()
                 : new int[0];

@@ -9,15 +9,15 @@ import java.util.TreeSet;
 /** Creates replication strategies from the class names and options in schemas and configuration files. */
 final class ReplicationStrategies {
     private static final String FACTOR = "replication_factor";
-    private static final List<String> KNOWN = List.of(
+    static final List<String> KNOWN = List.of(
             "SimpleStrategy",
             "NetworkTopologyStrategy",
             "OldNetworkTopologyStrategy",
             "EverywhereStrategy",
             "LocalStrategy",
-            "RackUnawareStrategy (0.6)",
-            "RackAwareStrategy (0.6)",
-            "DatacenterShardStrategy (0.7 beta)");
+            "RackUnawareStrategy",
+            "RackAwareStrategy",
+            "DatacenterShardStrategy");
 
     private static final List<String> PER_DATACENTER =
             List.of("NetworkTopologyStrategy", "DatacenterShardStrategy", "DatacenterShardStategy");
@@ -35,9 +35,7 @@ final class ReplicationStrategies {
                 new DatacenterShardStrategy(factors(name, options));
             case "LocalStrategy" -> new LocalStrategy();
             case "EverywhereStrategy" -> new EverywhereStrategy();
-            default ->
-                throw new IllegalArgumentException("unknown replication strategy '" + className + "'; expected one of "
-                        + String.join(", ", KNOWN));
+            default -> CustomStrategy.named(name, options);
         };
     }
 

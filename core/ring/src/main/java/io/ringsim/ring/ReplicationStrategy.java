@@ -10,16 +10,18 @@ import java.util.stream.IntStream;
 
 /**
  * A rule that chooses the replicas of each token, like Cassandra's {@code AbstractReplicationStrategy}. Immutable and
- * thread-safe.
+ * thread-safe. A custom strategy implements {@link ReplicaPlacement}.
  */
-public sealed interface ReplicationStrategy
+public sealed interface ReplicationStrategy extends ReplicaPlacement
         permits SimpleStrategy,
                 OldNetworkTopologyStrategy,
                 NetworkTopologyStrategy,
                 DatacenterShardStrategy,
                 LocalStrategy,
-                EverywhereStrategy {
+                EverywhereStrategy,
+                CustomStrategy {
     /** {@return the Cassandra class name without its package, such as {@code SimpleStrategy}} */
+    @Override
     String name();
 
     /**
@@ -30,6 +32,7 @@ public sealed interface ReplicationStrategy
     /**
      * {@return the configured number of replicas across all datacenters} A ring with too few nodes has fewer replicas.
      */
+    @Override
     int replicationFactor();
 
     /**
@@ -58,6 +61,7 @@ public sealed interface ReplicationStrategy
      * @param ring the token ring
      * @param token the token
      */
+    @Override
     default List<NodeId> replicas(TokenRing ring, Token token) {
         return ring.size() == 0 ? List.of() : ring.replicas(this).at(ring.position(token));
     }

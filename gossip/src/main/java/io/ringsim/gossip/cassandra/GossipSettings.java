@@ -1,9 +1,12 @@
 package io.ringsim.gossip.cassandra;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.gossip.FailureDetector;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**
@@ -102,9 +105,15 @@ public record GossipSettings(
      * @param samples the size of the sample window; 1,000
      * @param localPause the length of a local pause above which the node marks no peer down for the same length of
      *     time; 5 s since 2.1
+     * @param custom creates the detectors that replace phi accrual; empty by default
      */
     public record FailureDetection(
-            double threshold, Duration first, Duration longest, int samples, Duration localPause) {
+            double threshold,
+            Duration first,
+            Duration longest,
+            int samples,
+            Duration localPause,
+            Optional<Supplier<FailureDetector>> custom) {
         /**
          * Creates failure detector settings.
          *
@@ -113,6 +122,7 @@ public record GossipSettings(
          * @param longest the longest heartbeat interval that is sampled
          * @param samples the size of the sample window
          * @param localPause the local pause that suspends failure detection
+         * @param custom creates the detectors that replace phi accrual; empty by default
          * @throws IllegalArgumentException if the threshold is not between 5 and 16
          */
         public FailureDetection {
@@ -123,13 +133,14 @@ public record GossipSettings(
         }
 
         FailureDetection with(double otherThreshold) {
-            return new FailureDetection(otherThreshold, first, longest, samples, localPause);
+            return new FailureDetection(otherThreshold, first, longest, samples, localPause, custom);
         }
 
         /** Also extends the local pause, because each longer round would otherwise count as a pause. */
         private FailureDetection scaled(double factor) {
             var pause = times(localPause, Math.max(1, factor));
-            return new FailureDetection(threshold, times(first, factor), times(longest, factor), samples, pause);
+            return new FailureDetection(
+                    threshold, times(first, factor), times(longest, factor), samples, pause, custom);
         }
 
         private static Duration times(Duration duration, double factor) {
@@ -184,7 +195,8 @@ public record GossipSettings(
                         Duration.ZERO,
                         Duration.ofDays(36_500)),
                 new Rules(ShadowRound.NEVER, false, false, false, false, false, WireFormat.V0_6),
-                new FailureDetection(8, INTERVAL.dividedBy(2), Duration.ofDays(1), 1_000, Duration.ofDays(1)));
+                new FailureDetection(
+                        8, INTERVAL.dividedBy(2), Duration.ofDays(1), 1_000, Duration.ofDays(1), Optional.empty()));
     }
 
     /**
@@ -236,7 +248,7 @@ public record GossipSettings(
 
     private static FailureDetection modern() {
         return new FailureDetection(
-                8, INTERVAL.multipliedBy(2), INTERVAL.multipliedBy(2), 1_000, Duration.ofSeconds(5));
+                8, INTERVAL.multipliedBy(2), INTERVAL.multipliedBy(2), 1_000, Duration.ofSeconds(5), Optional.empty());
     }
 
     /**
@@ -287,5 +299,28 @@ public record GossipSettings(
     public GossipSettings withThreshold(double phi) {
         return new GossipSettings(
                 seeds, clusterName, partitioner, interval, timeouts, rules, failureDetection.with(phi));
+    }
+
+    /**
+     * {@return a copy with a custom failure detector}
+     *
+     * @param detectors creates a detector for each peer that a node monitors
+     */
+    public GossipSettings withDetector(Supplier<FailureDetector> detectors) {
+        var old = failureDetection;
+        return new GossipSettings(
+                seeds,
+                clusterName,
+                partitioner,
+                interval,
+                timeouts,
+                rules,
+                new FailureDetection(
+                        old.threshold(),
+                        old.first(),
+                        old.longest(),
+                        old.samples(),
+                        old.localPause(),
+                        Optional.of(detectors)));
     }
 }

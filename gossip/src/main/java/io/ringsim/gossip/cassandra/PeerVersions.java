@@ -11,7 +11,7 @@ final class PeerVersions {
     static final int BLOCK = 64;
 
     final int self;
-    final FailureDetector arrivals;
+    final ArrivalWindows arrivals;
 
     /** The {@linkplain Generation version code} of each node's state, by node index; 0 for an unknown node. */
     int[] codes;
@@ -22,7 +22,7 @@ final class PeerVersions {
 
     PeerVersions(int self, GossipSettings.FailureDetection settings, int capacity) {
         this.self = self;
-        this.arrivals = new FailureDetector(settings, capacity);
+        this.arrivals = new ArrivalWindows(settings, capacity);
         this.codes = new int[capacity];
         this.live = new long[capacity / BLOCK];
         this.slowPath = new long[capacity / BLOCK];

@@ -1,8 +1,11 @@
 package io.ringsim.gossip.simulated;
 
+import io.ringsim.gossip.FailureDetector;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**
@@ -98,6 +101,23 @@ public record ClusterSettings(
         return copy(contactPoints, gossipInterval, other);
     }
 
+    /**
+     * {@return a copy with a custom failure detector}
+     *
+     * @param detectors creates a detector for each peer that a node monitors
+     */
+    public ClusterSettings withDetector(Supplier<FailureDetector> detectors) {
+        var old = failureDetection;
+        return with(new FailureDetection(
+                old.interval(),
+                old.monitored(),
+                old.threshold(),
+                old.acceptablePause(),
+                old.minDeviation(),
+                old.samples(),
+                Optional.of(detectors)));
+    }
+
     private ClusterSettings copy(List<NodeId> nodes, Duration interval, FailureDetection detection) {
         return new ClusterSettings(
                 nodes,
@@ -120,6 +140,7 @@ public record ClusterSettings(
      * @param acceptablePause the heartbeat pause that is tolerated; 3 s by default
      * @param minDeviation the minimum standard deviation assumed for heartbeat intervals; 100 ms by default
      * @param samples the size of the sample window; 1,000 by default
+     * @param custom creates the detectors that replace phi accrual; empty by default
      */
     public record FailureDetection(
             Duration interval,
@@ -127,11 +148,18 @@ public record ClusterSettings(
             double threshold,
             Duration acceptablePause,
             Duration minDeviation,
-            int samples) {
+            int samples,
+            Optional<Supplier<FailureDetector>> custom) {
         /** {@return Akka's default failure detector settings} */
         public static FailureDetection defaults() {
             return new FailureDetection(
-                    Duration.ofSeconds(1), 9, 8, Duration.ofSeconds(3), Duration.ofMillis(100), 1_000);
+                    Duration.ofSeconds(1),
+                    9,
+                    8,
+                    Duration.ofSeconds(3),
+                    Duration.ofMillis(100),
+                    1_000,
+                    Optional.empty());
         }
     }
 }

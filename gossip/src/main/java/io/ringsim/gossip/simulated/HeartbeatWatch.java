@@ -1,5 +1,6 @@
 package io.ringsim.gossip.simulated;
 
+import io.ringsim.gossip.FailureDetector;
 import io.ringsim.network.simulated.Route;
 import io.ringsim.ring.NodeId;
 
@@ -10,13 +11,16 @@ final class HeartbeatWatch {
     final int generation;
     final Route<ClusterMessage> outbound;
     final Route<ClusterMessage> inbound;
-    final PhiAccrual detector;
+    final FailureDetector detector;
 
     /** The number of answered heartbeats not yet added to the traffic statistics. */
     int uncounted;
 
     /** Whether the first heartbeat has been sent. */
     boolean started;
+
+    /** Whether the detector has been given a heartbeat. */
+    boolean monitoring;
 
     boolean unreachable;
 
@@ -29,12 +33,17 @@ final class HeartbeatWatch {
             int generation,
             Route<ClusterMessage> outbound,
             Route<ClusterMessage> inbound,
-            PhiAccrual detector) {
+            FailureDetector detector) {
         this.peer = peer;
         this.peerNode = peerNode;
         this.generation = generation;
         this.outbound = outbound;
         this.inbound = inbound;
         this.detector = detector;
+    }
+
+    void heartbeat(long arrival) {
+        monitoring = true;
+        detector.heartbeat(arrival);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.gossip.simulated;
 
+import io.ringsim.gossip.FailureDetector;
 import io.ringsim.network.simulated.Route;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import java.time.Duration;
@@ -64,7 +65,9 @@ final class Heartbeats {
                 layer.generation(row, peer),
                 network.route(row.node, node, ClusterMessage.CHANNEL),
                 network.route(node, row.node, ClusterMessage.CHANNEL),
-                new PhiAccrual(settings));
+                settings.custom()
+                        .<FailureDetector>map(custom -> new OrderedHeartbeats(custom.get()))
+                        .orElseGet(() -> new PhiAccrual(settings)));
     }
 
     private boolean isSameGeneration(MemberState row, HeartbeatWatch watch) {
@@ -103,14 +106,14 @@ final class Heartbeats {
             expectFirst(watch, now);
         } else if (quiet && watch.inbound.isReceiverListening() && watch.outbound.isReceiverListening()) {
             watch.uncounted++;
-            watch.detector.heartbeat(now);
+            watch.heartbeat(now);
         } else {
             long there = watch.outbound.probe(BEAT);
             long back = there == Route.LOST ? Route.LOST : watch.inbound.probe(REPLY);
             if (back == Route.LOST) {
                 expectFirst(watch, now);
             } else {
-                watch.detector.heartbeat(now + there + back);
+                watch.heartbeat(now + there + back);
             }
         }
         watch.started = true;
@@ -121,8 +124,8 @@ final class Heartbeats {
      * detected.
      */
     private static void expectFirst(HeartbeatWatch watch, long now) {
-        if (watch.started && !watch.detector.isMonitoring()) {
-            watch.detector.heartbeat(now);
+        if (watch.started && !watch.monitoring) {
+            watch.heartbeat(now);
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.ringsim.gossip.simulated;
 
+import io.ringsim.gossip.FailureDetector;
+
 /**
  * Akka's phi accrual failure detector for one peer. A phi of 8 means that a heartbeat gap of this length has a
  * probability of 10^-8 for a live peer.
  */
-final class PhiAccrual {
+final class PhiAccrual implements FailureDetector {
     private final ClusterSettings.FailureDetection settings;
     private final Intervals intervals;
     private final double minDeviation;
@@ -23,7 +25,13 @@ final class PhiAccrual {
         return last >= 0;
     }
 
-    void heartbeat(long now) {
+    @Override
+    public String name() {
+        return "phi-accrual";
+    }
+
+    @Override
+    public void heartbeat(long now) {
         if (now <= last) {
             return;
         }
@@ -35,7 +43,8 @@ final class PhiAccrual {
         last = now;
     }
 
-    boolean isAvailable(long now) {
+    @Override
+    public boolean isAvailable(long now) {
         return !isMonitoring() || now - last <= pause || phi(now) < settings.threshold();
     }
 

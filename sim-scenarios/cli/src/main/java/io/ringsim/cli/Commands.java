@@ -31,12 +31,16 @@ import io.ringsim.host.DataFormat;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Suggestion;
+import io.ringsim.plugin.PluginException;
 import io.ringsim.report.RunFolderException;
+import io.ringsim.scenario.file.PluginJars;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine;
@@ -44,7 +48,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Builds the picocli command line with all subcommands, and maps their exceptions to messages and exit codes. */
@@ -147,9 +153,36 @@ public final class Commands {
                 shell.terminal().outIsTerminal() && shell.terminal().color() ? Ansi.ON : Ansi.OFF));
         line.setParameterExceptionHandler((error, given) -> reportInvalidArguments(error, given, shell));
         line.setExecutionExceptionHandler((failure, command, parsed) -> handleFailure(failure, command, shell));
+        line.setExecutionStrategy(parsed -> executeWithPlugins(parsed, shell));
+        addPluginOption(line);
         addHelp(line);
         HelpText.wrapAt(Math.min(120, Math.max(60, shell.terminal().columns())), line);
         return line;
+    }
+
+    /** Accepts {@code --plugin} before and after the name of any command. Only the top-level help lists it. */
+    private static void addPluginOption(CommandLine line) {
+        line.getCommandSpec()
+                .addOption(OptionSpec.builder(PluginJars.OPTION)
+                        .paramLabel("JAR")
+                        .type(List.class)
+                        .auxiliaryTypes(Path.class)
+                        .description("Load the plug-ins in this jar. Repeatable, and also accepted after the command.")
+                        .hidden(line.getParent() != null)
+                        .build());
+        line.getSubcommands().values().stream().distinct().forEach(Commands::addPluginOption);
+    }
+
+    private static int executeWithPlugins(ParseResult parsed, Shell shell) {
+        var jars = new ArrayList<Path>();
+        for (var level = parsed; level != null; level = level.subcommand()) {
+            jars.addAll(level.matchedOptionValue(PluginJars.OPTION, List.<Path>of()));
+        }
+        try {
+            return PluginJars.run(jars, () -> new CommandLine.RunLast().execute(parsed));
+        } catch (BadInput bad) {
+            return reportBadInput(bad, parsed.commandSpec().name(), shell);
+        }
     }
 
     /** Adds {@code --help} and {@code -V} to a command and its subcommands. */
@@ -187,6 +220,11 @@ public final class Commands {
         String name = line.getCommandSpec().qualifiedName();
         if (failure instanceof BadInput bad) {
             return reportBadInput(bad, name, shell);
+        }
+        var ofPlugin = PluginException.in(failure);
+        if (ofPlugin.isPresent()) {
+            shell.printErr(name + ": " + ofPlugin.get().getMessage());
+            return ExitCode.BAD_INPUT;
         }
         if (failure instanceof RunFolderException rejected) {
             shell.printErr(name + ": " + rejected.getMessage());

@@ -2,11 +2,13 @@ package io.ringsim.report;
 
 import io.ringsim.report.player.Recording;
 import io.ringsim.scenario.explain.KeyHistory;
+import io.ringsim.scenario.file.PluginJars;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The contents of a run folder, from which every report is generated.
@@ -47,12 +49,19 @@ public record StoredRun(
 
     /** Returns the shell command that replays this run. */
     public String replay() {
-        return "./ringsim run " + quoted(lock()) + " --seed " + result.seed();
+        return "./ringsim run " + quoted(lock()) + " --seed " + result.seed() + pluginOptions();
     }
 
     /** Returns the shell command that shows the history of the offending key of the run in a folder. */
     public static String explain(Path folder) {
-        return "./ringsim explain " + quoted(folder);
+        return "./ringsim explain " + quoted(folder) + pluginOptions();
+    }
+
+    /** Returns the {@code --plugin} options that a suggested command must repeat, each after a space. */
+    public static String pluginOptions() {
+        return PluginJars.current().stream()
+                .map(jar -> " " + PluginJars.OPTION + " " + quoted(jar))
+                .collect(Collectors.joining());
     }
 
     /** Returns the history of the offending key, or empty if none was saved. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * A node or network fault. Each implementation is a record that injects, parses and writes the fault;
  * {@link io.ringsim.scenario.fault.Faults} lists the kinds.
  */
-public non-sealed interface Fault extends Step.Action {
+public non-sealed interface Fault extends Step.Action, FaultPlugin {
     /** Writes the YAML keys of this fault, except {@code fault:}. */
     void write(InlineYaml step);
 
@@ -26,8 +26,10 @@ public non-sealed interface Fault extends Step.Action {
         return Impact.Network.impaired(LinkSet.all());
     }
 
-    /** Injects the fault into the running ring. */
-    void inject(FaultContext site);
+    /** Returns whether this fault can crash the node. */
+    default boolean mayCrash(NodeId node) {
+        return crashed().contains(node);
+    }
 
     /**
      * Returns smaller variants of this fault for shrinking (shorter, or with fewer nodes), the largest reduction first.
@@ -51,11 +53,9 @@ public non-sealed interface Fault extends Step.Action {
         return List.of();
     }
 
-    /** Returns whether a step of the timeline crashes the node. */
+    /** Returns whether a step of the timeline can crash the node. */
     static boolean crashes(List<Step> timeline, NodeId node) {
-        return timeline.stream()
-                .anyMatch(step ->
-                        step.action() instanceof Fault fault && fault.crashed().contains(node));
+        return timeline.stream().anyMatch(step -> step.action() instanceof Fault fault && fault.mayCrash(node));
     }
 
     @Override

@@ -1,17 +1,36 @@
 package io.ringsim.scenario;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 
-/** The context in which a fault is injected: the running ring and the record of active faults. */
+/** The context in which a fault is injected: the running ring and the record of active faults. Not thread-safe. */
+@API(status = API.Status.EXPERIMENTAL)
 public interface FaultContext {
+    /** {@return the running ring, from which a fault chooses its targets} */
     SimulatedRing ring();
 
+    /** {@return the random numbers for custom faults, generated from the seed} */
+    Randomness random();
+
+    /**
+     * Schedules a built-in or custom fault. Unlike a direct change of the ring, the fault appears in reports, and the
+     * checks allow for its effects.
+     *
+     * @param delay the virtual time from now; zero or more
+     * @param step a step of the timeline without {@code at}, such as {@code { fault: pause, node: n3, for: 5s }}
+     * @throws IllegalArgumentException if the delay is negative or the step is invalid
+     * @throws IllegalStateException if the run has already scheduled 10,000 faults in this way
+     */
+    void inject(Duration delay, String step);
+
     /** Returns the scenario's normal disk settings, which apply when no fault is active. */
+    @API(status = API.Status.INTERNAL)
     Model.Disk disk();
 
     /**
@@ -21,9 +40,11 @@ public interface FaultContext {
      * @param duration the duration; if empty, the fault lasts until it is healed or the run ends
      * @param end the action that clears the fault
      */
+    @API(status = API.Status.INTERNAL)
     void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end);
 
     /** Returns the target node. If the node has not been added to the ring yet, records that fact and returns empty. */
+    @API(status = API.Status.INTERNAL)
     default Optional<SimulatedNode> find(Fault fault, NodeId node) {
         var found = ring().nodes().stream().filter(any -> any.id().equals(node)).findFirst();
         if (found.isEmpty()) {
@@ -33,6 +54,7 @@ public interface FaultContext {
     }
 
     /** Records an impact that begins later than its fault, and returns the action that ends it. */
+    @API(status = API.Status.INTERNAL)
     Runnable recordImpact(Impact impact);
 
     /**
@@ -40,11 +62,14 @@ public interface FaultContext {
      *
      * @param lasting the time during which the message can also disturb requests that begin later
      */
+    @API(status = API.Status.INTERNAL)
     void recordDisturbedMessage(NodeId from, NodeId to, Duration lasting);
 
     /** Records an instantaneous fault. */
+    @API(status = API.Status.INTERNAL)
     void recordInstant(Fault fault, String detail);
 
     /** Clears the active faults that match the predicate, and returns whether there were any. */
+    @API(status = API.Status.INTERNAL)
     boolean end(Predicate<Fault> filter);
 }

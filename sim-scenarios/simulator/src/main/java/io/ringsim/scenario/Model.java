@@ -25,7 +25,8 @@ public record Model(
         SyncMode commitLogSync,
         Network network,
         Disk disk,
-        Storage storage) {
+        Storage storage,
+        ModelPlugins plugins) {
     /**
      * The streaming settings.
      *
@@ -112,7 +113,8 @@ public record Model(
                 commitLogSync,
                 network,
                 disk,
-                storage);
+                storage,
+                plugins);
     }
 
     /** Returns the default model of the profile, which describes {@link RingSettings#of}. */
@@ -142,6 +144,7 @@ public record Model(
                         new Rate(network.egress()),
                         network.sameRack().loss()),
                 new Disk(new Rate(disk.readBytesPerSecond()), new Rate(disk.writeBytesPerSecond()), disk.capacity()),
-                Storage.DEFAULTS);
+                Storage.DEFAULTS,
+                ModelPlugins.NONE);
     }
 }

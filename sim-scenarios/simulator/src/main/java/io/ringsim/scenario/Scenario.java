@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param workload the client workload, if any
  * @param operations the settings for random operations, which are added to the timeline
  * @param faults the settings for random faults, which are generated after the operations
+ * @param invariants the plug-ins that are checked in addition to the built-in invariants
  * @param alternatives the profiles after the first, if the seed chooses among several; see {@link #withProfileFor}
  */
 public record Scenario(
@@ -39,6 +40,7 @@ public record Scenario(
         Optional<RandomSteps> faults,
         List<Expectation> expect,
         Limits limits,
+        List<CustomInvariant> invariants,
         List<Alternative> alternatives) {
     /** A constant rather than the current time, so that runs are reproducible by default. */
     public static final long DEFAULT_SEED = 42;
@@ -47,6 +49,7 @@ public record Scenario(
     public record Alternative(Profile profile, MembershipKind membership, Model model) {}
 
     public Scenario {
+        invariants = List.copyOf(invariants);
         alternatives = List.copyOf(alternatives);
         keyspaces = List.copyOf(keyspaces);
         timeline = List.copyOf(timeline);
@@ -85,6 +88,7 @@ public record Scenario(
                 faults,
                 expect,
                 limits,
+                invariants,
                 others);
     }
 
@@ -156,6 +160,7 @@ public record Scenario(
                 faults,
                 expect,
                 limits,
+                invariants,
                 alternatives);
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.check.Check;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
@@ -25,6 +26,7 @@ public final class ScenarioSymbols {
     private final Problems problems;
     private final Map<NodeId, SourceSpan> nodes = new LinkedHashMap<>();
     private final Map<Token, Owner> tokens = new HashMap<>();
+    private final List<String> checks = new ArrayList<>(Check.titles());
     private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
     private List<String> keyspaces = List.of();
     private boolean hasClients;
@@ -56,6 +58,15 @@ public final class ScenarioSymbols {
 
     public boolean hasClients() {
         return hasClients;
+    }
+
+    void addCheck(String name) {
+        checks.add(name);
+    }
+
+    /** Returns the names of the built-in checks and the custom invariants. */
+    public List<String> checks() {
+        return List.copyOf(checks);
     }
 
     public List<String> datacenters() {

@@ -5,6 +5,7 @@ import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.plugin.Plugin;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
@@ -27,9 +28,13 @@ import org.apiguardian.api.API;
  *
  * <p>A ring has <em>settled</em> when no fault is active, all operations have ended and gossip has converged.
  * Invariants must be checked on the thread that runs the ring.
+ *
+ * <p>A scenario file lists custom invariants under {@code invariants:}. Each run has one instance, which is checked once
+ * the ring has settled, and also periodically if the entry has {@code every:}.
  */
-public interface Invariant {
+public interface Invariant extends Plugin {
     /** {@return the name that reports print} */
+    @Override
     String name();
 
     /**

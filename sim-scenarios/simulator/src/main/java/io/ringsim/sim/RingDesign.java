@@ -275,15 +275,9 @@ public record RingDesign(
      */
     public static List<Token> generateTokens(
             Partitioner partitioner, Randomness randomness, NodeId node, int count, TreeSet<Token> taken) {
-        var random = randomness.fork("tokens " + node);
-        var tokens = new ArrayList<Token>();
-        while (tokens.size() < count) {
-            var token = partitioner.randomToken(random);
-            if (taken.add(token)) {
-                tokens.add(token);
-            }
-        }
-        Collections.sort(tokens);
+        var tokens =
+                TokenAllocation.randomTokens(partitioner, randomness.fork("tokens " + node), count, taken::contains);
+        taken.addAll(tokens);
         return tokens;
     }
 

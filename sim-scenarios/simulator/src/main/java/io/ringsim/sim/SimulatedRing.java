@@ -29,8 +29,8 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.TokenRing;
-import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.schema.KeyspaceDefinition;
@@ -263,25 +263,32 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     private SimulatedNode add(NodeId id, Optional<Location> location) {
+        var place = location.orElse(RingBuilder.location(nodes.size() + 1));
+        int count = design.members().get(0).tokens().size();
         return route(
                 run -> run.add(id, location),
-                () -> add(
-                        id,
-                        location.orElse(RingBuilder.location(nodes.size() + 1)),
-                        newTokens(id, design.members().get(0).tokens().size())));
+                () -> add(id, place, newTokens(TokenAllocation.RANDOM, id, place, count)));
     }
 
     /**
      * {@return unused tokens for a new node, generated from the seed}
      *
+     * @param allocator chooses the tokens
      * @param id the name of the node
+     * @param location the datacenter and rack of the node
      * @param count the number of tokens
      */
     @API(status = API.Status.INTERNAL)
-    public List<Token> newTokens(NodeId id, int count) {
+    public List<Token> newTokens(TokenAllocator allocator, NodeId id, Location location, int count) {
+        var allocation = new TokenAllocation(allocator, design.partitioner(), design.keyspaces(), seed);
         var taken = new TreeSet<Token>();
-        nodes.values().forEach(node -> taken.addAll(node.tokens()));
-        return RingDesign.generateTokens(design.partitioner(), Randomness.of(seed), id, count, taken);
+        for (var node : nodes.values()) {
+            var own = node.tokens().stream().filter(taken::add).toList(); // a replacement repeats a dead node's tokens
+            if (!own.isEmpty()) {
+                allocation.add(node.id(), node.location(), own);
+            }
+        }
+        return allocation.allocate(id, location, count);
     }
 
     /**

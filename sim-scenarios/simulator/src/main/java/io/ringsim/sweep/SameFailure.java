@@ -1,6 +1,7 @@
 package io.ringsim.sweep;
 
 import io.ringsim.check.Check;
+import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.scenario.Expectation.Premise;
@@ -70,6 +71,7 @@ final class SameFailure {
     /** Returns whether the expectation makes something acceptable that the scenario can still cause. */
     private static boolean permits(Expectation expectation, Scenario scenario) {
         return (expectation.allowsLostWrites() && scenario.workload().isPresent())
+                || scenario.invariants().stream().map(CustomInvariant::name).anyMatch(expectation::allowsViolationOf)
                 || Check.titles().stream().anyMatch(expectation::allowsViolationOf)
                 || operations(scenario).stream()
                         .map(step -> (OperatorAction) step.action())

@@ -1,8 +1,10 @@
 package io.ringsim.sweep;
 
+import io.ringsim.plugin.PluginException;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.scenario.log.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +136,8 @@ public final class Shrinker {
         for (int other = 0; other <= OTHER_SEEDS; other++) {
             for (var candidate : candidates) {
                 var attempt = candidate.withSeed(scenario.seed() + other);
-                if (isAllowed(new Redundancy(attempt).worseThan(redundancy))
+                if (suitsPlugins(attempt)
+                        && isAllowed(new Redundancy(attempt).worseThan(redundancy))
                         && tried.add(ScenarioWriter.write(attempt))) {
                     attempts.add(attempt);
                 }
@@ -167,5 +170,17 @@ public final class Shrinker {
                         .min(Comparator.naturalOrder())
                         .orElseThrow(),
                 Math.min(limits.events(), candidate.limits().events()));
+    }
+
+    /** Returns false if a token allocator or a replication strategy cannot handle the smaller ring. */
+    private boolean suitsPlugins(Scenario attempt) {
+        try {
+            if (!attempt.hasHosts()) {
+                ScenarioRing.of(attempt, attempt.seed());
+            }
+            return true;
+        } catch (PluginException failure) {
+            return isAllowed(Optional.of("a plug-in fails on the smaller ring"));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.workload;
 
+import io.ringsim.plugin.PluginException;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.workload.WorkloadRequest.Write;
@@ -7,9 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * for write timestamps. The others use their own slightly skewed clocks, so a later write does not always have a later
  * timestamp.
  */
-final class RandomRequests implements RequestSource {
+final class RandomRequests implements RequestSource, RequestGenerator.Client {
     /** The maximum skew of a client's clock. */
     private static final long MAX_SKEW_MICROS = 2_000_000;
 
@@ -28,8 +31,13 @@ final class RandomRequests implements RequestSource {
     private final long skewMicros;
     private final boolean hasClock;
     private final long maxRequests;
+    private final int client;
+    private final Instant start;
+    private final RequestGenerator generator;
     private long number;
-    private @Nullable Write last;
+    private long current;
+    private Duration clockAhead = Duration.ZERO;
+    private @Nullable WorkloadRequest created;
 
     /**
      * Creates the generator for the client with the given number.
@@ -45,6 +53,9 @@ final class RandomRequests implements RequestSource {
         this.skewMicros = random.fork("clock").nextLong(-MAX_SKEW_MICROS, MAX_SKEW_MICROS);
         this.hasClock = client % 2 == 1;
         this.maxRequests = workload.requests();
+        this.client = client;
+        this.start = clock.instant();
+        this.generator = workload.generator().map(Supplier::get).orElseGet(MixGenerator::new);
     }
 
     @Override
@@ -52,48 +63,125 @@ final class RandomRequests implements RequestSource {
         if (number > maxRequests) {
             return Optional.empty();
         }
-        long own = number;
+        this.clockAhead = clockAhead;
+        current = number;
         number += workload.clients();
-        double kind = random.nextDouble();
-        var mix = workload.mix();
-        if (kind >= mix.writes() + mix.deletes()) {
-            int key = KeyChoice.pick(keys, random);
-            var from = random.withProbability(mix.scans())
-                    ? OptionalInt.of(random.nextInt(keys.length))
-                    : OptionalInt.empty();
-            return Optional.of(new WorkloadRequest.Read(own, key, random.pick(workload.readLevels()), from));
+        created = null;
+        var request = generator.next(this);
+        if (!request.equals(created)) { // the checks rely on unique request numbers and values
+            throw new PluginException(
+                    "workload plug-in '" + generator.name()
+                            + "' returned an old or foreign request; return the result of read, write or delete",
+                    null);
         }
-        boolean isDeletion = kind >= mix.writes();
-        return Optional.of(
-                random.withProbability(mix.batches()) && number <= maxRequests
-                        ? batch(own, clockAhead)
-                        : write(own, isDeletion, clockAhead));
+        return Optional.of(request);
     }
 
-    private Write batch(long own, Duration clockAhead) {
-        var one = write(own, false, clockAhead);
-        var other = write(number, false, clockAhead);
-        number += workload.clients();
-        return one.key() == other.key()
-                ? one
-                : new Write(
-                        own,
-                        one.key(),
-                        one.level(),
-                        one.version(),
-                        List.of(new Write(other.number(), other.key(), one.level(), other.version())));
+    @Override
+    public int number() {
+        return client;
     }
 
-    private Write write(long own, boolean isDeletion, Duration clockAhead) {
-        boolean isEqual = last != null && random.withProbability(workload.equalTimestamps());
-        int key = isEqual && last != null ? last.key() : KeyChoice.pick(keys, random);
-        long timestamp = isEqual && last != null
-                ? last.version().timestamp()
-                : ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant())
-                        + (hasClock ? skewMicros : TimeUnit.NANOSECONDS.toMicros(clockAhead.toNanos()));
-        var write = new Write(own, key, random.pick(workload.writeLevels()), new Version(timestamp, isDeletion, own));
-        last = write;
-        return write;
+    @Override
+    public int keys() {
+        return keys.length;
+    }
+
+    @Override
+    public int randomKey() {
+        return KeyChoice.pick(keys, random);
+    }
+
+    @Override
+    public Randomness random() {
+        return random;
+    }
+
+    @Override
+    public Duration elapsed() {
+        return Duration.between(start, clock.instant());
+    }
+
+    @Override
+    public WorkloadRequest read(int key) {
+        return remember(newRead(key, OptionalInt.empty()));
+    }
+
+    @Override
+    public WorkloadRequest write(int key) {
+        return remember(newWrite(current, key, false, timestamp()));
+    }
+
+    @Override
+    public WorkloadRequest delete(int key) {
+        return remember(newWrite(current, key, true, timestamp()));
+    }
+
+    private WorkloadRequest remember(WorkloadRequest request) {
+        Objects.checkIndex(request.key(), keys.length);
+        created = request;
+        return request;
+    }
+
+    private WorkloadRequest newRead(int key, OptionalInt from) {
+        return new WorkloadRequest.Read(current, key, random.pick(workload.readLevels()), from);
+    }
+
+    private Write newWrite(long own, int key, boolean isDeletion, long timestamp) {
+        return new Write(own, key, random.pick(workload.writeLevels()), new Version(timestamp, isDeletion, own));
+    }
+
+    private long timestamp() {
+        return ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant())
+                + (hasClock ? skewMicros : TimeUnit.NANOSECONDS.toMicros(clockAhead.toNanos()));
+    }
+
+    /** The built-in generator, which follows {@link Workload#mix}. */
+    private final class MixGenerator implements RequestGenerator {
+        private @Nullable Write previous;
+
+        @Override
+        public String name() {
+            return "mix";
+        }
+
+        @Override
+        public WorkloadRequest next(Client sender) {
+            double kind = random.nextDouble();
+            var mix = workload.mix();
+            if (kind >= mix.writes() + mix.deletes()) {
+                int key = sender.randomKey();
+                return random.withProbability(mix.scans())
+                        ? remember(newRead(key, OptionalInt.of(random.nextInt(keys.length))))
+                        : sender.read(key);
+            }
+            return remember(
+                    random.withProbability(mix.batches()) && number <= maxRequests
+                            ? batch()
+                            : randomWrite(current, kind >= mix.writes()));
+        }
+
+        private Write batch() {
+            var one = randomWrite(current, false);
+            var other = randomWrite(number, false);
+            number += workload.clients();
+            return one.key() == other.key()
+                    ? one
+                    : new Write(
+                            current,
+                            one.key(),
+                            one.level(),
+                            one.version(),
+                            List.of(new Write(other.number(), other.key(), one.level(), other.version())));
+        }
+
+        private Write randomWrite(long own, boolean isDeletion) {
+            previous = previous != null && random.withProbability(workload.equalTimestamps())
+                    ? newWrite(
+                            own, previous.key(), isDeletion, previous.version().timestamp())
+                    : newWrite(own, randomKey(), isDeletion, timestamp());
+            return previous;
+        }
     }
 
     @Override

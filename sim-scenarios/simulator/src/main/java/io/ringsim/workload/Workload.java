@@ -4,6 +4,8 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**
@@ -24,6 +26,7 @@ import org.apiguardian.api.API;
  * @param valueBytes the size of each value, in bytes; at least {@link #VALUE_BYTES_MIN}
  * @param duration the minimum virtual time for which a scenario runs the clients
  * @param requests the maximum total number of requests, after which the clients stop; at least 1
+ * @param generator creates a custom request generator for each client; if empty, the clients follow the mix
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Workload(
@@ -39,7 +42,8 @@ public record Workload(
         double equalTimestamps,
         int valueBytes,
         Duration duration,
-        long requests) {
+        long requests,
+        Optional<Supplier<RequestGenerator>> generator) {
     /**
      * The default client timeout, as in Cassandra's drivers: the coordinator's longest timeout of 10 s, plus time for
      * the response to arrive.
@@ -114,6 +118,7 @@ public record Workload(
      * @param valueBytes the size of each value, in bytes; at least {@link #VALUE_BYTES_MIN}
      * @param duration the minimum virtual time for which a scenario runs the clients
      * @param requests the maximum total number of requests, after which the clients stop; at least 1
+     * @param generator creates a custom request generator for each client; if empty, the clients follow the mix
      * @throws IllegalArgumentException if a number is out of range, a list of levels is empty, or a read level is ANY
      */
     public Workload {
@@ -151,7 +156,8 @@ public record Workload(
                 0.01,
                 100,
                 Duration.ofSeconds(30),
-                100_000);
+                100_000,
+                Optional.empty());
     }
 
     /**
@@ -199,7 +205,8 @@ public record Workload(
                 equalTimestamps,
                 valueBytes,
                 duration,
-                requests);
+                requests,
+                generator);
     }
 
     /**
@@ -221,7 +228,8 @@ public record Workload(
                 equalTimestamps,
                 valueBytes,
                 minimum,
-                requests);
+                requests,
+                generator);
     }
 
     private Workload copy(int clients, double rate, KeyChoice keys) {
@@ -238,6 +246,7 @@ public record Workload(
                 equalTimestamps,
                 valueBytes,
                 duration,
-                requests);
+                requests,
+                generator);
     }
 }

@@ -38,6 +38,8 @@ class ScenarioReferenceTest {
         table("## Top level", rows(List.of(schema)));
         MAPPINGS.forEach(name -> table("## " + name, rows(List.of(types.get(name)))));
         steps("step", "Each step of the `timeline`", types);
+        page.append(
+                "### fault: a plug-in\n\nAny other name selects a [fault plug-in](../guides/write-a-plugin.md#fault). The other keys of the step are its options.\n\n");
         steps("host_step", "With `hosts`, each step of the `timeline`", types);
         page.append("## expectation\n\nEach entry of `expect` has the keys of one of these tables.\n\n");
         for (var expectation : types.get("expectation").get("oneOf")) {

@@ -11,7 +11,10 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Plans the transfers for decommissioning a member or removing a dead one. */
@@ -73,7 +76,8 @@ final class DecommissionPlanner {
 
     private static MovementPlan restore(RingView view, Keyspace keyspace, NodeId dead, SourceChoice choice) {
         var ring = view.ring();
-        var transfers = new ArrayList<Transfer>();
+        var restorable = new ArrayList<Change>();
+        var candidates = new TreeMap<NodeId, Map<TokenRange, List<NodeId>>>();
         var toDownNodes = new ArrayList<Transfer>();
         var lost = new ArrayList<Transfer>();
         for (var change : changes(view, keyspace.replication(), dead)) {
@@ -90,9 +94,17 @@ final class DecommissionPlanner {
             if (sources.isEmpty()) {
                 lost.add(fromDeadNode);
             } else {
-                transfers.add(new Transfer(keyspace.name(), change.range(), sources.get(0), gaining));
+                restorable.add(change);
+                candidates
+                        .computeIfAbsent(gaining, any -> new LinkedHashMap<>())
+                        .put(change.range(), sources);
             }
         }
+        var chosen = new LinkedHashMap<Change, Transfer>();
+        candidates.forEach((gaining, ranges) -> choice.choose(ring, gaining, ring.location(gaining), ranges)
+                .forEach((range, source) ->
+                        chosen.put(new Change(range, gaining), new Transfer(keyspace.name(), range, source, gaining))));
+        var transfers = restorable.stream().map(chosen::get).toList();
         var missing = new ArrayList<>(MissingData.of(toDownNodes, "it was down"));
         var warnings = new ArrayList<String>();
         missing.forEach(

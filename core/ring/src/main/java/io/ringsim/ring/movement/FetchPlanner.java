@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  *
  * <p>With consistent range movement, the source is the replica that loses the range, because no other source guarantees
  * that acknowledged writes keep their replica count. That replica can be identified only if the range is fully
- * replicated. Otherwise the source is the nearest live replica, or any live replica if the load is being spread.
+ * replicated. Otherwise the stream source policy chooses among the live replicas.
  *
  * @param before the current ring
  * @param after the ring after the change, including the fetching node
@@ -58,7 +58,7 @@ record FetchPlanner(
             if (sources.isEmpty()) {
                 without.add(range);
             } else {
-                candidates.put(range, sources);
+                candidates.put(range, List.copyOf(sources));
             }
         }
         return movement(candidates, without);
@@ -66,7 +66,7 @@ record FetchPlanner(
 
     private RangeMovement movement(Map<TokenRange, List<NodeId>> candidates, List<TokenRange> without) {
         var transfers = new ArrayList<Transfer>();
-        sources(candidates)
+        choice.choose(before, node, after.location(node), candidates)
                 .forEach((range, source) -> transfers.add(new Transfer(keyspace.name(), range, source, node)));
         if (without.isEmpty()) {
             return new RangeMovement(node, transfers, List.of(), List.of());
@@ -77,19 +77,6 @@ record FetchPlanner(
                 List.of(new MissingData(node, keyspace.name(), without, "no replica was available as a source")),
                 List.of("Unable to find sufficient sources for streaming " + without.size() + " ranges in keyspace "
                         + keyspace.name() + " with RF=1. Keyspace might be missing data."));
-    }
-
-    private Map<TokenRange, NodeId> sources(Map<TokenRange, List<NodeId>> candidates) {
-        if (choice.maxFlow() && !strict && factor() > 1) {
-            var here = after.location(node).datacenter();
-            return new MaxFlowSourceAssigner(
-                            before.partitioner(),
-                            source -> before.location(source).datacenter().equals(here))
-                    .assign(candidates);
-        }
-        var nearest = new LinkedHashMap<TokenRange, NodeId>();
-        candidates.forEach((range, sources) -> nearest.put(range, sources.get(0)));
-        return nearest;
     }
 
     private List<NodeId> nearestOf(List<NodeId> replicas) {

@@ -1,7 +1,15 @@
 package io.ringsim.ring.movement;
 
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
+import io.ringsim.ring.StreamSourcePolicy;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.TokenRing;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -11,25 +19,36 @@ import java.util.function.Predicate;
  *     can be determined
  * @param alive tests whether a node is available as a source
  * @param proximity the order of preference among several sources
- * @param maxFlow whether to spread the ranges evenly over the sources instead of using the nearest. No Cassandra
- *     release does this in practice: 4.0 and later have the algorithm, but pass it only the nearest source
+ * @param policy chooses among the sources that remain
  */
-public record SourceChoice(boolean strict, Predicate<NodeId> alive, Proximity proximity, boolean maxFlow) {
+public record SourceChoice(boolean strict, Predicate<NodeId> alive, Proximity proximity, StreamSourcePolicy policy) {
     /** Returns the policy for consistent range movement, assuming that all nodes are alive. */
     public static SourceChoice strict(Proximity proximity) {
-        return new SourceChoice(true, node -> true, proximity, false);
+        return new SourceChoice(true, node -> true, proximity, SourcePolicies.NEAREST);
     }
 
     /** Returns the policy that fetches from the nearest replica, assuming that all nodes are alive. */
     public static SourceChoice relaxed(Proximity proximity) {
-        return new SourceChoice(false, node -> true, proximity, false);
+        return new SourceChoice(false, node -> true, proximity, SourcePolicies.NEAREST);
     }
 
     public SourceChoice withAlive(Predicate<NodeId> alive) {
-        return new SourceChoice(strict, alive, proximity, maxFlow);
+        return new SourceChoice(strict, alive, proximity, policy);
     }
 
-    public SourceChoice withMaxFlow() {
-        return new SourceChoice(strict, alive, proximity, true);
+    /** Returns the policy's source for each range, in the order of the candidates. */
+    Map<TokenRange, NodeId> choose(
+            TokenRing ring, NodeId receiver, Location location, Map<TokenRange, List<NodeId>> candidates) {
+        var chosen = policy.choose(ring, receiver, location, Collections.unmodifiableMap(candidates));
+        var sources = new LinkedHashMap<TokenRange, NodeId>();
+        candidates.forEach((range, allowed) -> {
+            var source = chosen.get(range);
+            if (source == null || !allowed.contains(source)) {
+                throw SourcePolicies.KIND.invalidResult(
+                        policy.name(), "chose " + source + " for " + range + "; choose one of " + allowed);
+            }
+            sources.put(range, source);
+        });
+        return sources;
     }
 }

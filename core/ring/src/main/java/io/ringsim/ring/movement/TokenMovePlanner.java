@@ -63,13 +63,9 @@ final class TokenMovePlanner {
         var wanted = strategy.rangesOf(before.with(node, here, List.of(token)), node);
         var after = settled(view, node, token);
         var sent = sent(keyspace, before, after, node, without(held, wanted));
-        var fetched = new FetchPlanner(keyspace, node, before, after, peer -> true, choice.strict(), nearest(choice))
+        var fetched = new FetchPlanner(keyspace, node, before, after, peer -> true, choice.strict(), choice)
                 .plan(without(wanted, held));
         return RangeMovement.combine(node, List.of(new RangeMovement(node, sent, List.of(), List.of()), fetched));
-    }
-
-    private static SourceChoice nearest(SourceChoice choice) {
-        return new SourceChoice(choice.strict(), choice.alive(), choice.proximity(), false);
     }
 
     /** Returns the ring after all pending decommissions and moves have completed. */

@@ -107,7 +107,10 @@ class RangeMovementTest {
                     JOINER,
                     location,
                     tokens,
-                    random.nextBoolean() ? choice : choice.withMaxFlow());
+                    random.nextBoolean()
+                            ? choice
+                            : new SourceChoice(
+                                    choice.strict(), choice.alive(), choice.proximity(), SourcePolicies.BALANCED));
             if (plan instanceof Refusal refusal) {
                 assertNobodyHas(keyspaces, before, after, refusal);
                 continue;

@@ -59,6 +59,7 @@ final class Imports {
                 Optional.empty(),
                 List.of(),
                 Limits.DEFAULTS,
+                List.of(),
                 List.of());
     }
 
@@ -106,6 +107,7 @@ final class Imports {
                 Optional.empty(),
                 List.of(),
                 Limits.DEFAULTS,
+                List.of(),
                 List.of());
     }
 

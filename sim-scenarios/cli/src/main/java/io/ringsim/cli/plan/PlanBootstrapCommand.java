@@ -10,9 +10,8 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
-import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.OperatorAction;
-import io.ringsim.sim.RingDesign;
+import io.ringsim.sim.TokenAllocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -147,12 +146,14 @@ final class PlanBootstrapCommand implements Callable<Integer> {
                             ring.view().ring().partitioner().name() + " cannot be balanced without knowing the data",
                             "use --tokens"));
         }
-        var taken = new TreeSet<Token>(ring.view().ring().tokens());
-        ring.view().joining().values().forEach(taken::addAll);
+        var members = ring.view().ring();
+        var tokens = new TokenAllocation(
+                options.tokenAllocator(ring), members.partitioner(), ring.keyspaces(), options.seed());
+        members.members().forEach(member -> tokens.add(member.node(), member.location(), member.tokens()));
+        ring.view().joining().values().forEach(tokens::reserve);
         shell.printErr("Note: " + count + " tokens of " + node + " were generated from seed " + options.seed()
                 + "; use --tokens to specify the real tokens.");
-        return RingDesign.generateTokens(
-                ring.view().ring().partitioner(), Randomness.of(options.seed()), node, count, taken);
+        return tokens.allocate(node, location, count);
     }
 
     /** Returns the most common number of tokens per node in the datacenter. */

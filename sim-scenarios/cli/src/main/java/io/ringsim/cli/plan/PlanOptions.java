@@ -20,8 +20,10 @@ import io.ringsim.plan.TableSize;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
+import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
 import java.time.Duration;
@@ -163,7 +165,7 @@ final class PlanOptions {
                 strict.orElseGet(() -> ScenarioRing.isStrict(version, model(loaded, version))),
                 peer -> !dead.contains(peer) && !loaded.isDown(peer),
                 Proximity.BY_LOCATION,
-                false);
+                model(loaded, version).plugins().newSourcePolicy());
         return new PlanRequest(
                 loaded.view(),
                 loaded.keyspaces(),
@@ -293,5 +295,13 @@ final class PlanOptions {
             throw BadInput.in(option, node + " is still joining", "wait until its bootstrap has completed");
         }
         return node;
+    }
+
+    /** Returns the token allocator that the ring's scenario selects, or else the random one. */
+    TokenAllocator tokenAllocator(LoadedRing loaded) {
+        return loaded.scenario()
+                .map(scenario -> scenario.model().plugins())
+                .orElse(ModelPlugins.NONE)
+                .newTokenAllocator();
     }
 }

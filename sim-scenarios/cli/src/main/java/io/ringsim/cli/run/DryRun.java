@@ -198,7 +198,7 @@ final class DryRun {
                         ScenarioRing.isStrict(scenario.profile(), model),
                         node -> !down.contains(node),
                         Proximity.BY_LOCATION,
-                        false),
+                        model.plugins().newSourcePolicy()),
                 ScenarioRing.sizes(scenario.profile()),
                 model.disk().capacity(),
                 speeds);

@@ -180,6 +180,7 @@ final class RunPrinter {
     }
 
     private String replayCommand(RunResult result) {
-        return "./ringsim run " + folder.apply(result).resolve("scenario.lock.yaml") + " --seed " + result.seed();
+        return "./ringsim run " + folder.apply(result).resolve("scenario.lock.yaml") + " --seed " + result.seed()
+                + StoredRun.pluginOptions();
     }
 }

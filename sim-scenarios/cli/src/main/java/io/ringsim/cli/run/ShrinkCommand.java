@@ -86,7 +86,8 @@ public final class ShrinkCommand implements Callable<Integer> {
             Optional<Shrinker.Progress> found = Shrinker.shrink(original, worlds, line);
             line.clear();
             if (found.isEmpty()) {
-                shell.printErr("The scenario no longer fails. To see what changed, run: ringsim replay " + run);
+                shell.printErr("The scenario no longer fails. To see what changed, run: ringsim replay " + run
+                        + StoredRun.pluginOptions());
                 return interrupt.isRequested() ? ExitCode.INTERRUPTED : ExitCode.NOT_DETERMINISTIC;
             }
             write(original, found.get(), target);
@@ -109,7 +110,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                             + Amounts.count(found.runs(), "run")
                             + ".\n" + describeExcluded(found) + "seed " + small.seed() + ": failed, " + reason
                             + "\nreproduce with ./ringsim run "
-                            + target
+                            + target + StoredRun.pluginOptions()
                             + "\n");
             return;
         }

@@ -8,6 +8,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Source;
+import io.ringsim.scenario.file.PluginJars;
 import io.ringsim.sweep.cluster.SweepHost;
 import io.ringsim.sweep.cluster.SweepSecret;
 import io.ringsim.sweep.cluster.SweepWorker;
@@ -117,7 +118,7 @@ public final class SweepWorkers {
         }
     }
 
-    /** Returns the CRC32 of the running jar, which identifies the build. */
+    /** Returns the CRC32 of the running jar and of the plug-in jars, which identify the build. */
     private static String build() throws IOException {
         var code = Path.of(URI.create(SweepWorkers.class
                 .getProtectionDomain()
@@ -128,6 +129,6 @@ public final class SweepWorkers {
         if (Files.isRegularFile(code)) {
             sum.update(Files.readAllBytes(code));
         }
-        return Long.toHexString(sum.getValue());
+        return Long.toHexString(sum.getValue()) + PluginJars.fingerprint();
     }
 }

@@ -131,7 +131,7 @@ public final class TraceCommand implements Callable<Integer> {
         printOmissions(trace, messages.size());
         if (!stored.isPartial() && !replayed.traceHash().equals(stored.result().traceHash())) {
             shell.printErr("These messages are from a replay that differs from the stored run. To see where, run:"
-                    + " ringsim replay " + run);
+                    + " ringsim replay " + run + StoredRun.pluginOptions());
         }
         return ExitCode.OK;
     }

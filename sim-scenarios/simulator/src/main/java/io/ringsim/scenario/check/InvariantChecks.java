@@ -3,6 +3,7 @@ package io.ringsim.scenario.check;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
+import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Collects the results of all checks of a run. A check may report any number of times, and its results add up. */
 public final class InvariantChecks {
@@ -22,6 +24,8 @@ public final class InvariantChecks {
     private final Scenario scenario;
     private final Map<Check, CheckTally> tallies = new EnumMap<>(Check.class);
     private final Map<Check, Long> evaluations = new EnumMap<>(Check.class);
+    private final Map<CustomInvariant, Invariant> custom = new LinkedHashMap<>();
+    private final Map<String, CheckTally> customTallies = new LinkedHashMap<>();
     private Optional<String> firstViolation = Optional.empty();
     private boolean hasFatalViolation;
     private boolean hasClients;
@@ -59,10 +63,26 @@ public final class InvariantChecks {
         if (result.examined() > 0 || !result.violations().isEmpty()) {
             evaluations.merge(check, 1L, Long::sum);
         }
+        logViolations(at, check.title(), result);
+    }
+
+    /** Evaluates a custom invariant, unless it has already failed. A violation fails the run, which continues. */
+    public void check(CustomInvariant entry) {
+        var tally = customTallies.computeIfAbsent(entry.name(), any -> new CheckTally());
+        if (tally.result().violations().isEmpty()) {
+            var result = CheckResult.of(
+                    1,
+                    custom.computeIfAbsent(entry, any -> entry.plugin().get()).violations(ring));
+            tally.add(result);
+            logViolations(ring.now(), entry.name(), result);
+        }
+    }
+
+    private void logViolations(Duration at, String title, CheckResult result) {
         for (var violation : result.violations()) {
-            log.violated(at, check.title(), violation);
-            if (firstViolation.isEmpty() && !isExpectedToFail(check)) {
-                firstViolation = Optional.of(check.title() + ": " + violation);
+            log.violated(at, title, violation);
+            if (firstViolation.isEmpty() && !isExpectedToFail(title)) {
+                firstViolation = Optional.of(title + ": " + violation);
             }
         }
     }
@@ -70,7 +90,7 @@ public final class InvariantChecks {
     /** Records one evaluation of a check that must hold at all times. A violation ends the run. */
     public void reportAlways(Check check, CheckResult result) {
         report(check, result);
-        hasFatalViolation |= !result.violations().isEmpty() && !isExpectedToFail(check);
+        hasFatalViolation |= !result.violations().isEmpty() && !isExpectedToFail(check.title());
     }
 
     /** Records that a check was due, but could not be evaluated. */
@@ -88,14 +108,15 @@ public final class InvariantChecks {
     }
 
     /** Returns whether the scenario expects a violation. That expectation then decides the verdict. */
-    private boolean isExpectedToFail(Check check) {
-        return scenario.expect().stream().anyMatch(expected -> expected.allowsViolationOf(check.title()));
+    private boolean isExpectedToFail(String title) {
+        return scenario.expect().stream().anyMatch(expected -> expected.allowsViolationOf(title));
     }
 
     /** Returns the results so far, keyed by the title of the check. */
     public Map<String, CheckResult> soFar() {
         var all = new LinkedHashMap<String, CheckResult>();
         tallies.forEach((check, tally) -> all.put(check.title(), tally.result()));
+        customTallies.forEach((name, tally) -> all.put(name, tally.result()));
         return all;
     }
 
@@ -115,10 +136,24 @@ public final class InvariantChecks {
      * @param earlyEnd why the run ended before the ring had settled; empty if it did not
      */
     public List<RunResult.InvariantRun> results(Optional<String> earlyEnd) {
-        return Check.ofRings().stream()
+        var builtIn = Check.ofRings().stream()
                 .map(check -> RunResult.InvariantRun.of(
-                        check, evaluations.getOrDefault(check, 0L), result(check, earlyEnd), isExpectedToFail(check)))
-                .toList();
+                        check,
+                        evaluations.getOrDefault(check, 0L),
+                        result(check, earlyEnd),
+                        isExpectedToFail(check.title())));
+        var unchecked = CheckResult.skipped("the run ended early: " + earlyEnd.orElse(""));
+        var plugins = scenario.invariants().stream()
+                .map(CustomInvariant::name)
+                .distinct()
+                .map(name -> RunResult.InvariantRun.ofCustom(
+                        name,
+                        Optional.ofNullable(customTallies.get(name))
+                                .map(CheckTally::result)
+                                .filter(result -> result.examined() > 0)
+                                .orElse(unchecked),
+                        isExpectedToFail(name)));
+        return Stream.concat(builtIn, plugins).toList();
     }
 
     private CheckResult result(Check check, Optional<String> earlyEnd) {

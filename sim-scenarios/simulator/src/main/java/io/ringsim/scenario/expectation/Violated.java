@@ -1,6 +1,5 @@
 package io.ringsim.scenario.expectation;
 
-import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
@@ -22,17 +21,16 @@ public record Violated(String invariant) implements Expectation {
     static final ExpectationKind KIND = new ExpectationKind(
             KEY,
             MappingSchema.EMPTY.requiredKey(KEY, "{ \"type\": \"string\" }"),
-            keys -> keys.keys().read(KEY, Violated::parse));
+            keys -> keys.keys().read(KEY, name -> parse(name, keys.known().checks())));
 
     public Violated {
         invariant = currentName(invariant);
     }
 
-    private static Violated parse(String name) {
+    private static Violated parse(String name, List<String> checks) {
         var violated = new Violated(name);
-        if (!Check.titles().contains(violated.invariant)) {
-            throw new MalformedText(
-                    "'" + name + "' is not the name of a check", Suggestion.remedy(name, Check.titles()));
+        if (!checks.contains(violated.invariant)) {
+            throw new MalformedText("'" + name + "' is not the name of a check", Suggestion.remedy(name, checks));
         }
         return violated;
     }

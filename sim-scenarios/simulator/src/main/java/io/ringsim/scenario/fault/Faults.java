@@ -1,10 +1,16 @@
 package io.ringsim.scenario.fault;
 
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.plugin.PluginKind;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultPlugin;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +45,9 @@ public final class Faults {
                 .forEach(kind -> KINDS.put(kind.name(), kind));
     }
 
+    public static final PluginKind<FaultPlugin> PLUGINS =
+            new PluginKind<>("fault", FaultPlugin.class, List.of(), List.copyOf(KINDS.keySet()));
+
     private Faults() {}
 
     /** Returns the names of the kinds that can be generated randomly. */
@@ -59,7 +68,7 @@ public final class Faults {
     }
 
     public static List<String> names() {
-        return List.copyOf(KINDS.keySet());
+        return PLUGINS.names();
     }
 
     /** Returns the key schema of each kind by name, excluding the keys common to all steps. */
@@ -73,8 +82,35 @@ public final class Faults {
     public static Optional<? extends Fault> read(String name, Keys step, ScenarioSymbols known, Model model) {
         var kind = KINDS.get(name);
         if (kind == null) {
-            throw new IllegalArgumentException("unknown fault " + name);
+            return CustomFault.read(step, known);
         }
         return kind.reader().apply(new FaultKeys(step, known, model));
+    }
+
+    /**
+     * Parses a step without a start time, as a plug-in writes it.
+     *
+     * @throws IllegalArgumentException if the step is invalid
+     */
+    public static Fault parse(String text, List<NodeId> nodes, Model model) {
+        var problems = new Problems();
+        Optional<Fault> fault = Yaml.read(Source.of("step", text), problems)
+                .flatMap(yaml -> Keys.of(yaml, "the step", problems))
+                .filter(step -> step.require("fault", "use { fault: crash, node: n3 }"))
+                .flatMap(step -> {
+                    var known = new ScenarioSymbols(problems);
+                    nodes.forEach(node -> known.addNode(node, step.place()));
+                    step.present(List.of("at", "when"))
+                            .forEach(key -> step.error(key, key + " is not allowed", "use the delay"));
+                    var read = step.text("fault").flatMap(name -> read(name, step, known, model));
+                    step.finish();
+                    return read;
+                });
+        if (problems.hasErrors()) {
+            var first = problems.errors().get(0);
+            throw new IllegalArgumentException("invalid step " + text + ": " + first.what()
+                    + (first.remedy().isEmpty() ? "" : "; " + first.remedy()));
+        }
+        return fault.orElseThrow();
     }
 }

@@ -2,9 +2,11 @@ package io.ringsim.scenario.file;
 
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
+import io.ringsim.plugin.InvalidPluginOptions;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.yaml.Keys;
@@ -92,6 +94,9 @@ final class KeyspaceReader {
             KeyspaceSpec.Replication checked = Replications.checked(className.get(), options, known.datacenters());
             checkFactors(map.get(), Replications.strategy(checked), checked.options());
             return Optional.of(checked);
+        } catch (InvalidPluginOptions invalid) {
+            PluginSyntax.report(invalid, map.get());
+            return Optional.empty();
         } catch (IllegalArgumentException invalid) {
             keys.error("replication", String.valueOf(invalid.getMessage()), "");
             return Optional.empty();

@@ -5,9 +5,14 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Units;
 import io.ringsim.nodetool.NodeConfig;
+import io.ringsim.plugin.ConfiguredPlugin;
+import io.ringsim.ring.movement.SourcePolicies;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.ModelPlugins;
+import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.Rate;
 import io.ringsim.sim.MembershipKind;
+import io.ringsim.sim.TokenAllocation;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
@@ -38,6 +43,9 @@ final class ModelReader {
             .optionalKey("ring_delay", "time")
             .optionalKey("gossip_interval", "time")
             .optionalKey("phi_convict_threshold", "{ \"type\": \"number\", \"minimum\": 5, \"maximum\": 16 }")
+            .optionalKey("failure_detector", "plugin")
+            .optionalKey("token_allocator", "plugin")
+            .optionalKey("stream_sources", "plugin")
             .optionalKey("consistent_range_movement", "flag")
             .optionalKey("max_hint_window", "time")
             .optionalKey("read_repair_chance", "share")
@@ -60,8 +68,10 @@ final class ModelReader {
             .optionalKey("storage", "{ \"anyOf\": [ { \"const\": \"drawn\" }, " + STORAGE.json() + " ] }");
 
     private final Latencies latencies;
+    private final Problems problems;
 
     ModelReader(Problems problems) {
+        this.problems = problems;
         this.latencies = new Latencies(problems);
     }
 
@@ -85,8 +95,16 @@ final class ModelReader {
                 keys.read("commitlog_sync", CommitLogSync::read).orElse(model.commitLogSync()),
                 network.map(map -> network(map, model.network())).orElse(model.network()),
                 disk.map(map -> disk(map, model.disk())).orElse(model.disk()),
-                storage(keys, model.storage()));
+                storage(keys, model.storage()),
+                new ModelPlugins(
+                        PluginSyntax.read(ModelPlugins.DETECTORS, keys, "failure_detector", problems),
+                        PluginSyntax.read(TokenAllocation.KIND, keys, "token_allocator", problems),
+                        PluginSyntax.read(SourcePolicies.KIND, keys, "stream_sources", problems)));
         keys.finish();
+        var detector = read.plugins().failureDetector();
+        if (detector.isPresent() && read.phiConvictThreshold() != model.phiConvictThreshold()) {
+            reject(keys, "phi_convict_threshold", detector.get().toString(), "use failure_detector: phi-accrual");
+        }
         if (profile == Profile.V4_1) {
             var cause = "profile 4.1, which never retries a file";
             var remedy = "use profile: ringsim or \"2.1\"";
@@ -100,6 +118,9 @@ final class ModelReader {
         if (membership == MembershipKind.AKKA_CLUSTER) {
             var cause = "membership akka-cluster, which runs with the configuration of a host";
             var remedy = "use membership: cluster or gossip";
+            if (detector.isPresent()) {
+                reject(keys, "failure_detector", cause, remedy);
+            }
             if (!read.gossipInterval().equals(model.gossipInterval())) {
                 reject(keys, "gossip_interval", cause, remedy);
             }
@@ -230,6 +251,13 @@ final class ModelReader {
         yaml.line(2, "write", rate(model.disk().write()));
         yaml.line(2, "capacity", Units.formatSize(model.disk().capacity()));
         write(model.storage(), yaml);
+        model.plugins().failureDetector().ifPresent(plugin -> write("failure_detector", plugin, yaml));
+        model.plugins().tokenAllocator().ifPresent(plugin -> write("token_allocator", plugin, yaml));
+        model.plugins().streamSources().ifPresent(plugin -> write("stream_sources", plugin, yaml));
+    }
+
+    private static void write(String key, ConfiguredPlugin<?> plugin, YamlText yaml) {
+        yaml.line(1, key, PluginSyntax.write(plugin).toString());
     }
 
     private static void write(Model.Storage storage, YamlText yaml) {

@@ -1,6 +1,8 @@
 package io.ringsim.scenario.file;
 
 import io.ringsim.input.MalformedText;
+import io.ringsim.ring.DatacenterShardStrategy;
+import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.scenario.KeyspaceSpec;
 import java.util.Collection;
@@ -34,8 +36,8 @@ public final class Replications {
                     options.put(datacenter, Integer.toString(factor));
                 }
             });
-        } else if (strategy.replicationFactor() > 0 && !strategy.name().equals("EverywhereStrategy")) {
-            options.put(FACTOR, Integer.toString(strategy.replicationFactor()));
+        } else {
+            options.putAll(strategy.options());
         }
         return new KeyspaceSpec.Replication(strategy.name(), options);
     }
@@ -93,7 +95,6 @@ public final class Replications {
 
     /** Returns whether the strategy has a replication factor per datacenter. */
     public static boolean isPerDatacenter(ReplicationStrategy strategy) {
-        return strategy.name().equals("NetworkTopologyStrategy")
-                || strategy.name().startsWith("DatacenterShard");
+        return strategy instanceof NetworkTopologyStrategy || strategy instanceof DatacenterShardStrategy;
     }
 }

@@ -9,6 +9,7 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.KeyspaceSpec;
@@ -77,6 +78,7 @@ public final class ScenarioReader {
      * @throws io.ringsim.input.BadInput if the text is invalid; the exception lists all errors
      */
     public static Scenario read(Source source, Path folder, List<String> overrides, Problems problems) {
+        PluginChecks.checkInstalled();
         Optional<Yaml> document = Yaml.read(source, problems).map(root -> Overrides.apply(root, overrides, problems));
         problems.throwIfAny();
         Optional<Keys> keys = document.flatMap(root -> Keys.of(root, "", problems));
@@ -84,6 +86,7 @@ public final class ScenarioReader {
         List<Profile> profiles = profiles(keys.orElseThrow(), problems);
         Scenario first = new ScenarioReader(problems, folder).scenario(keys.orElseThrow(), source, profiles.get(0));
         problems.throwIfAny();
+        keys.orElseThrow().map("model").ifPresent(model -> PluginChecks.warnIfIdle(first, model, problems));
         var alternatives = new ArrayList<Scenario.Alternative>();
         for (Profile profile : profiles.subList(1, profiles.size())) {
             Scenario other = readAgain(document.orElseThrow(), source, folder, profile);
@@ -156,6 +159,7 @@ public final class ScenarioReader {
         Optional<RandomSteps> operations =
                 keys.map("operations").flatMap(map -> RandomStepsReader.operations(map, known));
         Optional<RandomSteps> faults = keys.map("faults").flatMap(map -> RandomStepsReader.faults(map, known));
+        var invariants = CustomInvariant.read(keys.list("invariants"), known);
         var expect = new ArrayList<Expectation>();
         for (Yaml item : keys.list("expect")) {
             Keys.of(item, "expect", problems)
@@ -183,12 +187,22 @@ public final class ScenarioReader {
                 faults,
                 expect,
                 limits,
+                invariants,
                 List.of());
     }
 
     private Scenario ofHosts(Keys keys, String name, String description, long seed, Limits limits) {
         for (var key : keys.present(List.of(
-                "profile", "membership", "ring", "import", "keyspaces", "model", "workload", "operations", "faults"))) {
+                "profile",
+                "membership",
+                "ring",
+                "import",
+                "keyspaces",
+                "model",
+                "workload",
+                "operations",
+                "faults",
+                "invariants"))) {
             problems.error(
                     keys.placeOf(key),
                     key + " and hosts cannot be used together",
@@ -213,6 +227,7 @@ public final class ScenarioReader {
                 Optional.empty(),
                 expect,
                 limits,
+                List.of(),
                 List.of());
     }
 

@@ -37,6 +37,11 @@ public final class ScenarioSchema {
                                     "\"OPERATIONS\"",
                                     all(RequestForms.ALL.stream().map(ScenarioSchema::operation)))
                             .replace("\"FAULTS\"", all(faults()))
+                            .replace(
+                                    "\"BUILT_IN_STEPS\"",
+                                    MappingSchema.enumOf(Stream.concat(
+                                                    Faults.shapes().keySet().stream(), OperatorAction.NAMES.stream())
+                                            .toList()))
                             .replace("\"HOSTS\"", HostsReader.SHAPE.json())
                             .replace("\"HOST_STEPS\"", all(HostTimelineReader.shapes()))
                             .replace("\"MODEL\"", ModelReader.SHAPE.json())

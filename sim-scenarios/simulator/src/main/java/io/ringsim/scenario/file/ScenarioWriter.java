@@ -5,6 +5,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.yaml.InlineYaml;
@@ -87,6 +88,10 @@ public final class ScenarioWriter {
         keyspaces();
         ModelReader.write(scenario.model(), yaml);
         scenario.workload().ifPresent(workload -> WorkloadReader.write(workload, yaml));
+        if (!scenario.invariants().isEmpty()) {
+            yaml.line(0, "invariants", "");
+            scenario.invariants().forEach(invariant -> yaml.item(1, invariant.text()));
+        }
         scenario.operations().ifPresent(draws -> RandomStepsReader.write(yaml, "operations", draws));
         scenario.faults().ifPresent(draws -> RandomStepsReader.write(yaml, "faults", draws));
     }
@@ -154,7 +159,7 @@ public final class ScenarioWriter {
                     .forEach((option, value) -> options.append(", ")
                             .append(YamlText.quoted(option))
                             .append(": ")
-                            .append(value));
+                            .append(PluginSyntax.value(value)));
             yaml.line(2, "replication", options.append(" }").toString());
             yaml.line(
                     2,

@@ -231,11 +231,10 @@ final class TimelineReader {
 
     private Optional<? extends Fault> fault(Keys step) {
         Optional<String> name = step.text("fault");
-        if (name.isPresent() && !Faults.names().contains(name.get())) {
-            String remedy = OperatorAction.NAMES.contains(name.get())
-                    ? "use do: " + name.get()
-                    : Suggestion.remedy(name.get(), Faults.names());
-            step.error("fault", "fault '" + name.get() + "' is not known", remedy);
+        if (name.isPresent()
+                && OperatorAction.NAMES.contains(name.get())
+                && !Faults.names().contains(name.get())) {
+            step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + name.get());
             step.forEach((key, value) -> {});
             return Optional.empty();
         }

@@ -6,10 +6,14 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
+import io.ringsim.plugin.ConfiguredPlugin;
+import io.ringsim.plugin.PluginKind;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.KeyChoice.Spread;
+import io.ringsim.workload.RequestGenerator;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
@@ -21,10 +25,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Reads and writes {@code workload:}. */
 final class WorkloadReader {
+    static final PluginKind<RequestGenerator> GENERATORS =
+            new PluginKind<>("workload", RequestGenerator.class, List.of(), List.of("mix"));
+
     private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*/\\s*s");
     private static final String NO_PAUSE = "unlimited";
     private static final int MAX_CLIENTS = 10_000;
@@ -62,9 +70,19 @@ final class WorkloadReader {
                 keys.read("value", WorkloadReader::valueBytes).orElse(base.valueBytes()),
                 keys.read("for", Units::time).orElse(base.duration()),
                 keys.read("requests", text -> (long) number(text, 1, Integer.MAX_VALUE))
-                        .orElse(base.requests()));
+                        .orElse(base.requests()),
+                generator(keys));
         keys.finish();
         return table.map(any -> read);
+    }
+
+    private Optional<Supplier<RequestGenerator>> generator(Keys keys) {
+        return PluginSyntax.read(GENERATORS, keys, "generator", problems).map(plugin -> {
+            for (var key : keys.present(List.of("mix", "equal_timestamps"))) {
+                keys.error(key, key + " has no effect with " + plugin, "use generator: mix, or remove the key");
+            }
+            return plugin;
+        });
     }
 
     private Optional<TableId> table(Keys keys) {
@@ -237,15 +255,19 @@ final class WorkloadReader {
                 workload.rate() == 0
                         ? NO_PAUSE
                         : BigDecimal.valueOf(workload.rate()).toPlainString() + "/s");
-        yaml.line(
-                1,
-                "mix",
-                "{ writes: " + Units.formatFraction(workload.mix().writes()) + ", deletes: "
-                        + Units.formatFraction(workload.mix().deletes()) + ", batches: "
-                        + Units.formatFraction(workload.mix().batches()) + ", scans: "
-                        + Units.formatFraction(workload.mix().scans()) + ", adds: "
-                        + Units.formatFraction(workload.mix().adds()) + ", queues: "
-                        + Units.formatFraction(workload.mix().queues()) + " }");
+        if (workload.generator().orElse(null) instanceof ConfiguredPlugin<?> plugin) {
+            yaml.line(1, "generator", PluginSyntax.write(plugin).toString());
+        } else {
+            yaml.line(
+                    1,
+                    "mix",
+                    "{ writes: " + Units.formatFraction(workload.mix().writes()) + ", deletes: "
+                            + Units.formatFraction(workload.mix().deletes()) + ", batches: "
+                            + Units.formatFraction(workload.mix().batches()) + ", scans: "
+                            + Units.formatFraction(workload.mix().scans()) + ", adds: "
+                            + Units.formatFraction(workload.mix().adds()) + ", queues: "
+                            + Units.formatFraction(workload.mix().queues()) + " }");
+        }
         yaml.line(
                 1,
                 "keys",
@@ -254,7 +276,9 @@ final class WorkloadReader {
         yaml.line(1, "consistency", "{ write: " + workload.writeLevels() + ", read: " + workload.readLevels() + " }");
         yaml.line(1, "timeout", Units.formatDuration(workload.timeout()));
         yaml.line(1, "retries", Integer.toString(workload.retries()));
-        yaml.line(1, "equal_timestamps", Units.formatFraction(workload.equalTimestamps()));
+        if (workload.generator().isEmpty()) {
+            yaml.line(1, "equal_timestamps", Units.formatFraction(workload.equalTimestamps()));
+        }
         yaml.line(1, "value", Units.formatSize(workload.valueBytes()));
         yaml.line(1, "for", Units.formatDuration(workload.duration()));
         yaml.line(1, "requests", Long.toString(workload.requests()));

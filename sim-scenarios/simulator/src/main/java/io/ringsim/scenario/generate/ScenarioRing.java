@@ -5,15 +5,16 @@ import io.ringsim.gossip.simulated.ClusterSettings;
 import io.ringsim.host.Profile;
 import io.ringsim.network.simulated.LinkQuality;
 import io.ringsim.network.simulated.NetworkSettings;
+import io.ringsim.ring.CustomStrategy;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
-import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.RingSettings;
+import io.ringsim.sim.TokenAllocation;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.sized.SizeModel;
 import io.ringsim.storage.sized.StorageSettings;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The ring definition for a scenario and a seed. Missing tokens are generated, and the model is translated into
@@ -37,14 +37,17 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
     public static ScenarioRing of(Scenario written, long seed) {
         var scenario = written.requireRing().withProfileFor(seed);
         var partitioner = scenario.ring().partitioner();
-        var randomness = Randomness.of(seed);
-        var taken = new TreeSet<Token>();
-        scenario.ring().nodes().forEach(node -> taken.addAll(node.tokens()));
-        scenario.bootstraps().forEach(joining -> taken.addAll(joining.tokens()));
+        var keyspaces = keyspaces(scenario);
+        var allocation =
+                new TokenAllocation(scenario.model().plugins().newTokenAllocator(), partitioner, keyspaces, seed);
+        scenario.ring().nodes().stream()
+                .filter(node -> !node.tokens().isEmpty())
+                .forEach(node -> allocation.add(node.node(), node.location(), node.tokens()));
+        scenario.bootstraps().forEach(joining -> allocation.reserve(joining.tokens()));
         var members = new ArrayList<RingDesign.Member>();
         for (var node : scenario.ring().nodes()) {
             var tokens = node.tokens().isEmpty()
-                    ? RingDesign.generateTokens(partitioner, randomness, node.node(), node.numTokens(), taken)
+                    ? allocation.allocate(node.node(), node.location(), node.numTokens())
                     : node.tokens();
             members.add(new RingDesign.Member(node.node(), node.location(), tokens));
         }
@@ -53,12 +56,15 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
             joiners.put(
                     joining.node(),
                     joining.tokens().isEmpty()
-                            ? RingDesign.generateTokens(
-                                    partitioner, randomness, joining.node(), joining.numTokens(), taken)
-                            : joining.tokens());
+                            ? allocation.allocate(joining.node(), joining.location(), joining.numTokens())
+                            : allocation.add(joining.node(), joining.location(), joining.tokens()));
         }
-        var design = new RingDesign(
-                partitioner, members, keyspaces(scenario), tables(scenario, members), rowTables(scenario));
+        var design = new RingDesign(partitioner, members, keyspaces, tables(scenario, members), rowTables(scenario));
+        // A plug-in that cannot place the initial ring must fail before a simulation is started.
+        keyspaces.stream()
+                .map(Keyspace::replication)
+                .filter(CustomStrategy.class::isInstance)
+                .forEach(custom -> custom.replicas(design.ring()));
         return new ScenarioRing(design, settings(scenario), joiners);
     }
 
@@ -67,7 +73,8 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
      * the most loaded member for one, and {@link #joiners} is only the plan's assumption.
      */
     public SortedMap<NodeId, List<Token>> configuredTokens(Scenario scenario) {
-        if (scenario.profile() != Profile.V0_6) {
+        if (scenario.profile() != Profile.V0_6
+                || scenario.model().plugins().tokenAllocator().isPresent()) {
             return joiners;
         }
         var configuredTokens = new TreeMap<NodeId, List<Token>>();
@@ -121,6 +128,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
         var defaults = RingSettings.of(profile);
         var operations = defaults.operations()
                 .withRingDelay(model.ringDelay())
+                .withSources(model.plugins().newSourcePolicy())
                 .withConsistentRangeMovement(isStrict(profile, model));
         var requests = defaults.requests();
         var streaming = defaults.streaming()
@@ -131,7 +139,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 .withResumedRetries(model.streaming().resumesRetries())
                 .withConnectionsPerHost(model.streaming().connectionsPerHost())
                 .withSocketTimeout(model.streaming().socketTimeout());
-        return defaults.with(operations)
+        var settings = defaults.with(operations)
                 .with(requests.with(requests.hints().withWindow(model.hintWindow()))
                         .with(requests.readRepair().withProbability(model.readRepairChance())))
                 .with(scenario.membership())
@@ -144,6 +152,11 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 .with(storage(defaults.storage(), model.disk()))
                 .with(engine(defaults.engine(), model))
                 .with(network(defaults.network(), model.network()));
+        return model.plugins()
+                .failureDetector()
+                .map(custom -> settings.with(settings.cluster().withDetector(custom))
+                        .with(settings.gossip().withDetector(custom)))
+                .orElse(settings);
     }
 
     /**
@@ -162,7 +175,8 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                         model.phiConvictThreshold(),
                         Duration.ofMillis(Math.round(usual.acceptablePause().toMillis() * factor)),
                         usual.minDeviation(),
-                        usual.samples()));
+                        usual.samples(),
+                        usual.custom()));
     }
 
     private static EngineSettings engine(EngineSettings usual, Model model) {

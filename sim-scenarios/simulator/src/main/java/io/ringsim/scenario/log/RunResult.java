@@ -209,18 +209,28 @@ public record RunResult(
 
         /** Returns the entry for a check, from the sum of its results. */
         public static InvariantRun of(Check check, long checks, CheckResult result, boolean expected) {
+            return of(check.title(), check.unit(), check.idleReason(), checks, result, expected);
+        }
+
+        /** Returns the entry for a custom invariant, from the sum of its results. */
+        public static InvariantRun ofCustom(String name, CheckResult result, boolean expected) {
+            return of(name, "ring state", "", result.examined(), result, expected);
+        }
+
+        private static InvariantRun of(
+                String name, String unit, String idleReason, long checks, CheckResult result, boolean expected) {
             var reason = String.join("; ", result.skipped());
             if (result.status() == CheckResult.Status.NOT_APPLICABLE) {
-                reason = result.inapplicable().isEmpty() ? check.idleReason() : result.inapplicable();
+                reason = result.inapplicable().isEmpty() ? idleReason : result.inapplicable();
             } else if (result.status() == CheckResult.Status.SKIPPED && reason.isEmpty()) {
                 reason = result.tolerated().get(0).reason();
             }
             return new InvariantRun(
-                    check.title(),
+                    name,
                     result.status(),
                     checks,
                     result.examined(),
-                    check.unit(),
+                    unit,
                     reason,
                     expected,
                     result.violations(),

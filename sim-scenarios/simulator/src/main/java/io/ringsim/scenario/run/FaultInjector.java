@@ -2,14 +2,17 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.check.availability.RingHealth;
 import io.ringsim.scenario.fault.Crash;
+import io.ringsim.scenario.fault.Faults;
 import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.log.RunLog;
+import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,21 +49,28 @@ final class FaultInjector implements FaultContext {
         }
     }
 
+    /** Stops a custom fault that schedules itself for ever. */
+    private static final int SCHEDULED_MAX = 10_000;
+
     private final SimulatedRing ring;
     private final RunSchedule agenda;
     private final RunLog log;
-    private final Model.Disk disk;
+    private final Model model;
+    private final Randomness random;
     private final RingHealth health;
     private final List<ActiveFault> active = new ArrayList<>();
     private Function<Fault, Runnable> listener = fault -> () -> {};
     private Duration lastChange = Duration.ZERO;
+    private int scheduled;
+    private int pending;
 
-    FaultInjector(SimulatedRing ring, RunSchedule agenda, RunLog log, Model.Disk disk, RingHealth health) {
+    FaultInjector(SimulatedRing ring, RunSchedule agenda, RunLog log, Model model, RingHealth health) {
         this.health = health;
         this.ring = ring;
         this.agenda = agenda;
         this.log = log;
-        this.disk = disk;
+        this.model = model;
+        this.random = Randomness.of(ring.seed()).fork("custom faults");
     }
 
     /** Sets the listener for the start of each fault that has a duration. It returns the action for the fault's end. */
@@ -75,7 +85,30 @@ final class FaultInjector implements FaultContext {
 
     @Override
     public Model.Disk disk() {
-        return disk;
+        return model.disk();
+    }
+
+    @Override
+    public Randomness random() {
+        return random;
+    }
+
+    @Override
+    public void inject(Duration delay, String step) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("the delay of " + step + " is negative");
+        }
+        if (++scheduled > SCHEDULED_MAX) {
+            throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
+        }
+        var fault =
+                Faults.parse(step, ring.nodes().stream().map(SimulatedNode::id).toList(), model);
+        pending++;
+        agenda.at(ring.now().plus(delay), () -> {
+            pending--;
+            lastChange = ring.now();
+            fault.inject(this);
+        });
     }
 
     @Override
@@ -142,7 +175,9 @@ final class FaultInjector implements FaultContext {
      * Returns the time since which no fault has been active, or empty if one still is. Permanent crashes are ignored.
      */
     Optional<Duration> faultFreeSince() {
-        return active.stream().anyMatch(ActiveFault::disturbs) ? Optional.empty() : Optional.of(lastChange);
+        return pending > 0 || active.stream().anyMatch(ActiveFault::disturbs)
+                ? Optional.empty()
+                : Optional.of(lastChange);
     }
 
     /** Returns whether no fault has been active during the given period up to now. */
@@ -158,7 +193,7 @@ final class FaultInjector implements FaultContext {
 
     /** Returns whether an active fault will end by itself. */
     boolean isAnyEndScheduled() {
-        return active.stream().anyMatch(one -> one.endsAt.isPresent());
+        return pending > 0 || active.stream().anyMatch(one -> one.endsAt.isPresent());
     }
 
     /** Returns the time at which a fault last started or ended. */

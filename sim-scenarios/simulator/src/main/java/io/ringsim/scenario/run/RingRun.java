@@ -4,11 +4,13 @@ import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.input.Units;
 import io.ringsim.node.Subsystems;
+import io.ringsim.plugin.PluginException;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.ActorFailed;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
@@ -121,7 +123,7 @@ final class RingRun implements AutoCloseable {
                 start.design(), start.settings(), SimulationSettings.defaults().seed(seed), subsystems);
         this.log = new RunLog(listener, ring);
         this.health = new RingHealth(scenario);
-        this.faults = new FaultInjector(ring, agenda, log, scenario.model().disk(), health);
+        this.faults = new FaultInjector(ring, agenda, log, scenario.model(), health);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
         this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
@@ -213,13 +215,13 @@ final class RingRun implements AutoCloseable {
     RunResult run() {
         try {
             return execute();
-        } catch (ActorFailed | UnreadableDisk failure) {
+        } catch (ActorFailed | PluginException | UnreadableDisk failure) {
             return abortIfFatal(failure).orElseThrow();
         }
     }
 
     private Optional<RunResult> abortIfFatal(Throwable failure) {
-        if (failure instanceof ActorFailed) {
+        if (failure instanceof ActorFailed || failure instanceof PluginException) {
             return Optional.of(abort(Check.NO_ACTOR_THROWS, rootCause(failure)));
         }
         return failure instanceof UnreadableDisk
@@ -246,6 +248,7 @@ final class RingRun implements AutoCloseable {
             }
         }
         checker.comparisonTimes().forEach(dueTime -> scheduledChecks.at(dueTime, () -> checker.compareViews(dueTime)));
+        scenario.invariants().forEach(this::schedule);
         pollHangs();
     }
 
@@ -315,6 +318,7 @@ final class RingRun implements AutoCloseable {
         clients.ifPresent(this::checkClients);
         var history = clients.map(workloadClients -> workloadClients.clients().history());
         history.ifPresent(listener::onHistory);
+        rethrowPluginFailure();
         return conclude(limit, history);
     }
 
@@ -360,10 +364,29 @@ final class RingRun implements AutoCloseable {
 
     /** Looks for hanging operations, now and periodically. The user of an interactive run may still unblock them. */
     private void pollHangs() {
+        rethrowPluginFailure();
         if (!listener.keepsRunning()) {
             hangs.poll();
         }
         scheduledChecks.at(ring.now().plus(HangDetector.INTERVAL), this::pollHangs);
+    }
+
+    /** Ends the run if a plug-in has crashed an actor. Otherwise a consequence, such as a hang, would be the verdict. */
+    private void rethrowPluginFailure() {
+        for (var failure : ring.simulation().failures()) {
+            var ofPlugin = PluginException.in(failure.cause());
+            if (ofPlugin.isPresent()) {
+                throw ofPlugin.get();
+            }
+        }
+    }
+
+    private void schedule(CustomInvariant custom) {
+        custom.every()
+                .ifPresent(interval -> scheduledChecks.at(ring.now().plus(interval), () -> {
+                    invariants.check(custom);
+                    schedule(custom);
+                }));
     }
 
     private boolean wantsAttention() {
@@ -584,6 +607,7 @@ final class RingRun implements AutoCloseable {
         var disks = new DiskChecks(ring, log, invariants);
         disks.checkCleanups(faults.faultFreeSince());
         disks.checkFiles();
+        scenario.invariants().forEach(invariants::check);
         return Optional.empty();
     }
 
@@ -730,6 +754,10 @@ final class RingRun implements AutoCloseable {
 
     /** Describes the root cause of an exception and its topmost RingSim stack frame. */
     private static String rootCause(Throwable failure) {
+        var ofPlugin = PluginException.in(failure).map(Throwable::getMessage);
+        if (ofPlugin.isPresent()) {
+            return ofPlugin.get();
+        }
         var cause = failure;
         for (var deeper = failure.getCause(); deeper != null; deeper = deeper.getCause()) {
             cause = deeper;

@@ -174,8 +174,15 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
                 in -> ", dc: " + YamlText.quoted(in.datacenter()) + ", rack: " + YamlText.quoted(in.rack()));
         var join = (OperatorAction.Bootstrap)
                 read("do: bootstrap, node: " + YamlText.quoted(node.value()) + place.orElse(""));
-        boolean asksForToken = scenario().profile() == Profile.V0_6;
-        return add(node, join.location(), asksForToken ? List.of() : ring.newTokens(node, join.numTokens()));
+        var plugins = scenario().model().plugins();
+        boolean asksForToken =
+                scenario().profile() == Profile.V0_6 && plugins.tokenAllocator().isEmpty();
+        return add(
+                node,
+                join.location(),
+                asksForToken
+                        ? List.of()
+                        : ring.newTokens(plugins.newTokenAllocator(), node, join.location(), join.numTokens()));
     }
 
     @Override

@@ -122,9 +122,9 @@ public final class SweepWorker {
 
     private CompletionStage<RunResult> begin(Assignment trial) {
         if (!trial.build().equals(build)) {
-            end.complete(
-                    Optional.of("the sweep runs build " + trial.build() + " of RingSim, but this worker runs build "
-                            + build + "; copy the sweep host's ringsim.jar to this machine"));
+            end.complete(Optional.of(
+                    "the sweep runs build " + trial.build() + " of RingSim, but this worker runs build " + build
+                            + "; copy the sweep host's ringsim.jar to this machine, and use the same --plugin jars"));
             return new CompletableFuture<>();
         }
         return CompletableFuture.supplyAsync(() -> run(trial), threads)

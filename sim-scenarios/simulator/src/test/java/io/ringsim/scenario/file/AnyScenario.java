@@ -15,6 +15,7 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.NodeState;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Rate;
@@ -97,6 +98,7 @@ final class AnyScenario {
                 Optional.empty(),
                 expectations(),
                 new Limits(time(), 1 + random.nextLong(1L << 40)),
+                List.of(),
                 List.of());
     }
 
@@ -199,7 +201,8 @@ final class AnyScenario {
                                 1 + random.nextLong(1L << 38),
                                 4096 + random.nextInt(1 << 20),
                                 2 + random.nextInt(9),
-                                time()));
+                                time()),
+                ModelPlugins.NONE);
     }
 
     private Optional<Workload> workload(List<KeyspaceSpec> keyspaces, RingSpec ring) {
@@ -230,7 +233,8 @@ final class AnyScenario {
                 random.nextInt(8) / 16.0,
                 8 + random.nextInt(9999),
                 time(),
-                1 + random.nextInt(1 << 30)));
+                1 + random.nextInt(1 << 30),
+                Optional.empty()));
     }
 
     private List<Step> timeline(RingSpec ring) {

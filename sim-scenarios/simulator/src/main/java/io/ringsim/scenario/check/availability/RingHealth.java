@@ -61,7 +61,9 @@ public final class RingHealth {
     /** Returns the time within which every node must notice that a peer has failed or recovered. */
     public static Duration detectionTime(Model model) {
         double rounds = DETECTION_ROUNDS * Math.max(1, model.phiConvictThreshold() / DEFAULT_THRESHOLD);
-        return model.gossipInterval().multipliedBy((long) Math.ceil(rounds));
+        var silence =
+                model.plugins().failureDetector().map(custom -> custom.get().maxSilence());
+        return model.gossipInterval().multipliedBy((long) Math.ceil(rounds)).plus(silence.orElse(Duration.ZERO));
     }
 
     /** Records a node that the scenario did not declare. */

@@ -44,6 +44,9 @@ final class DetectionRules {
     private final Duration round;
     private final Connectivity links;
 
+    /** The bound that a custom failure detector declares, which replaces the bounds of phi accrual. */
+    private final Optional<Duration> maxSilence;
+
     DetectionRules(RingSettings settings, Connectivity links) {
         this.kind = settings.membership();
         this.gossip = settings.gossip();
@@ -54,6 +57,10 @@ final class DetectionRules {
                 ? gossip.interval()
                 : max(akka.interval(), settings.cluster().gossipInterval());
         this.links = links;
+        this.maxSilence = (kind == MembershipKind.GOSSIP
+                        ? gossip.failureDetection().custom()
+                        : akka.custom())
+                .map(custom -> custom.get().maxSilence());
     }
 
     /** Returns the longest message delay that cannot be a cause for marking a peer down. */
@@ -185,7 +192,9 @@ final class DetectionRules {
     /** Returns the longest time that the observer may take to mark down a peer that has been silent from a time. */
     private Duration deadline(NodeId observer, NodeId peer, Duration silentFrom) {
         if (kind == MembershipKind.GOSSIP) {
-            return gossipConviction(peer, silentFrom).plus(spreadingTime());
+            return maxSilence
+                    .orElseGet(() -> gossipConviction(peer, silentFrom))
+                    .plus(spreadingTime());
         }
         if (monitorsAllPeers()) {
             return akkaDetection(longestGap(observer, peer, silentFrom));
@@ -239,6 +248,9 @@ final class DetectionRules {
      * the interval. [PhiAccrualFailureDetector]
      */
     private Duration akkaDetection(Duration gap) {
+        if (maxSilence.isPresent()) {
+            return akka.interval().multipliedBy(1 + DETECTOR_TICKS).plus(gap).plus(maxSilence.get());
+        }
         var deviation =
                 max(akka.minDeviation(), gap.dividedBy(2).plus(akka.interval().dividedBy(4)));
         return akka.interval()

@@ -2,6 +2,7 @@ package io.ringsim.gossip.cassandra;
 
 import java.util.Arrays;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Cassandra's phi accrual failure detector, for all peers of one node. Phi is proportional to the time since a peer's
@@ -9,8 +10,11 @@ import java.util.function.IntConsumer;
  *
  * <p>Cassandra keeps each peer's last 1,000 intervals. This class keeps only their sum and count. That is exact for the
  * first 1,000 intervals; after that, each evicted interval is assumed to equal the mean.
+ *
+ * <p>The state is in arrays, because a ring of 1,000 nodes has a million windows. If the settings have a custom detector,
+ * that detector gets the same heartbeats and decides instead of phi.
  */
-final class FailureDetector {
+final class ArrivalWindows {
     /**
      * 1 / ln 10, which converts elapsed time in mean intervals to phi, the negative decimal logarithm of its
      * probability.
@@ -21,12 +25,14 @@ final class FailureDetector {
     private final int initialInterval;
     private final int maxInterval;
     private final float thresholdInIntervals;
+    private final @Nullable PeerDetectors custom;
     private int[] last;
     private int[] sum;
     private int[] count;
 
-    FailureDetector(GossipSettings.FailureDetection settings, int capacity) {
+    ArrivalWindows(GossipSettings.FailureDetection settings, int capacity) {
         this.settings = settings;
+        this.custom = settings.custom().map(PeerDetectors::new).orElse(null);
         this.initialInterval = (int) settings.first().toMillis();
         this.maxInterval = (int) Math.min(settings.longest().toMillis(), 1 << 28);
         this.thresholdInIntervals = (float) (settings.threshold() / PHI_FACTOR);
@@ -43,6 +49,9 @@ final class FailureDetector {
 
     /** Records the arrival of a newer heartbeat from a peer. */
     void report(int peer, int now) {
+        if (custom != null) {
+            custom.report(peer, now);
+        }
         if (count[peer] == 0) {
             sum[peer] = initialInterval;
             count[peer] = 1;
@@ -65,6 +74,9 @@ final class FailureDetector {
 
     /** Clears a peer's heartbeat history. */
     void remove(int peer) {
+        if (custom != null) {
+            custom.remove(peer);
+        }
         sum[peer] = 0;
         count[peer] = 0;
         last[peer] = 0;
@@ -84,6 +96,13 @@ final class FailureDetector {
      * CPU cannot predict which side is newer.
      */
     void apply(int[] entries, int[] codes, int from, int to, int now) {
+        if (custom != null) {
+            for (int i = from; i < to; i++) {
+                if (entries[i] > codes[i]) {
+                    custom.report(i, now);
+                }
+            }
+        }
         int[] lasts = last;
         int[] sums = sum;
         int[] counts = count;
@@ -105,6 +124,10 @@ final class FailureDetector {
      * @return the milliseconds until the next of the other peers can exceed the threshold
      */
     int scan(long[] peers, int now, IntConsumer convict) {
+        if (custom != null) {
+            custom.scan(peers, now, convict);
+            return 0;
+        }
         float least = Integer.MAX_VALUE;
         for (int block = 0; block < peers.length; block++) {
             for (long rest = peers[block]; rest != 0; rest &= rest - 1) {

@@ -13,13 +13,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when Cassandra's failure detector marks a peer down. */
-class FailureDetectorTest {
+class ArrivalWindowsTest {
     private static final int PEER = 3;
 
-    private final FailureDetector modern =
-            new FailureDetector(GossipSettings.profile21(List.of()).failureDetection(), PeerVersions.BLOCK);
-    private final FailureDetector old =
-            new FailureDetector(GossipSettings.profile06(List.of()).failureDetection(), PeerVersions.BLOCK);
+    private final ArrivalWindows modern =
+            new ArrivalWindows(GossipSettings.profile21(List.of()).failureDetection(), PeerVersions.BLOCK);
+    private final ArrivalWindows old =
+            new ArrivalWindows(GossipSettings.profile06(List.of()).failureDetection(), PeerVersions.BLOCK);
 
     @Test
     void convictsAfterEighteenAndAHalfMeanIntervals() {
@@ -102,8 +102,8 @@ class FailureDetectorTest {
     void aBlockOfHeartbeatsHasTheSameEffectAsSingleOnes(long seed) {
         var random = Randomness.of(seed);
         var settings = GossipSettings.profile21(List.of()).failureDetection();
-        var together = new FailureDetector(settings, PeerVersions.BLOCK);
-        var single = new FailureDetector(settings, PeerVersions.BLOCK);
+        var together = new ArrivalWindows(settings, PeerVersions.BLOCK);
+        var single = new ArrivalWindows(settings, PeerVersions.BLOCK);
         var codes = new int[PeerVersions.BLOCK];
         for (int i = 0; i < codes.length; i++) {
             codes[i] = 10;
@@ -126,13 +126,13 @@ class FailureDetectorTest {
         }
     }
 
-    private static void beat(FailureDetector arrivals, int from, int to, int every) {
+    private static void beat(ArrivalWindows arrivals, int from, int to, int every) {
         for (int now = from; now <= to; now += every) {
             arrivals.report(PEER, now);
         }
     }
 
-    private static List<Integer> silent(FailureDetector arrivals, int now) {
+    private static List<Integer> silent(ArrivalWindows arrivals, int now) {
         var silent = new ArrayList<Integer>();
         arrivals.scan(new long[] {1L << PEER}, now, silent::add);
         return silent;

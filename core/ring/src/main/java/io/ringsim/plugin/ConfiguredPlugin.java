@@ -1,0 +1,116 @@
+package io.ringsim.plugin;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** A plug-in with valid options, and the factory of its instances. An immutable value. */
+@API(status = API.Status.INTERNAL)
+public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
+    private final PluginKind<T> kind;
+    private final InstalledPlugin plugin;
+    private final SortedMap<String, String> options;
+    private final Function<String, Duration> durations;
+
+    ConfiguredPlugin(
+            PluginKind<T> kind,
+            InstalledPlugin plugin,
+            SortedMap<String, String> options,
+            Function<String, Duration> durations) {
+        this.kind = kind;
+        this.plugin = plugin;
+        this.options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
+        this.durations = durations;
+    }
+
+    public String name() {
+        return plugin.name();
+    }
+
+    public SortedMap<String, String> options() {
+        return options;
+    }
+
+    /** Returns a new instance. A method that throws or returns null ends in a {@link PluginException}. */
+    @Override
+    public T get() {
+        var instance = guarded();
+        instance.configure(new PluginOptions(options, durations));
+        return instance;
+    }
+
+    void validate() {
+        var given = new PluginOptions(options, durations);
+        var errors = new TreeMap<String, String>();
+        try {
+            guarded().configure(given);
+            given.rejectUnknown();
+        } catch (PluginException failure) {
+            if (given.errors().isEmpty()) { // otherwise the fallback of an invalid option is the likely cause
+                errors.put(
+                        "",
+                        failure.getCause() instanceof IllegalArgumentException rejection
+                                ? this + ": " + rejection.getMessage()
+                                : String.valueOf(failure.getMessage()));
+            }
+        }
+        given.errors().forEach((key, problem) -> errors.put(key, key + " of " + this + ": " + problem));
+        if (!errors.isEmpty()) {
+            throw new InvalidPluginOptions(errors);
+        }
+    }
+
+    private T guarded() {
+        var target = plugin.factory().get();
+        var type = kind.type();
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> invoke(target, method, arguments)));
+    }
+
+    private @Nullable Object invoke(Plugin target, Method method, Object[] arguments) throws IllegalAccessException {
+        try {
+            var result = method.invoke(target, arguments);
+            if (result == null && method.getReturnType() != void.class) {
+                throw kind.invalidResult(name(), "returned null from " + method.getName());
+            }
+            if (result instanceof List<?> list && list.stream().anyMatch(Objects::isNull)) {
+                throw kind.invalidResult(name(), "returned a null element from " + method.getName());
+            }
+            return result;
+        } catch (InvocationTargetException thrown) {
+            if (thrown.getTargetException() instanceof OutOfMemoryError exhausted) {
+                throw exhausted;
+            }
+            throw PluginException.thrownBy(toString(), plugin.type(), thrown.getTargetException());
+        }
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ConfiguredPlugin<?> that
+                && plugin.type() == that.plugin.type()
+                && options.equals(that.options);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name(), options);
+    }
+
+    @Override
+    public String toString() {
+        return kind.describe(name());
+    }
+}

@@ -1,0 +1,79 @@
+package io.ringsim.plugin;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * One kind of plug-in, which resolves the names in scenario files.
+ *
+ * @param title the kind in messages, such as {@code failure detector}
+ * @param builtIn the built-in implementations that have neither state nor options
+ * @param reserved the names of the other built-in implementations, which the caller resolves
+ */
+@API(status = API.Status.INTERNAL)
+public record PluginKind<T extends Plugin>(String title, Class<T> type, List<T> builtIn, List<String> reserved) {
+    /**
+     * Returns all names, the reserved ones first.
+     *
+     * @throws PluginException if a plug-in cannot be loaded, or two have the same name
+     */
+    public List<String> names() {
+        return Stream.concat(reserved.stream(), installed().keySet().stream()).toList();
+    }
+
+    /** Returns the remedy for an unknown name. */
+    public String remedy() {
+        return (names().isEmpty() ? "none is installed" : "expected one of " + String.join(", ", names()))
+                + "; add a plug-in with --plugin FILE.jar, or to the class path";
+    }
+
+    /**
+     * Returns the plug-in with a name that is not reserved.
+     *
+     * @param durations the parser for options that are durations
+     * @throws IllegalArgumentException if the name is unknown
+     * @throws InvalidPluginOptions if the plug-in rejects the options
+     */
+    public ConfiguredPlugin<T> configure(
+            String name, SortedMap<String, String> options, Function<String, Duration> durations) {
+        var plugin = installed().get(name);
+        if (plugin == null) {
+            throw new IllegalArgumentException("unknown " + title + " '" + name + "'; " + remedy());
+        }
+        var configured = new ConfiguredPlugin<>(this, plugin, options, durations);
+        configured.validate();
+        return configured;
+    }
+
+    private SortedMap<String, InstalledPlugin> installed() {
+        var byName = new TreeMap<String, InstalledPlugin>();
+        builtIn.forEach(one -> byName.put(one.name(), new InstalledPlugin(one.name(), one.getClass(), () -> one)));
+        for (var plugin : InstalledPlugin.all()) {
+            if (type.isAssignableFrom(plugin.type())) {
+                var other = byName.put(plugin.name(), plugin);
+                if (other != null || reserved.contains(plugin.name())) {
+                    throw new PluginException(
+                            describe(plugin.name()) + " is defined twice, by "
+                                    + (other == null ? "RingSim" : other.type().getName()) + " and by "
+                                    + plugin.type().getName() + "; rename or remove one plug-in",
+                            null);
+                }
+            }
+        }
+        return byName;
+    }
+
+    String describe(String name) {
+        return title + " plug-in '" + name + "'";
+    }
+
+    /** Returns the exception for a plug-in whose result breaks the contract of its interface. */
+    public PluginException invalidResult(String name, String problem) {
+        return new PluginException(describe(name) + " " + problem, null);
+    }
+}

@@ -1,0 +1,56 @@
+package io.ringsim.scenario.fault;
+
+import io.ringsim.plugin.ConfiguredPlugin;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultPlugin;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.PluginSyntax;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import java.util.List;
+import java.util.Optional;
+
+/** A step that runs a {@link FaultPlugin}. The faults that the plug-in injects record their own impact. */
+record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault {
+    static Optional<CustomFault> read(Keys step, ScenarioSymbols known) {
+        var plugin = PluginSyntax.read(Faults.PLUGINS, step, "fault", List.of("at", "when"));
+        if (plugin.filter(valid -> valid.options().containsKey("node")).isPresent()) {
+            step.value("node").ifPresent(node -> known.node(node, "node"));
+        }
+        return plugin.map(CustomFault::new);
+    }
+
+    @Override
+    public String name() {
+        return plugin.name();
+    }
+
+    @Override
+    public void write(InlineYaml step) {
+        PluginSyntax.writeOptions(plugin, step);
+    }
+
+    @Override
+    public String target() {
+        return plugin.options().getOrDefault("node", "*");
+    }
+
+    @Override
+    public Impact impact() {
+        return Impact.None.INSTANCE;
+    }
+
+    @Override
+    public boolean mayCrash(NodeId node) {
+        return true;
+    }
+
+    @Override
+    public void inject(FaultContext context) {
+        context.recordInstant(this, target());
+        plugin.get().inject(context);
+    }
+}

@@ -1,0 +1,127 @@
+package io.ringsim.sim;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.plugin.PluginKind;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenAllocator;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.Randomness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
+
+/** The assignment of tokens to successive nodes by a {@link TokenAllocator}. Not thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class TokenAllocation {
+    public static final TokenAllocator RANDOM = new RandomTokens();
+
+    public static final PluginKind<TokenAllocator> KIND =
+            new PluginKind<>("token allocator", TokenAllocator.class, List.of(RANDOM), List.of());
+
+    private final TokenAllocator allocator;
+    private final Partitioner partitioner;
+    private final List<Keyspace> keyspaces;
+    private final Randomness randomness;
+    private final List<TokenRing.Member> members = new ArrayList<>();
+    private final Set<Token> taken = new TreeSet<>();
+
+    public TokenAllocation(TokenAllocator allocator, Partitioner partitioner, List<Keyspace> keyspaces, long seed) {
+        this.allocator = allocator;
+        this.partitioner = partitioner;
+        this.keyspaces = List.copyOf(keyspaces);
+        this.randomness = Randomness.of(seed);
+    }
+
+    /** Keeps tokens free for a node that is not a member yet. */
+    public void reserve(List<Token> tokens) {
+        taken.addAll(tokens);
+    }
+
+    /** Adds a member with the given tokens, and returns them. */
+    public List<Token> add(NodeId node, Location location, List<Token> tokens) {
+        reserve(tokens);
+        members.add(new TokenRing.Member(node, location, tokens));
+        return tokens;
+    }
+
+    /** Adds a member with new tokens, and returns them in ascending order. */
+    public List<Token> allocate(NodeId node, Location location, int count) {
+        var tokens = allocator.allocate(new Candidate(
+                node, location, count, partitioner, keyspaces, randomness.fork("tokens " + node), members, taken));
+        var usable = tokens.stream()
+                .filter(token -> isOfPartitioner(token) && !taken.contains(token))
+                .distinct()
+                .sorted()
+                .toList();
+        if (tokens.size() != count || usable.size() != count) {
+            throw KIND.invalidResult(
+                    allocator.name(),
+                    "returned " + tokens + " for " + node + "; return " + Amounts.count(count, "distinct token")
+                            + " of " + partitioner.name() + " that no other node has");
+        }
+        return add(node, location, usable);
+    }
+
+    private boolean isOfPartitioner(Token token) {
+        try {
+            return partitioner.parse(token.toString()).equals(token);
+        } catch (IllegalArgumentException invalid) {
+            return false;
+        }
+    }
+
+    /** Returns random tokens that are not taken, in ascending order. */
+    static List<Token> randomTokens(
+            Partitioner partitioner, RandomGenerator random, int count, Predicate<Token> isTaken) {
+        var tokens = new TreeSet<Token>();
+        while (tokens.size() < count) {
+            var token = partitioner.randomToken(random);
+            if (!isTaken.test(token)) {
+                tokens.add(token);
+            }
+        }
+        return List.copyOf(tokens);
+    }
+
+    private record RandomTokens() implements TokenAllocator {
+        @Override
+        public String name() {
+            return "random";
+        }
+
+        @Override
+        public List<Token> allocate(NewNode node) {
+            return randomTokens(node.partitioner(), node.random(), node.numTokens(), node::isTaken);
+        }
+    }
+
+    private record Candidate(
+            NodeId id,
+            Location location,
+            int numTokens,
+            Partitioner partitioner,
+            List<Keyspace> keyspaces,
+            RandomGenerator random,
+            List<TokenRing.Member> members,
+            Set<Token> taken)
+            implements TokenAllocator.NewNode {
+        /** Builds the ring on demand, because that would dominate the start of a large ring with random tokens. */
+        @Override
+        public TokenRing ring() {
+            return TokenRing.of(partitioner, members);
+        }
+
+        @Override
+        public boolean isTaken(Token token) {
+            return taken.contains(token);
+        }
+    }
+}
