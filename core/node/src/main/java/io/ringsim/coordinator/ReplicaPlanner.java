@@ -107,14 +107,11 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     private WritePlan write(String keyspace, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
-        return WritePlan.of(
-                        ring.view(),
-                        keyspace(keyspace),
-                        token,
-                        level,
-                        ring.view().location(self),
-                        alive(ring))
-                .withRule(acknowledgements);
+        var here = ring.view().location(self);
+        var plan = WritePlan.of(ring.view(), keyspace(keyspace), token, level, here, alive(ring));
+        return acknowledgements == AcknowledgementRule.STAYING_REPLICAS_SUFFICE
+                ? plan.orStayingReplicas(ring.view(), keyspace(keyspace), here.datacenter())
+                : plan.withRule(acknowledgements);
     }
 
     /**

@@ -86,7 +86,7 @@ record WritePlan(
 
     /** Returns a copy that requires the acknowledgements of the given rule. */
     WritePlan withRule(AcknowledgementRule rule) {
-        if (rule == AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING) {
+        if (rule != AcknowledgementRule.LEVEL_OF_ALL_TARGETS) {
             return this;
         }
         int targets = natural.size() + pending.size();
@@ -96,6 +96,21 @@ record WritePlan(
             case ALL -> requiring(targets);
             default -> this;
         };
+    }
+
+    /** Returns this plan, or its fallback under {@link AcknowledgementRule#STAYING_REPLICAS_SUFFICE}. */
+    WritePlan orStayingReplicas(RingView view, Keyspace keyspace, String datacenter) {
+        if (pending.isEmpty()
+                || unavailable().isEmpty()
+                || !(view.joining().isEmpty()
+                        && view.replacing().isEmpty()
+                        && view.moving().isEmpty())) {
+            return this;
+        }
+        var staying =
+                natural.stream().filter(node -> !view.leaving().contains(node)).toList();
+        var fallback = ConsistencyRequirement.of(level, view, keyspace, datacenter, staying, List.of());
+        return fallback.isMetBy(alive) ? new WritePlan(level, natural, pending, alive, fallback) : this;
     }
 
     private WritePlan requiring(int count) {

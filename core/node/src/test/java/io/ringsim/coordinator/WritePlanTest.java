@@ -278,4 +278,26 @@ class WritePlanTest {
 
         assertThat(requirement.parts()).containsExactly(new ConsistencyRequirement.Part(required, all));
     }
+
+    @Test
+    void theReplicasThatStayAreAQuorumBeforeAndAfterTheDeparture() {
+        int rescued = 0;
+        for (int seed = 0; seed < 3_000; seed++) {
+            var ring = RandomRing.of(Randomness.of(seed));
+            var strict = ring.write(ConsistencyLevel.QUORUM);
+            var plan = strict.orStayingReplicas(ring.view(), ring.keyspace(), ring.datacenter());
+            if (!plan.equals(strict)) {
+                rescued++;
+                var replication = ring.keyspace().replication();
+                assertThat(strict.unavailable()).isPresent();
+                assertThat(plan.unavailable()).isEmpty();
+                assertThat(plan.requirement().required())
+                        .isEqualTo(ConsistencyLevel.QUORUM.required(replication, ring.after(), ""));
+                assertThat(plan.requirement().parts().get(0).among())
+                        .isSubsetOf(ring.natural())
+                        .isSubsetOf(replication.replicas(ring.after(), ring.token()));
+            }
+        }
+        assertThat(rescued).isPositive();
+    }
 }

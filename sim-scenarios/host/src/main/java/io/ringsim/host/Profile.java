@@ -17,7 +17,8 @@ import java.util.Optional;
 public enum Profile {
     /**
      * A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, except that the cluster layer replaces
-     * gossip, that removals require a majority, that the ranges of a dead node stream from several replicas, and
+     * gossip, that removals require a majority, that the ranges of a dead node stream from several replicas,
+     * that a write does not need a leaving replica or its successor, and
      * that streaming retries a corrupt file.
      */
     RINGSIM("ringsim"),
@@ -94,7 +95,8 @@ public enum Profile {
                         .with(modern.hints().withWindow(HintSettings.NO_WINDOW))
                         .with(ReadRepair.ALWAYS);
             case V2_1 -> modern.with(ReadRepair.SOME);
-            case V4_1, RINGSIM -> modern;
+            case V4_1 -> modern;
+            case RINGSIM -> modern.with(AcknowledgementRule.STAYING_REPLICAS_SUFFICE);
         };
     }
 

@@ -61,6 +61,7 @@ final class Suites {
             "host-regressions/first-seed-loses-its-disk",
             "host-regressions/replacement-misses-writes",
             "host-regressions/removal-misses-writes",
+            "host-regressions/leaving-host-stops",
             "cassandra-pitfalls/corrupt-file-2.1",
             "cassandra-pitfalls/corrupt-file-4.1",
             "cassandra-pitfalls/two-joins-0.6",

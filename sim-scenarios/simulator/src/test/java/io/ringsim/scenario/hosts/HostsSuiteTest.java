@@ -59,6 +59,7 @@ class HostsSuiteTest {
             undeliverable-hint         | HINTS_ARE_DELIVERED
             ready-before-formed        | NO_WRITE_IS_LOST
             first-seed-loses-its-disk  | HOSTS_FORM_ONE_RING
+            leaving-host-stops         | HEALTHY_RING_IS_AVAILABLE
             """)
     void aFixedDefectPassesItsCheck(String name, Check check) {
         var run = run(suite("host-regressions/" + name), 42);
