@@ -4,6 +4,7 @@ import akka.actor.typed.Behavior;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.PersistState;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
@@ -12,6 +13,7 @@ import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Membership.Announce;
 import io.ringsim.spi.NodeRecord.Stage;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The steps of Cassandra's {@code StorageService.decommission}.
@@ -19,6 +21,8 @@ import java.util.List;
  *   <li>Reject the request if too few nodes would remain for the replication factor.
  *   <li>Announce LEAVING.
  *   <li>Sleep for the ring delay, so that writes also reach the pending replicas.
+ *   <li>In profile {@code ringsim}, return to NORMAL if too few nodes would remain now. In Cassandra, nodes that begin to
+ *       leave at the same time all pass the first check.
  *   <li>Stream every range to the replicas that gain it.
  *   <li>Announce LEFT, record the departure in the metadata log, sleep while that state propagates, and stop.
  * </ol>
@@ -58,6 +62,17 @@ final class DecommissionSteps {
         var plan = movement(now);
         if (plan instanceof Refusal refusal) {
             return steps.failed(refusal.reason());
+        }
+        var endangered = operation.settings().removalByMajority() && !request.force()
+                ? RangeMovement.underReplicatedWithout(now.view(), now.keyspaces(), operation.node())
+                : Optional.<Keyspace>empty();
+        if (endangered.isPresent()) {
+            return steps.joined(
+                    tokens(),
+                    normal -> steps.failed(
+                            "other nodes are leaving too, so too few would remain for the replication factor of keyspace "
+                                    + endangered.get().name() + ". " + operation.node()
+                                    + " is NORMAL again; decommission one node at a time"));
         }
         steps.report("LEAVING: streaming data to other nodes");
         return steps.stream(

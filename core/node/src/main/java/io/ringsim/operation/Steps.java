@@ -467,7 +467,7 @@ final class Steps {
         return joined(tokens, now -> completed(outcome, done));
     }
 
-    private Behavior<Command> joined(List<Token> tokens, Function<RingKnowledge, Behavior<Command>> next) {
+    Behavior<Command> joined(List<Token> tokens, Function<RingKnowledge, Behavior<Command>> next) {
         var replyTo = context.messageAdapter(Maintenance.Result.class, StoreReplied::new);
         operation.owner().tell(new PersistState(Stage.COMPLETED, tokens, List.of(), Optional.of(replyTo)));
         return Behaviors.receive(Command.class)
