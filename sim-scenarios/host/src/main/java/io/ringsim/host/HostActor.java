@@ -311,6 +311,16 @@ final class HostActor extends AbstractBehavior<Command> {
             }
             publishNodeChanges();
         }
+        if (event instanceof Node.OperationProgressed moved
+                && moved.event() instanceof Operation.Ended ended
+                && ended.outcome() instanceof Operation.Failed failed
+                && nodes.canRetryAddition(moved.node())) {
+            var problem =
+                    "its bootstrap failed, and may block other joins until the node is added again or its join is cancelled: "
+                            + failed.reason();
+            getContext().getLog().warn("{}: {}", moved.node(), problem);
+            nodes.problem(moved.node(), Optional.of(problem));
+        }
         if (event instanceof Node.Streamed streamed) {
             streams.onEvent(streamed.node(), streamed.event());
         }
@@ -368,6 +378,7 @@ final class HostActor extends AbstractBehavior<Command> {
         } else if (nodes.canRetryAddition(node)
                 && starts.locationOf(node).equals(command.location())
                 && command.tokens().isEmpty()) {
+            nodes.problem(node, Optional.empty());
             return onOperate(new Operate(starts.joining(node), command.replyTo()));
         } else if (nodes.has(node) || layer.hosts().hostOf(node).isPresent()) {
             return refuse(command.replyTo(), "the ring already has a node " + node);

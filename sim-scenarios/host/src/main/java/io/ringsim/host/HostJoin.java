@@ -79,20 +79,20 @@ final class HostJoin {
         var candidate = waiting.get(0);
         var rest = waiting.subList(1, waiting.size());
         context.watchWith(candidate.actor(), new NodeTerminated(candidate.node()));
-        return tell(candidate, rest);
+        return tell(candidate, rest, "");
     }
 
-    private Behavior<Command> tell(Candidate candidate, List<Candidate> rest) {
+    private Behavior<Command> tell(Candidate candidate, List<Candidate> rest, String logged) {
         var outcome = context.messageAdapter(Operation.Outcome.class, Ended::new);
         candidate.actor().tell(new Node.Operate(candidate.request(), outcome));
-        return joining(candidate, rest);
+        return joining(candidate, rest, logged);
     }
 
-    /** Waits for the outcome of the candidate's join, or for its retry timer. */
-    private Behavior<Command> joining(Candidate candidate, List<Candidate> rest) {
+    /** Waits for the outcome of the candidate's join, or for its retry timer. {@code logged} is the last reason in the log. */
+    private Behavior<Command> joining(Candidate candidate, List<Candidate> rest, String logged) {
         return Behaviors.receive(Command.class)
-                .onMessage(Ended.class, ended -> onEnded(ended.outcome(), candidate, rest))
-                .onMessageEquals(Retry.INSTANCE, () -> tell(candidate, rest))
+                .onMessage(Ended.class, ended -> onEnded(ended.outcome(), candidate, rest, logged))
+                .onMessageEquals(Retry.INSTANCE, () -> tell(candidate, rest, logged))
                 .onMessage(NodeTerminated.class, gone -> {
                     timers.cancel(Retry.INSTANCE);
                     return next(rest);
@@ -108,7 +108,8 @@ final class HostJoin {
                 : reason;
     }
 
-    private Behavior<Command> onEnded(Operation.Outcome outcome, Candidate candidate, List<Candidate> rest) {
+    private Behavior<Command> onEnded(
+            Operation.Outcome outcome, Candidate candidate, List<Candidate> rest, String logged) {
         if (outcome instanceof Operation.Completed completed) {
             completed
                     .missing()
@@ -124,9 +125,15 @@ final class HostJoin {
         var reason = withRemedy(outcome.reason(), candidate.node());
         owner.tell(new JoinResult(candidate.node(), Optional.of(reason)));
         var retry = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : retryAfter;
-        context.getLog()
-                .warn("{} could not join: {}; retrying in {}", candidate.node(), reason, Amounts.duration(retry));
+        if (!reason.equals(logged)) {
+            context.getLog()
+                    .warn(
+                            "{} could not join: {}; retrying every {}",
+                            candidate.node(),
+                            reason,
+                            Amounts.duration(retry));
+        }
         timers.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, retry);
-        return Behaviors.same();
+        return joining(candidate, rest, reason);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * What an embedded host publishes whenever its nodes change.
  *
- * @param nodes the nodes that the host starts and joins by itself, without those that a caller has added since
+ * @param nodes the nodes that the host starts and joins by itself, without those that a caller has added or cancelled
  * @param coordinator a node that can coordinate requests, if the host has one
  * @param running the actors of all running nodes
  */

@@ -61,10 +61,13 @@ final class HostedNodes {
         return List.copyOf(actors.keySet());
     }
 
-    /** Returns the actors of the running nodes, except those whose join was cancelled. */
+    /** Returns the actors of the running nodes, except those whose join was cancelled or whose addition was refused. */
     SortedMap<NodeId, ActorRef<Node.Command>> actors() {
         var all = new TreeMap<>(actors);
         cancelled.forEach(all::remove);
+        all().stream()
+                .filter(node -> node.mode() == Mode.STARTING && canRetryAddition(node.node()))
+                .forEach(node -> all.remove(node.node()));
         return all;
     }
 
@@ -91,7 +94,7 @@ final class HostedNodes {
     /** Returns whether a node was added, and is still outside the ring after its bootstrap was refused or failed. */
     boolean canRetryAddition(NodeId node) {
         var current = known.get(node);
-        return added.contains(node)
+        return (added.contains(node) || cancelled.contains(node))
                 && !operations.containsKey(node)
                 && current != null
                 && current.running()
@@ -112,7 +115,11 @@ final class HostedNodes {
                 .map(state -> new HostView.Member(actor(state.node()).orElseThrow(), state));
         return new HostView(
                 phase,
-                all().stream().filter(node -> !added.contains(node.node())).toList(),
+                all().stream()
+                        .filter(node -> !added.contains(node.node())
+                                && !cancelled.contains(node.node())
+                                && !cancelling.contains(node.node()))
+                        .toList(),
                 coordinator,
                 List.copyOf(actors.values()));
     }

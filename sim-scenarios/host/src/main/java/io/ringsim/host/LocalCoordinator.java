@@ -119,7 +119,11 @@ final class LocalCoordinator {
             if (up < quorum && (configured.isEmpty() || configured.contains(keyspace.name()))) {
                 return Optional.of("QUORUM in keyspace " + keyspace.name() + " needs " + quorum
                         + " replicas, but some ranges have " + up
-                        + (down().isEmpty() ? "; add nodes to " + members() : " up; these nodes are down: " + down()));
+                        + (down().isEmpty()
+                                ? "; add nodes, or correct its replication "
+                                        + keyspace.replication().options() + ". This host is in datacenter "
+                                        + settings.location().datacenter()
+                                : " up; these nodes are down: " + down()));
             }
         }
         return Optional.empty();

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -42,10 +43,14 @@ final class RequestRouter {
     /** The default buffer size of a shard region. */
     private static final int WAITING_MAX = 100_000;
 
+    /** How often an idempotent request is repeated, because a coordinator may not know yet which replicas are up. */
+    private static final int RETRIES_MAX = 2;
+
     private static final class Pending {
         private final Execute request;
         private final Duration deadline;
         private final CompletableFuture<DirectSession.Page> result;
+        private int retries;
         private @Nullable NodeId host;
         /** Why the outcome of an earlier attempt is unknown. */
         private @Nullable String lost;
@@ -70,9 +75,12 @@ final class RequestRouter {
     private final SortedMap<NodeId, HostStatus> statuses = new TreeMap<>();
     private final Deque<Pending> waiting = new ArrayDeque<>();
     private final Map<Long, Pending> inFlight = new LinkedHashMap<>();
+    private final List<Pending> untilNextTick = new ArrayList<>();
     private List<NodeId> best = List.of();
     private String cluster;
     private String datacenter;
+    private String role;
+    private boolean wasReady;
     private long lastId;
 
     RequestRouter(ActorSystem<?> system, Duration timeout, NodeId self, BiConsumer<NodeId, Execute> send) {
@@ -83,11 +91,13 @@ final class RequestRouter {
         this.self = self;
         this.send = send;
         this.cluster = system.settings().config().getString("ringsim.host.cluster-name");
+        this.role = system.settings().config().getString("ringsim.host.role");
         this.datacenter = system.settings().config().getString("ringsim.host.datacenter");
     }
 
     void configure(HostSettings settings) {
         cluster = settings.ring().cluster();
+        role = settings.role().orElse("");
         datacenter = settings.location().datacenter();
         chooseHosts();
     }
@@ -110,6 +120,7 @@ final class RequestRouter {
                 .toList();
         var near = preferring(serving, this::isNear);
         best = preferring(preferring(near, host -> statusOf(host).notReady().isEmpty()), self::equals);
+        wasReady |= status().notReady().isEmpty();
         dispatch();
     }
 
@@ -138,11 +149,12 @@ final class RequestRouter {
                         + (host.getValue().isServing()
                                 ? " has the cluster-name '" + host.getValue().cluster() + "', not '" + cluster + "'"
                                 : " reports: " + host.getValue().notReady().orElseThrow()))
-                .orElse("no reachable member runs a host; call Ring.init on the members that have ringsim.host.role"));
+                .orElse("no reachable member runs a host; call Ring.init"
+                        + (role.isEmpty() ? "" : " on members whose akka.cluster.roles include '" + role + "'")));
     }
 
     boolean hasWaiting() {
-        return !waiting.isEmpty();
+        return !waiting.isEmpty() || !untilNextTick.isEmpty();
     }
 
     void submit(RingGateway.Submit submit) {
@@ -150,7 +162,7 @@ final class RequestRouter {
                 new Execute(0, submit.action(), submit.text(), submit.parameters()),
                 clock.now().plus(timeout),
                 submit.result());
-        if (waiting.size() >= WAITING_MAX) {
+        if (waiting.size() + untilNextTick.size() >= WAITING_MAX) {
             fail(
                     pending,
                     Kind.UNAVAILABLE,
@@ -188,7 +200,7 @@ final class RequestRouter {
             succeeded.page().warnings().forEach(LoggerFactory.getLogger(Ring.class)::warn);
             succeed(pending, succeeded.page());
         } else if (reply instanceof GatewayMessage.Failed failed) {
-            fail(pending, failed.type(), failed.reason());
+            onFailed(pending, failed);
         } else if (reply instanceof GatewayMessage.Abandoned abandoned && abandoned.started()) {
             retry(pending, "the coordinator stopped");
         } else {
@@ -210,6 +222,18 @@ final class RequestRouter {
         }
     }
 
+    private void onFailed(Pending pending, GatewayMessage.Failed failed) {
+        boolean isUnavailable = failed.type() == Kind.UNAVAILABLE;
+        boolean isRepeatable =
+                pending.request.action() != Action.CQL && (isUnavailable || failed.type() == Kind.TIMEOUT);
+        if (isRepeatable && ((isUnavailable && !wasReady) || pending.retries++ < RETRIES_MAX)) {
+            pending.lost = isUnavailable ? pending.lost : failed.reason();
+            untilNextTick.add(pending);
+        } else {
+            fail(pending, failed.type(), failed.reason());
+        }
+    }
+
     private void retry(Pending pending, String reason) {
         if (pending.request.action() == Action.CQL) {
             fail(pending, Kind.TIMEOUT, "the outcome of the statement is unknown: " + reason);
@@ -219,8 +243,10 @@ final class RequestRouter {
         }
     }
 
-    /** Fails the requests whose timeout has passed. */
-    void expire(Optional<String> notReady) {
+    /** Repeats the requests that wait for a retry, and fails those whose timeout has passed. */
+    void onTick(Optional<String> notReady) {
+        untilNextTick.forEach(waiting::addFirst);
+        untilNextTick.clear();
         var now = clock.now();
         var within = " within ringsim.host.request-timeout, " + Amounts.duration(timeout);
         Predicate<Pending> isLate = pending -> pending.deadline.compareTo(now) <= 0;
@@ -230,8 +256,7 @@ final class RequestRouter {
                 .forEach(pending -> fail(
                         pending,
                         Kind.UNAVAILABLE,
-                        "no host took the request" + within + ": "
-                                + notReady.orElse("too many earlier requests were waiting")));
+                        "no host could serve the request" + within + ": " + notReady.orElse("the ring is overloaded")));
         dispatch();
     }
 

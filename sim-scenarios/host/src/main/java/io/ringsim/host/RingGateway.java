@@ -17,6 +17,7 @@ import io.ringsim.host.GatewayMessage.Action;
 import io.ringsim.host.GatewayMessage.Execute;
 import io.ringsim.host.GatewayMessage.HostStatus;
 import io.ringsim.host.GatewayMessage.Reply;
+import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.remote.HostNetwork;
 import io.ringsim.network.remote.HostNetworkSettings;
@@ -100,6 +101,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     private HostStatus status = HostStatus.notServing("");
     private Optional<RingException> failure = Optional.empty();
     private boolean isRegistered;
+    private boolean hasSeenRing;
     private int ticksWaited;
     private String lastWarning = "";
 
@@ -303,7 +305,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         subscribe();
         publish();
         var reason = notReadyReason();
-        router.expire(reason);
+        router.onTick(reason);
         boolean isAwaited = !awaitingReady.isEmpty() || router.hasWaiting() || !supervisors.isEmpty();
         if (reason.isEmpty() || !isAwaited) {
             if (reason.isEmpty() && !lastWarning.isEmpty()) {
@@ -351,6 +353,14 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         }
         var reason = notReadyReason();
         published.update(reason, router.status());
+        if (network.isPresent() && !hasSeenRing && router.status().isServing()) {
+            hasSeenRing = true;
+            getContext()
+                    .getSystem()
+                    .receptionist()
+                    .tell(Receptionist.register(
+                            ClusterFormation.CLIENTS, getContext().getSelf().<Void>unsafeUpcast()));
+        }
         if (reason.isEmpty() || failure.isPresent()) {
             completeReady(failure);
         }

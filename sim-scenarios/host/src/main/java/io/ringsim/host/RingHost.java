@@ -373,10 +373,11 @@ public final class RingHost {
 
     /**
      * Starts another node in the host's datacenter and rack, and bootstraps it with random tokens. The node starts with the
-     * host from now on. If the bootstrap is refused or fails, call this method again.
+     * host from now on. If the bootstrap is refused or fails, call this method again, or {@link RingNode#cancelJoin}.
      *
      * @param name a name that is new to the ring and ends in a number, such as {@code shop-4}
      * @return the bootstrap
+     * @throws IllegalArgumentException if the name is empty or contains white space
      */
     public RingOperation addNode(String name) {
         var node = new NodeId(name);

@@ -59,6 +59,15 @@ public final class RingNode {
     }
 
     /**
+     * Cancels the node's running or failed bootstrap, which would block other joins, and deletes the data that it has received.
+     *
+     * @return the running operation
+     */
+    public RingOperation cancelJoin() {
+        return host.run(request -> false, replyTo -> new RingHost.CancelJoin(node, replyTo));
+    }
+
+    /**
      * Flushes and stops the node, which remains a member of the ring.
      *
      * @return the running operation

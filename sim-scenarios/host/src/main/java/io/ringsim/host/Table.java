@@ -19,7 +19,8 @@ import java.util.function.Supplier;
  * fail with a {@link RingException}, or with the exception of a codec.
  *
  * <p>As in Cassandra, the write with the highest timestamp wins. Timestamps come from the clock of the calling member, and
- * increase with each call. If the coordinating host is lost, the request is repeated on another one.
+ * increase with each call. If the coordinating host is lost, the request is repeated on another one. It is also repeated twice if the
+ * replicas are unavailable or time out.
  *
  * @param <K> the type of the keys, whose encoding has 1 to 65,535 bytes
  * @param <V> the type of the values, whose encoding has less than 16 MiB

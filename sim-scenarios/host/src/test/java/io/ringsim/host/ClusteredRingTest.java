@@ -208,7 +208,6 @@ class ClusteredRingTest {
             ring.init().stop();
             ring.init();
             members.await(ring.ready());
-            members.runFor(2);
         }
 
         members.await(writes);
@@ -244,5 +243,64 @@ class ClusteredRingTest {
         assertThat(directory.resolve("copy/prices")).hasContent("tea 3");
         assertThat(RingMembership.get(member).ring().nodes()).containsExactly(new NodeId("cache-1"));
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
+    }
+
+    @Test
+    void emptyHostsFoundNoSecondRingWhileAMemberRemembersTheFirst() {
+        startRing();
+        stores.forEach(members.simulation::stop);
+        stores.clear();
+        var empty = store("ringsim.host { initial-hosts = 1, nodes = 3 }");
+        members.runFor(30);
+
+        assertThat(Ring.get(empty).notReadyReason().orElseThrow()).contains("the ring exists already");
+        members.assertFails(orders(web).put("bob", "tea", ONE), Kind.UNAVAILABLE, "start the hosts that have its data");
+    }
+
+    @Test
+    void aHostFoundsNoRingWhileHalfOfTheMembersWithTheRoleRunNoHost() {
+        var late = members.start(CLUSTER + "akka.cluster.roles = [store]");
+        var early = store("ringsim.host.initial-hosts = 1");
+        members.runFor(30);
+        assertThat(Ring.get(early).notReadyReason().orElseThrow()).contains("run no host: 10.0.0.2");
+
+        Ring.get(late)
+                .init(HostSettings.create(late).with(HostSettings.create(early).joining()));
+        members.await(Ring.get(web).ready());
+    }
+
+    @Test
+    void hostsThatLeaveAtOnceKeepTheReplicationFactor() {
+        startRing();
+        members.await(Ring.get(store("")).ready());
+        members.runFor(5);
+
+        var leaving = stores.stream()
+                .map(member -> Ring.get(member).init().leave().result())
+                .toList();
+        leaving.forEach(result -> members.assertFails(result, Kind.FAILED, "other nodes are leaving too"));
+
+        members.await(Ring.get(stores.get(0)).init().leave().result());
+        assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
+    }
+
+    @Test
+    void aFailedBootstrapIsReportedAndCanBeCancelled() {
+        startRing();
+        var host = Ring.get(stores.get(0)).init();
+        var other = Ring.get(stores.get(1)).init();
+        var joining = host.addNode("x-1");
+        members.runFor(3);
+        members.assertFails(other.addNode("y-1").result(), Kind.REFUSED, "x-1");
+        members.await(Ring.get(stores.get(2)).init().stop());
+        members.assertFails(joining.result(), Kind.FAILED, "c-1");
+        assertThat(members.await(host.state()).nodes().get(1).problem().orElseThrow())
+                .contains("its bootstrap failed");
+
+        members.await(host.node("x-1").cancelJoin().result());
+        Ring.get(stores.get(2)).init();
+        stores.forEach(member -> members.await(Ring.get(member).ready()));
+        members.await(host.addNode("x-1").result());
+        members.await(other.leave().result());
     }
 }

@@ -12,6 +12,8 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import akka.actor.typed.receptionist.Receptionist;
+import akka.actor.typed.receptionist.ServiceKey;
 import akka.cluster.ClusterEvent.MemberRemoved;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
@@ -78,6 +80,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                     SeedList.Lookup,
                     Tick,
                     NodeEvent,
+                    ClientsListed,
                     Removed {}
 
     /** Founds a ring with all hosts without one that have met, whatever their number. */
@@ -93,6 +96,8 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
     }
 
     private record NodeEvent(Node.Event event) implements Command {}
+
+    private record ClientsListed(Receptionist.Listing listing) implements Command {}
 
     private record Removed(MemberRemoved event) implements Command {}
 
@@ -128,6 +133,9 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     /** The name of the file in which a host stores its ring's identity. */
     public static final String IDENTITY = "ring-identity";
+
+    /** The members of an application's cluster register here once they have seen a ring, which proves that one exists. */
+    public static final ServiceKey<Void> CLIENTS = ServiceKey.create(Void.class, "ringsim-clients");
 
     private static final String NAME = "ring-formation";
 
@@ -185,6 +193,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
 
     private final Map<String, Duration> lastSeen = new TreeMap<>();
     private final SortedSet<String> otherRings = new TreeSet<>();
+    private List<String> clients = List.of();
     private String lastReason = "";
     private boolean hasStartedCluster;
     private boolean hasJoined;
@@ -281,6 +290,12 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 .tell(Subscribe.create(context.messageAdapter(SelfUp.class, up -> Tick.INSTANCE), SelfUp.class));
         cluster.subscriptions()
                 .tell(Subscribe.create(context.messageAdapter(MemberRemoved.class, Removed::new), MemberRemoved.class));
+        if (settings.isGuest()) {
+            context.getSystem()
+                    .receptionist()
+                    .tell(Receptionist.subscribe(
+                            CLIENTS, context.messageAdapter(Receptionist.Listing.class, ClientsListed::new)));
+        }
         var events = Adapter.toClassic(context.getSystem()).getEventStream();
         events.subscribe(Adapter.toClassic(context.getSelf()), Contacted.class);
         events.subscribe(Adapter.toClassic(context.getSelf()), Misaddressed.class);
@@ -296,6 +311,7 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
                 .onMessage(Contacted.class, this::onContacted)
                 .onMessage(Misaddressed.class, this::onMisaddressed)
                 .onMessage(SeedList.Lookup.class, this::onLookup)
+                .onMessage(ClientsListed.class, listed -> onClients(listed.listing()))
                 .onMessage(Init.class, this::onInit)
                 .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
                 .onMessage(Removed.class, removed -> onRemoved(removed.event()))
@@ -454,10 +470,14 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         if (!seeds.isResolved()) {
             return Optional.of("looking up the seeds");
         }
-        var silent = settings.isGuest() && founder.accepted().isEmpty() ? silentMembers() : List.<String>of();
-        if (!silent.isEmpty()) {
-            return Optional.of("these members may belong to an existing ring, and have not responded: "
-                    + String.join(", ", silent));
+        var doubt = settings.isGuest()
+                        && founder.accepted().isEmpty()
+                        && heard.offers().values().stream()
+                                .allMatch(offer -> offer.accepted().isEmpty())
+                ? signOfExistingRing()
+                : Optional.<String>empty();
+        if (doubt.isPresent()) {
+            return doubt;
         }
         var reason = round.advance(foundingRule(), clock.now());
         if (reason.isEmpty()) {
@@ -466,11 +486,30 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
         return reason;
     }
 
-    /** Returns the members that a guest waits for before it founds a ring. A reachable one that stays silent runs no host. */
-    private List<String> silentMembers() {
-        var awaited =
-                hasHadTimeToHear() ? othersAmong(cluster.state().getUnreachable(), this::hasRole) : otherMembers();
-        return awaited.stream().filter(member -> !heard.contains(member)).toList();
+    /** Returns why a guest must not propose a ring, because its cluster may have one whose hosts are not running. */
+    private Optional<String> signOfExistingRing() {
+        if (!clients.isEmpty()) {
+            return Optional.of(
+                    "the ring exists already, because " + clients.get(0)
+                            + " has used it; start the hosts that have its data. If all of that data is lost, call RingHost.foundRing()");
+        }
+        var candidates = otherMembers();
+        var silent =
+                candidates.stream().filter(member -> !heard.contains(member)).toList();
+        boolean mayRunNoHost = settings.initialHosts().isPresent()
+                && (settings.role().isEmpty() || silent.size() * 2 <= candidates.size())
+                && Collections.disjoint(silent, othersAmong(cluster.state().getUnreachable(), this::hasRole));
+        if (!silent.isEmpty() && !mayRunNoHost) {
+            return Optional.of(
+                    "these members may have the data of an existing ring, but are unreachable or run no host: "
+                            + String.join(", ", silent)
+                            + "; call Ring.init there, or set ringsim.host.role and initial-hosts");
+        }
+        return hasHadTimeToHear()
+                        || othersAmong(cluster.state().getMembers(), any -> true)
+                                .isEmpty()
+                ? Optional.empty()
+                : Optional.of("looking for an existing ring in the cluster");
     }
 
     /** The seed nodes of an application need not run hosts, so they count only by default, and only if they have the role. */
@@ -696,6 +735,16 @@ public final class ClusterFormation extends AbstractBehavior<ClusterFormation.Co
             }
             greetHeard();
         }
+        return this;
+    }
+
+    private Behavior<Command> onClients(Receptionist.Listing listing) {
+        clients = listing.getAllServiceInstances(CLIENTS).stream()
+                .map(client -> client.path().address())
+                .filter(Address::hasGlobalScope)
+                .map(SeedList::addressOf)
+                .sorted()
+                .toList();
         return this;
     }
 
