@@ -1,9 +1,9 @@
 package io.ringsim.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +40,7 @@ final class EventJson {
     static final String AT_END = "node-at-end";
 
     private static final List<String> HEADER = List.of("at", "kind", "node");
+    private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /**
@@ -51,7 +54,7 @@ final class EventJson {
     /** The fields that every line has. */
     record Header(Duration at, String kind, Optional<NodeId> node) {}
 
-    @JsonNaming(SnakeCaseStrategy.class)
+    @JsonPropertyOrder({"at", "kind", "node", "datacenter", "rack", "state", "up", "load", "bytes_in", "bytes_out"})
     private record NodeLine(
             Duration at,
             String kind,
@@ -61,8 +64,8 @@ final class EventJson {
             String state,
             boolean up,
             long load,
-            long bytesIn,
-            long bytesOut,
+            @JsonProperty("bytes_in") long bytesIn,
+            @JsonProperty("bytes_out") long bytesOut,
             double owns,
             Optional<String> partitioner,
             List<String> tokens) {}
@@ -80,7 +83,7 @@ final class EventJson {
     }
 
     private static String fieldName(RecordComponent component) {
-        return SnakeCaseStrategy.INSTANCE.translate(component.getName());
+        return CAPITAL.matcher(component.getName()).replaceAll("_$0").toLowerCase(Locale.ROOT);
     }
 
     static String line(RunEvent event) {

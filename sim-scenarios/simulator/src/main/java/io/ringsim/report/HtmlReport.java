@@ -9,10 +9,12 @@ import io.ringsim.data.Amounts;
 import io.ringsim.report.Markup.Element;
 import io.ringsim.report.player.Script;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The self-contained HTML report of a run: the verdict, then the player, then the tables. The same facts are available
@@ -40,7 +42,12 @@ final class HtmlReport {
 
     /** Returns the report. If {@code inFolder} is true, the report links to the other files of the run folder. */
     static String of(StoredRun run, boolean inFolder) {
-        return new HtmlReport(run, inFolder).page();
+        return of(run, run.keyHistory(), inFolder);
+    }
+
+    /** Returns the report without reading the run folder, which {@link Json} cannot do with every version of Jackson. */
+    static String of(StoredRun run, Optional<KeyHistory> keyHistory, boolean inFolder) {
+        return new HtmlReport(run, inFolder).page(keyHistory);
     }
 
     /** Returns the page for a run in progress, which receives updates from the server. */
@@ -61,7 +68,7 @@ final class HtmlReport {
                 element("script").add(new Markup.Verbatim(Player.SCRIPT)));
     }
 
-    private String page() {
+    private String page(Optional<KeyHistory> keyHistory) {
         var sections = new ArrayList<Element>();
         sections.add(section("checks", "Checks", Checks.of(run)));
         sections.add(collapsible("operations", "Operations", List.of(Operations.table(run))));
@@ -79,18 +86,12 @@ final class HtmlReport {
         boolean hasPlayer = !nodes.isEmpty();
         var body = new ArrayList<Element>();
         body.add(Headline.of(stored));
-        stored.keyHistory()
-                .ifPresent(history -> body.add(section(
-                        "history",
-                        "History of "
-                                + history.location()
-                                        .key()
-                                        .map(key -> "key " + key)
-                                        .orElse("a range"),
-                        HistorySection.of(
-                                history,
-                                run.outcome() == RunResult.Verdict.PASSED,
-                                StoredRun.explain(stored.folder())))));
+        keyHistory.ifPresent(history -> body.add(section(
+                "history",
+                "History of "
+                        + history.location().key().map(key -> "key " + key).orElse("a range"),
+                HistorySection.of(
+                        history, run.outcome() == RunResult.Verdict.PASSED, StoredRun.explain(stored.folder())))));
         if (hasPlayer) {
             body.add(element("main")
                     .add(new Markup.Verbatim(Player.HTML), element("div").add(sections)));

@@ -1,5 +1,6 @@
 package io.ringsim.report;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
@@ -14,7 +15,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -23,9 +23,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
@@ -51,6 +56,9 @@ import java.util.function.Function;
  * (ISO-8601), node names and tokens are strings, enum constants are lower-case strings, and a token range is the array
  * {@code [left, right]}.
  *
+ * <p>Writing must work with Jackson 2.11, because JUnit tests write reports with the Jackson of their Akka application.
+ * Only the commands read run folders, and they bring their own version.
+ *
  * <p>Loading this class loads jackson-databind, so code that prints only text should not call it.
  */
 public final class Json {
@@ -66,17 +74,12 @@ public final class Json {
             Map.entry(Duration.class, "an ISO-8601 duration"),
             Map.entry(NodeId.class, "a node name"));
 
-    /** The limits for files. A token of a parsed tree uses up to 100 bytes of heap. */
-    private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
-            .maxNestingDepth(100)
-            .maxTokenCount(Source.MAX_BYTES / 32)
-            .build();
-
-    private static final ObjectMapper MAPPER = JsonMapper.builder(
-                    JsonFactory.builder().streamReadConstraints(LIMITS).build())
+    private static final ObjectMapper MAPPER = JsonMapper.builder()
             .addModules(new Jdk8Module(), scalars())
-            .withConfigOverride(
-                    TokenRange.class, type -> type.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY)))
+            .annotationIntrospector(
+                    PackageVersion.VERSION.getMinorVersion() < 12
+                            ? new RecordFields()
+                            : new JacksonAnnotationIntrospector())
             .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS, MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
@@ -89,7 +92,11 @@ public final class Json {
                     DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    private static final ObjectWriter INDENTED = MAPPER.writer(printer());
+    static {
+        MAPPER.configOverride(TokenRange.class).setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY));
+    }
+
+    private static final ObjectWriter INDENTED = MAPPER.writer(new Indented());
 
     private Json() {}
 
@@ -110,16 +117,7 @@ public final class Json {
      * @throws RunFolderException if the text is not exactly one JSON value
      */
     static JsonNode parse(String place, String text) {
-        try {
-            return MAPPER.readValue(text, JsonNode.class);
-        } catch (StreamConstraintsException tooLarge) {
-            throw RunFolderException.badInput(
-                    place,
-                    "exceeds a limit for JSON: " + tooLarge.getOriginalMessage().replaceFirst(", from `.*`", ""),
-                    RESTORE);
-        } catch (JsonProcessingException malformed) {
-            throw RunFolderException.badInput(place, "invalid or truncated JSON", "run the scenario again");
-        }
+        return Parser.parse(place, text);
     }
 
     /**
@@ -196,13 +194,80 @@ public final class Json {
                 .addDeserializer(NodeId.class, new FromString<>(NodeId.class, NodeId::new));
     }
 
-    private static DefaultPrettyPrinter printer() {
-        var indenter = new DefaultIndenter("  ", "\n");
-        var separators = Separators.createDefaultInstance()
-                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
-                .withObjectEmptySeparator("")
-                .withArrayEmptySeparator("");
-        return new DefaultPrettyPrinter(separators).withArrayIndenter(indenter).withObjectIndenter(indenter);
+    /** A separate class, so that writing does not load the limits, which older versions of Jackson lack. */
+    private static final class Parser {
+        /** The limits for files. A token of a parsed tree uses up to 100 bytes of heap. */
+        private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
+                .maxNestingDepth(100)
+                .maxTokenCount(Source.MAX_BYTES / 32)
+                .build();
+
+        private static final JsonFactory FACTORY =
+                JsonFactory.builder().streamReadConstraints(LIMITS).build();
+        private static final ObjectReader READER =
+                MAPPER.readerFor(JsonNode.class).with(FACTORY);
+
+        static JsonNode parse(String place, String text) {
+            try {
+                return READER.readValue(text);
+            } catch (StreamConstraintsException tooLarge) {
+                throw RunFolderException.badInput(
+                        place,
+                        "exceeds a limit for JSON: "
+                                + tooLarge.getOriginalMessage().replaceFirst(", from `.*`", ""),
+                        RESTORE);
+            } catch (JsonProcessingException malformed) {
+                throw RunFolderException.badInput(place, "invalid or truncated JSON", "run the scenario again");
+            }
+        }
+    }
+
+    /** Writes the fields of records, which Jackson supports only since 2.12. */
+    private static final class RecordFields extends JacksonAnnotationIntrospector {
+        @Override
+        public VisibilityChecker<?> findAutoDetectVisibility(AnnotatedClass type, VisibilityChecker<?> defaults) {
+            return type.getRawType().isRecord()
+                    ? defaults.withFieldVisibility(JsonAutoDetect.Visibility.ANY)
+                    : super.findAutoDetectVisibility(type, defaults);
+        }
+    }
+
+    /** Indents by two spaces, with no space before a colon or inside empty brackets. */
+    private static final class Indented extends DefaultPrettyPrinter {
+        private static final DefaultIndenter INDENTER = new DefaultIndenter("  ", "\n");
+
+        Indented() {
+            indentArraysWith(INDENTER);
+            indentObjectsWith(INDENTER);
+        }
+
+        @Override
+        public Indented createInstance() {
+            return new Indented();
+        }
+
+        @Override
+        public void writeObjectFieldValueSeparator(JsonGenerator json) throws IOException {
+            json.writeRaw(": ");
+        }
+
+        @Override
+        public void writeEndObject(JsonGenerator json, int entries) throws IOException {
+            writeEnd(json, entries, '}');
+        }
+
+        @Override
+        public void writeEndArray(JsonGenerator json, int values) throws IOException {
+            writeEnd(json, values, ']');
+        }
+
+        private void writeEnd(JsonGenerator json, int items, char bracket) throws IOException {
+            _nesting--;
+            if (items > 0) {
+                INDENTER.writeIndentation(json, _nesting);
+            }
+            json.writeRaw(bracket);
+        }
     }
 
     /** Replaces {@code WRITE_ENUMS_TO_LOWERCASE}, which depends on the default locale. */

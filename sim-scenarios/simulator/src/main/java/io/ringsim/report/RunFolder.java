@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -62,6 +63,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     private final BufferedWriter log;
     private final RunRecord record = new RunRecord();
     private final SortedMap<Duration, List<String>> hostsLog = new TreeMap<>();
+    private Optional<KeyHistory> keyHistory = Optional.empty();
     private boolean hasHosts;
     private Duration now = Duration.ZERO;
     private int reports;
@@ -159,6 +161,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
 
     /** Saves the history of the offending key. Call this before {@link #finish}, so that the report shows it. */
     public void explain(KeyHistory history) {
+        keyHistory = Optional.of(history);
         FolderFiles.write(folder.resolve(EXPLANATION), Json.pretty(history));
     }
 
@@ -180,7 +183,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
         FolderFiles.write(folder.resolve(STREAMS), StreamsCsv.of(result));
         FolderFiles.write(folder.resolve(NODES), NodesCsv.of(run));
         FolderFiles.write(folder.resolve(JUNIT), JunitXml.of(result));
-        FolderFiles.write(folder.resolve(REPORT), HtmlReport.of(run, true));
+        FolderFiles.write(folder.resolve(REPORT), HtmlReport.of(run, keyHistory, true));
         FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(result));
     }
 
