@@ -4,7 +4,9 @@ import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
+import io.ringsim.operation.Replace;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -35,6 +37,7 @@ final class ByteConservation {
     private final TokenRing members;
     private final int operations;
     private final int copiesMax;
+    private final boolean streamsFromQuorums;
     private final CheckTally tally = new CheckTally();
 
     private ByteConservation(SimulatedRing ring, TokenRing members, Map<NodeId, SizedStore> initial) {
@@ -51,6 +54,8 @@ final class ByteConservation {
                         || streaming.stream().anyMatch(any -> any.is(Rebuild.class) || any.is(Repair.class))
                 ? COPIES_MAX
                 : 1;
+        this.streamsFromQuorums = ring.settings().operations().quorumSources()
+                && streaming.stream().anyMatch(any -> any.is(Replace.class) || any.is(RemoveNode.class));
     }
 
     /** Checks the tables of all members, given the initial store of each initial member. */
@@ -84,7 +89,14 @@ final class ByteConservation {
             long held = table.bytesIn(covered);
             // each stream and cleanup rounds each section of each SSTable to whole bytes
             long rounding = (long) table.sstables().size() * (pieces.size() + 2) * (operations + 1);
-            if (covered.width().signum() > 0 && !copies.isEmpty() && !isConserved(held, copies, rounding)) {
+            int most = streamsFromQuorums && copiesMax == 1
+                    ? Math.max(
+                            1,
+                            ring.streams()
+                                    .sources(keyspace.name(), piece.right(), node)
+                                    .size())
+                    : copiesMax;
+            if (covered.width().signum() > 0 && !copies.isEmpty() && !isConserved(held, copies, most, rounding)) {
                 var location = new DataLocator(ring, members, keyspace.replication(), table.id())
                         .of(piece)
                         .sentBy(ring.streams().sources(keyspace.name(), piece.right(), node), node);
@@ -95,7 +107,7 @@ final class ByteConservation {
         }
     }
 
-    private boolean isConserved(long held, List<Long> copies, long rounding) {
+    private boolean isConserved(long held, List<Long> copies, int most, long rounding) {
         long smallest = copies.stream().mapToLong(Long::longValue).min().orElseThrow();
         if (held + rounding < smallest) {
             return false;
@@ -104,7 +116,7 @@ final class ByteConservation {
             tally.skip("surplus bytes were not judged where failed or repeated streams may have left extra files");
             return true;
         }
-        return isSumOfCopies(held, copies, copiesMax, rounding);
+        return isSumOfCopies(held, copies, most, rounding);
     }
 
     private boolean hasFailedSession() {

@@ -386,6 +386,10 @@ public final class SimulatedRing implements AutoCloseable {
                 .withRequests(settings.requests());
     }
 
+    RingSettings settings() {
+        return settings;
+    }
+
     NodeDisks disks() {
         return disks;
     }

@@ -60,6 +60,20 @@ class RingScenarioTest {
     }
 
     @RingTest
+    void aSingleReplacementMayReceiveARangeFromSeveralReplicas(SimulatedRing ring) {
+        ring.node("n2").crash();
+        ring.runFor(ofMinutes(1));
+        ring.add("n5").replace("n2").await();
+    }
+
+    @RingTest
+    void aSingleRemovalMayStreamARangeFromSeveralReplicas(SimulatedRing ring) {
+        ring.node("n2").crash();
+        ring.runFor(ofMinutes(1));
+        ring.node("n1").remove("n2").await();
+    }
+
+    @RingTest
     void anOperationDoesNotHangWhileTheTestMayStillUnblockIt(SimulatedRing ring) {
         ring.node("n1").pause();
         var cleanup = ring.node("n1").operate(new Cleanup(new NodeId("n1")));
