@@ -12,15 +12,17 @@ import org.apiguardian.api.API;
 /** The context in which a fault is injected: the running ring and the record of active faults. Not thread-safe. */
 @API(status = API.Status.EXPERIMENTAL)
 public interface FaultContext {
-    /** {@return the running ring, from which a fault chooses its targets} */
+    /**
+     * {@return the running ring} A plug-in may query it and inject faults. Calls that wait, or that add nodes, operations
+     * or clients, throw {@link IllegalStateException}.
+     */
     SimulatedRing ring();
 
     /** {@return the random numbers for custom faults, generated from the seed} */
     Randomness random();
 
     /**
-     * Schedules a built-in or custom fault. Unlike a direct change of the ring, the fault appears in reports, and the
-     * checks allow for its effects.
+     * Schedules a built-in or custom fault. The fault appears in reports, and the checks allow for its effects.
      *
      * @param delay the virtual time from now; zero or more
      * @param step a step of the timeline without {@code at}, such as {@code { fault: pause, node: n3, for: 5s }}
@@ -28,6 +30,10 @@ public interface FaultContext {
      * @throws IllegalStateException if the run has already scheduled 10,000 faults in this way
      */
     void inject(Duration delay, String step);
+
+    /** Calls a plug-in, and records the faults that it injects through {@link #ring}. */
+    @API(status = API.Status.INTERNAL)
+    void run(FaultPlugin plugin);
 
     /** Returns the scenario's normal disk settings, which apply when no fault is active. */
     @API(status = API.Status.INTERNAL)

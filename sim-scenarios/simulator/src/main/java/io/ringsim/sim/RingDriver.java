@@ -12,11 +12,14 @@ import java.util.function.BooleanSupplier;
 import org.apiguardian.api.API;
 
 /**
- * The scenario run that executes a test's calls on a {@link SimulatedRing}, so that its checks know every operation and
+ * The scenario run that executes the calls of a test or a plug-in on a {@link SimulatedRing}, so that its checks know every operation and
  * fault. While a method of the driver runs, calls on the ring take effect directly.
  */
 @API(status = API.Status.INTERNAL)
 public interface RingDriver {
+    /** Returns whether the calls come from a test, which accepts a failed operation by reading its outcome. */
+    boolean isTest();
+
     /**
      * Runs the ring and its checks until the condition is true. Returns false on timeout.
      *

@@ -916,7 +916,7 @@ public final class SimulatedRing implements AutoCloseable {
 
     /** Returns whether the caller is a test with a driver, and not the driver, a check or an actor. */
     boolean isCalledByTest() {
-        return driver != null;
+        return driver != null && driver.isTest();
     }
 
     /** Passes a call to the driver, or executes it directly if there is none or the call comes from the driver. */

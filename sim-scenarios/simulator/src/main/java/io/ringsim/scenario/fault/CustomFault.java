@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A step that runs a {@link FaultPlugin}. The faults that the plug-in injects record their own impact. */
-record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault {
+public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault {
     static Optional<CustomFault> read(Keys step, ScenarioSymbols known) {
         var plugin = PluginSyntax.read(Faults.PLUGINS, step, "fault", List.of("at", "when"));
         if (plugin.filter(valid -> valid.options().containsKey("node")).isPresent()) {
@@ -51,6 +51,6 @@ record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault {
     @Override
     public void inject(FaultContext context) {
         context.recordInstant(this, target());
-        plugin.get().inject(context);
+        context.run(plugin.get());
     }
 }

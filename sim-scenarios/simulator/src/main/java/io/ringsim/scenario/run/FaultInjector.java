@@ -5,13 +5,19 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultPlugin;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.availability.RingHealth;
 import io.ringsim.scenario.fault.Crash;
+import io.ringsim.scenario.fault.CustomFault;
 import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.fault.HungDisk;
+import io.ringsim.scenario.fault.StuckDisk;
 import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.log.RunLog;
+import io.ringsim.sim.InjectedFault;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
@@ -98,17 +104,49 @@ final class FaultInjector implements FaultContext {
         if (delay.isNegative()) {
             throw new IllegalArgumentException("the delay of " + step + " is negative");
         }
-        if (++scheduled > SCHEDULED_MAX) {
-            throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
-        }
-        var fault =
-                Faults.parse(step, ring.nodes().stream().map(SimulatedNode::id).toList(), model);
+        var fault = parse(step);
         pending++;
         agenda.at(ring.now().plus(delay), () -> {
             pending--;
             lastChange = ring.now();
             fault.inject(this);
         });
+    }
+
+    @Override
+    public void run(FaultPlugin plugin) {
+        new PluginDriver(Optional.of(this)).call(ring, () -> plugin.inject(this));
+    }
+
+    /** Injects a fault that a plug-in has requested by a call on the ring. */
+    InjectedFault injectNow(String step) {
+        var fault = parse(step);
+        var before = active();
+        fault.inject(this);
+        var started = active.stream().filter(one -> !before.contains(one)).toList();
+        return new InjectedFault(ring, delay -> {
+            requireAdjustable(fault);
+            started.forEach(one -> end(one, delay));
+        });
+    }
+
+    private Fault parse(String step) {
+        if (++scheduled > SCHEDULED_MAX) {
+            throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
+        }
+        return Faults.parse(step, ring.nodes().stream().map(SimulatedNode::id).toList(), model);
+    }
+
+    /** Throws if the handle of a fault cannot end it. */
+    static void requireAdjustable(Step.Action fault) {
+        if (fault instanceof StuckDisk || fault instanceof HungDisk) {
+            throw new IllegalArgumentException(
+                    "the duration of " + fault.name() + " cannot be changed; set it with for: in its options");
+        }
+        if (fault instanceof CustomFault) {
+            throw new IllegalArgumentException(
+                    "the plug-in " + fault.name() + " decides when its faults end; use its options, or ring.heal()");
+        }
     }
 
     @Override
@@ -127,7 +165,7 @@ final class FaultInjector implements FaultContext {
     }
 
     /** Schedules the end of a fault, in place of any end that was scheduled before. */
-    void endAfter(ActiveFault one, Duration delay) {
+    private void endAfter(ActiveFault one, Duration delay) {
         var time = ring.now().plus(delay);
         one.endsAt = Optional.of(time);
         agenda.at(time, () -> one.endsAt.filter(time::equals).ifPresent(due -> end(one)));
@@ -163,7 +201,16 @@ final class FaultInjector implements FaultContext {
         return !matching.isEmpty();
     }
 
-    void end(ActiveFault one) {
+    /** Ends a fault after a delay, or immediately if the delay is zero. */
+    void end(ActiveFault one, Duration delay) {
+        if (delay.isZero()) {
+            end(one);
+        } else {
+            endAfter(one, delay);
+        }
+    }
+
+    private void end(ActiveFault one) {
         if (active.remove(one)) {
             one.end.run();
             lastChange = ring.now();

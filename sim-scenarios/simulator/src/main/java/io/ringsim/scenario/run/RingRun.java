@@ -384,7 +384,7 @@ final class RingRun implements AutoCloseable {
     private void schedule(CustomInvariant custom) {
         custom.every()
                 .ifPresent(interval -> scheduledChecks.at(ring.now().plus(interval), () -> {
-                    invariants.check(custom);
+                    new PluginDriver(Optional.empty()).call(ring, () -> invariants.check(custom));
                     schedule(custom);
                 }));
     }

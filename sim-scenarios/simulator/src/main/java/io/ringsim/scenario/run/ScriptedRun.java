@@ -12,8 +12,6 @@ import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
-import io.ringsim.scenario.fault.HungDisk;
-import io.ringsim.scenario.fault.StuckDisk;
 import io.ringsim.scenario.file.StepReader;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -71,6 +69,11 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
     public RunResult finish(Optional<Throwable> testFailure) {
         ring.driveWith(null);
         return run.runAfterTest(testFailure);
+    }
+
+    @Override
+    public boolean isTest() {
+        return true;
     }
 
     @Override
@@ -132,22 +135,15 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
 
     /** Ends a fault after a delay, and records its duration in its step. */
     private void end(Injection injection, Duration delay) {
+        FaultInjector.requireAdjustable(injection.action());
         beforeStep();
         var lasted = ring.now().plus(delay).minus(injection.at());
         var key = injection.action() instanceof Crash ? "restart_after" : "for";
         var limited = read(injection.keys(), key + "=" + Units.formatDuration(lasted.isZero() ? INSTANT : lasted));
-        if (limited instanceof StuckDisk || limited instanceof HungDisk) {
-            throw new IllegalArgumentException(
-                    "the duration of " + limited.name() + " cannot be changed; set it with for: in its options");
-        }
         for (var fault : injection.started()) {
             if (run.faults().active().contains(fault)) {
                 run.amend(timeline -> timeline.set(injection.index(), new Step(new Step.At(injection.at()), limited)));
-                if (delay.isZero()) {
-                    run.faults().end(fault);
-                } else {
-                    run.faults().endAfter(fault, delay);
-                }
+                run.faults().end(fault, delay);
             }
         }
     }
