@@ -30,7 +30,7 @@ public interface FailureDetector extends Plugin {
 
     /**
      * {@return the longest silence that a plug-in with these options ever tolerates; one minute by default} The checks
-     * fail a run in which a dead peer stays up for longer than this time and the delays of the protocol.
+     * fail a run in which a dead peer stays up for longer than this time and the delays of the protocol. The range is 0 to 365 days.
      */
     default Duration maxSilence() {
         return Duration.ofMinutes(1);

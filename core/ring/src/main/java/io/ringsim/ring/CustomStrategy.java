@@ -45,6 +45,10 @@ public record CustomStrategy(String name, SortedMap<String, String> options, int
                         "returned the replicas " + replicas + "; return at most " + replicationFactor
                                 + " distinct members of the ring");
             }
+            if (members.length == 0 && replicationFactor > 0) {
+                throw KIND.invalidResult(
+                        name, "returned no replica for " + ring.range(position) + "; return at least one member");
+            }
             return members;
         };
     }

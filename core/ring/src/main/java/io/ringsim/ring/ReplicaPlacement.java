@@ -16,6 +16,7 @@ public interface ReplicaPlacement extends Plugin {
 
     /**
      * {@return the replicas of a token, primary replica first: at most {@link #replicationFactor} distinct members}
+     * A plug-in must return at least one, unless its factor is 0.
      *
      * @param ring the token ring; a plug-in is never called with an empty ring
      * @param token the token; for a plug-in, one of {@link TokenRing#tokens}, which stands for the range that ends there

@@ -7,6 +7,7 @@ import io.ringsim.ring.StreamSourcePolicy;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.movement.SourcePolicies;
 import io.ringsim.sim.TokenAllocation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,5 +28,15 @@ public record ModelPlugins(
 
     public StreamSourcePolicy newSourcePolicy() {
         return streamSources.map(ConfiguredPlugin::get).orElse(SourcePolicies.NEAREST);
+    }
+
+    /** Returns the silence that a detector declares, and throws if the checks cannot compute with it. */
+    public static Duration maxSilence(ConfiguredPlugin<FailureDetector> detector) {
+        var silence = detector.get().maxSilence();
+        if (silence.isNegative() || silence.compareTo(Duration.ofDays(365)) > 0) {
+            throw DETECTORS.invalidResult(
+                    detector.name(), "returned " + silence + " from maxSilence; return 0 to 365 days");
+        }
+        return silence;
     }
 }

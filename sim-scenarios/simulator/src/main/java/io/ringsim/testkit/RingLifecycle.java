@@ -1,5 +1,6 @@
 package io.ringsim.testkit;
 
+import io.ringsim.plugin.PluginException;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.run.ScriptedRun;
 import io.ringsim.sim.SimulatedRing;
@@ -78,7 +79,8 @@ final class RingLifecycle
         hasFailed = true;
         try {
             var result = run().finish(Optional.of(thrown));
-            return report.failure(thrown, run().scenario(), result);
+            var cause = PluginException.in(thrown);
+            return report.failure(cause.isPresent() ? cause.get() : thrown, run().scenario(), result);
         } catch (RuntimeException unfinished) {
             return report.withoutReport(thrown, seed, unfinished);
         }

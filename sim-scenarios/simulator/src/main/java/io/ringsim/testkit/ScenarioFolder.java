@@ -7,6 +7,7 @@ import io.ringsim.report.StoredRun;
 import io.ringsim.runtime.SeedRange;
 import io.ringsim.runtime.junit.SeededTests;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.file.PluginChecks;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.run.RingRunner;
 import java.io.IOException;
@@ -112,12 +113,16 @@ public final class ScenarioFolder {
         report.requirePassed(scenario, report.guarded(seed, () -> new RingRunner().run(scenario, seed, report)));
     }
 
-    /** Reads a scenario. Its warnings go to the JDK's logger, which prints them even without a logging backend. */
+    /** Reads a scenario, and logs its warnings. Idle plug-ins are reported after the run, when all steps are known. */
     static Scenario read(Source source, Path imports, List<String> overrides) {
         var problems = new Problems();
         var scenario = ScenarioReader.read(source, imports, overrides, problems);
-        var log = System.getLogger(RingScenario.class.getName());
-        problems.warnings().forEach(warning -> log.log(System.Logger.Level.WARNING, warning.headline()));
+        var idle = PluginChecks.idle(scenario).stream()
+                .map(PluginChecks.Idle::what)
+                .toList();
+        problems.warnings().stream()
+                .filter(warning -> !idle.contains(warning.what()))
+                .forEach(warning -> TestReport.warn(warning.headline()));
         return scenario;
     }
 

@@ -7,6 +7,8 @@ import io.ringsim.runtime.junit.SeededTests;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.HistoryRecorder;
 import io.ringsim.scenario.explain.Offender;
+import io.ringsim.scenario.fault.VerbFault;
+import io.ringsim.scenario.file.PluginChecks;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
@@ -96,9 +98,30 @@ final class TestReport implements RunListener {
         if (result.outcome() != RunResult.Verdict.PASSED) {
             throw failure(new AssertionError(result.reason()), scenario, result);
         }
+        warnings(scenario, result)
+                .forEach(warning -> warn(scenario.name() + ", seed " + result.seed() + ": " + warning));
         if (isAlwaysSaved) {
             save(scenario, result);
         }
+    }
+
+    /** Returns the reasons why a run has tested less than its author probably meant. */
+    static List<String> warnings(Scenario scenario, RunResult result) {
+        var warnings = new ArrayList<String>();
+        PluginChecks.idle(scenario).forEach(idle -> warnings.add(idle.what() + "; " + idle.remedy()));
+        result.faults().stream()
+                .filter(fault -> fault.detail().endsWith(VerbFault.UNMATCHED))
+                .forEach(fault -> warnings.add(fault.fault() + " " + fault.detail()));
+        result.clients()
+                .map(RunResult.ClientsRun::writes)
+                .filter(writes -> writes.attempts() > 0 && writes.succeeded() == 0)
+                .ifPresent(writes -> warnings.add("no write was acknowledged, so none could be lost"));
+        return warnings;
+    }
+
+    /** Uses the JDK's logger, which prints a warning even without a logging backend. */
+    static void warn(String warning) {
+        System.getLogger(RingScenario.class.getName()).log(System.Logger.Level.WARNING, warning);
     }
 
     /** Writes the run folder, and returns the failure with the seed, the command and the path of the report. */

@@ -7,6 +7,7 @@ import io.ringsim.workload.WorkloadRequest.Write;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +38,7 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
     private long number;
     private long current;
     private Duration clockAhead = Duration.ZERO;
-    private @Nullable WorkloadRequest created;
+    private final List<WorkloadRequest> created = new ArrayList<>();
 
     /**
      * Creates the generator for the client with the given number.
@@ -66,9 +67,9 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
         this.clockAhead = clockAhead;
         current = number;
         number += workload.clients();
-        created = null;
+        created.clear();
         var request = generator.next(this);
-        if (!request.equals(created)) { // the checks rely on unique request numbers and values
+        if (!created.contains(request)) { // the checks rely on unique request numbers and values
             throw new PluginException(
                     "workload plug-in '" + generator.name()
                             + "' returned an old or foreign request; return the result of read, write or delete",
@@ -119,7 +120,7 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
 
     private WorkloadRequest remember(WorkloadRequest request) {
         Objects.checkIndex(request.key(), keys.length);
-        created = request;
+        created.add(request);
         return request;
     }
 

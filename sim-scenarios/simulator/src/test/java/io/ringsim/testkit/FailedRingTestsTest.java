@@ -9,12 +9,15 @@ import io.ringsim.operation.Join;
 import io.ringsim.report.ReplayCheck;
 import io.ringsim.report.RunFolder;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.scenario.run.ScriptedRun;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.SimulatedRing;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -170,6 +173,24 @@ class FailedRingTestsTest {
         assertThatThrownBy(() ->
                         RingScenario.ofNodes(3).set("model.ring_dlay", "1s").read("test"))
                 .hasMessageContainingAll("ring_dlay", "ring_delay");
+    }
+
+    @Test
+    void aRunThatTestedNothingHasWarnings() {
+        var scenario = RingScenario.ofNodes(3)
+                .tokens(1)
+                .rows(10)
+                .set("model.stream_sources", "balanced")
+                .set("workload", "{ rate: 2/s, consistency: ALL }")
+                .read("idle");
+        try (var run = new ScriptedRun(scenario, 1, RunListener.SILENT)) {
+            run.ring().node("n1").crash();
+            run.ring().inject("drop-message", "message: PAXOS_PROPOSE, for: 1s");
+            var result = run.finish(Optional.empty());
+
+            assertThat(String.join("\n", TestReport.warnings(run.scenario(), result)))
+                    .contains("has no effect", "matched no message", "no write was acknowledged");
+        }
     }
 
     @Test

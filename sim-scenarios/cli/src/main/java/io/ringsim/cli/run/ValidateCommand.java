@@ -7,8 +7,10 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
+import io.ringsim.plugin.PluginException;
 import io.ringsim.report.Csv;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.file.PluginChecks;
 import io.ringsim.scenario.file.ScenarioSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,9 +96,18 @@ public final class ValidateCommand implements Callable<Integer> {
         var problems = new Problems();
         try {
             Scenario scenario = ScenarioFiles.read(file, List.of(), problems, shell);
+            checkPlugins(file, scenario);
             return new Checked(file, Optional.of(scenario), List.of(), problems.warnings());
         } catch (BadInput bad) {
             return new Checked(file, Optional.empty(), bad.problems(), problems.warnings());
+        }
+    }
+
+    private static void checkPlugins(String file, Scenario scenario) {
+        try {
+            PluginChecks.checkInitialRing(scenario);
+        } catch (PluginException failure) {
+            throw BadInput.in(file, String.valueOf(failure.getMessage()), "correct the plug-in or its options");
         }
     }
 

@@ -10,6 +10,7 @@ import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.sim.TokenAllocation;
 import io.ringsim.yaml.Keys;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the plug-ins that are invalid, or that would have no effect. */
-final class PluginChecks {
+public final class PluginChecks {
     private static final List<PluginKind<?>> KINDS = List.of(
             CustomStrategy.KIND,
             TokenAllocation.KIND,
@@ -50,22 +51,46 @@ final class PluginChecks {
         }
     }
 
-    /** Warns of plug-ins that have nothing to decide. That is no error, because a lock file lists all tokens. */
-    static void warnIfIdle(Scenario scenario, Keys model, Problems problems) {
+    /**
+     * Calls the plug-ins that build the initial ring, with the scenario's own seed.
+     *
+     * @throws PluginException if one throws, or returns an invalid result
+     */
+    public static void checkInitialRing(Scenario scenario) {
+        if (scenario.hasHosts() || InstalledPlugin.all().isEmpty()) {
+            return;
+        }
+        scenario.model().plugins().failureDetector().ifPresent(ModelPlugins::maxSilence);
+        var design = ScenarioRing.of(ScenarioGenerator.of(scenario, scenario.seed()), scenario.seed())
+                .design();
+        design.keyspaces().forEach(keyspace -> keyspace.replication().replicas(design.ring()));
+    }
+
+    /** A plug-in that has nothing to decide, with its key under {@code model}. */
+    public record Idle(String key, String what, String remedy) {}
+
+    /** Returns the plug-ins that have nothing to decide. That is no error, because a lock file lists all tokens. */
+    public static List<Idle> idle(Scenario scenario) {
+        var idle = new ArrayList<Idle>();
         var plugins = scenario.model().plugins();
         if (plugins.tokenAllocator().isPresent() && !allocatesTokens(scenario)) {
-            problems.warning(
-                    model.placeOf("token_allocator"),
+            idle.add(new Idle(
+                    "token_allocator",
                     plugins.tokenAllocator().get() + " has no effect, because all nodes have explicit tokens",
-                    "remove the tokens or the key");
+                    "remove the tokens or the key"));
         }
         if (plugins.streamSources().isPresent() && !choosesSources(scenario)) {
-            problems.warning(
-                    model.placeOf("stream_sources"),
+            idle.add(new Idle(
+                    "stream_sources",
                     plugins.streamSources().get() + " has no effect, because no operation has a choice of sources",
                     "use rebuild, replace or remove with a Cassandra profile,"
-                            + " or bootstrap or move with consistent_range_movement: false");
+                            + " or bootstrap or move with consistent_range_movement: false"));
         }
+        return idle;
+    }
+
+    static void warnIfIdle(Scenario scenario, Keys model, Problems problems) {
+        idle(scenario).forEach(idle -> problems.warning(model.placeOf(idle.key()), idle.what(), idle.remedy()));
     }
 
     private static boolean allocatesTokens(Scenario scenario) {

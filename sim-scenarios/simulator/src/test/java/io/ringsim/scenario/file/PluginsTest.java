@@ -10,6 +10,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.scenario.run.ScriptedRun;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -156,6 +157,32 @@ class PluginsTest {
     }
 
     @Test
+    void theChecksAllowForAFaultThatIsInjectedThroughTheRing() {
+        var result = passed(ROWS, "workload={ rate: 2/s }", "timeline=[{ at: 5s, fault: Flap, isolates: true }]");
+
+        assertThat(result.faults()).extracting(fault -> fault.fault()).containsExactly("Flap", "partition");
+    }
+
+    @Test
+    void theHandleOfACustomFaultCannotEndIt() {
+        try (var run = new ScriptedRun(read(RING), 1, RunListener.SILENT)) {
+            assertThatThrownBy(run.ring().inject("Flap", "")::heal).hasMessageContaining("decides when its faults end");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            keyspaces.ks.replication={ class: SkipNode, replication_factor: 3, bug: empty } | returned no replica
+            model.token_allocator={ name: Steps, bug: throws }                              | 'Steps' threw
+            model.failure_detector={ name: Timeout, timeout: 400d }                         | from maxSilence
+            """)
+    void anInvalidResultIsFoundWithoutARun(String setting, String message) {
+        var scenario = read(RING, setting);
+
+        assertThatThrownBy(() -> PluginChecks.checkInitialRing(scenario)).hasMessageContaining(message);
+    }
+
+    @Test
     void anInvariantSeesATransientStateOnlyWithEvery() {
         var flap = "timeline=[{ at: 5s, fault: Flap }]";
 
@@ -197,6 +224,10 @@ class PluginsTest {
             model.stream_sources={ name: Avoid, bug: throws }      | stream source policy plug-in 'Avoid' threw
             model.stream_sources={ name: Avoid, bug: invalid }     | plug-in 'Avoid' chose n6
             timeline=[{ at: 1s, fault: Flap, bug: invalid }]       | unknown node n99
+            timeline=[{ at: 1s, fault: Flap, bug: operates }]      | cannot start an operation
+            timeline=[{ at: 1s, fault: Flap, bug: waits }]         | use context.inject with a delay
+            invariants=[{ name: AllUp, bug: waits, every: 1s }]    | cannot wait
+            invariants=[{ name: AllUp, bug: crashes, every: 1s }]  | an invariant cannot inject
             invariants=[{ name: AllUp, bug: throws }]              | invariant plug-in 'AllUp' threw
             invariants=[{ name: AllUp, bug: invalid }]             | plug-in 'AllUp' returned a null element
             workload.generator={ name: WriteThenRead, bug: invalid } | workload plug-in 'WriteThenRead' threw

@@ -65,6 +65,10 @@ public final class SamplePlugins {
             bug = options.text("bug", "");
         }
 
+        boolean has(String defect) {
+            return bug.equals(defect);
+        }
+
         <T> T result(T valid, T invalid) {
             if (bug.equals("throws")) {
                 throw new IllegalStateException("boom");
@@ -91,6 +95,9 @@ public final class SamplePlugins {
 
         @Override
         public List<NodeId> replicas(TokenRing ring, Token token) {
+            if (has("empty")) {
+                return List.of();
+            }
             return result(new SimpleStrategy(factor).replicas(ring.without(new NodeId("n1")), token), ring.nodes());
         }
     }
@@ -151,15 +158,27 @@ public final class SamplePlugins {
 
     public static final class Flap extends Sample implements FaultPlugin {
         private String node = "n3";
+        private boolean isolates;
 
         @Override
         public void configure(PluginOptions options) {
             super.configure(options);
             node = options.text("node", node);
+            isolates = options.flag("isolates", false);
         }
 
         @Override
         public void inject(FaultContext context) {
+            if (has("operates")) {
+                context.ring().node(node).decommission();
+            }
+            if (has("waits")) {
+                context.ring().runFor(Duration.ofSeconds(1));
+            }
+            if (isolates) {
+                context.ring().isolate(node).during(Duration.ofSeconds(30));
+                return;
+            }
             for (int i = 0; i < 2; i++) {
                 context.inject(
                         Duration.ofSeconds(30L * i), "{ fault: pause, for: 15s, node: " + result(node, "n99") + " }");
@@ -170,6 +189,12 @@ public final class SamplePlugins {
     public static final class AllUp extends Sample implements Invariant {
         @Override
         public List<String> violations(SimulatedRing ring) {
+            if (has("waits")) {
+                ring.settle();
+            }
+            if (has("crashes")) {
+                ring.node("n1").crash();
+            }
             var known = ring.nodeStates().get(0).knowledge();
             boolean isUp = known.view().ring().nodes().stream()
                     .skip(1)
@@ -184,7 +209,9 @@ public final class SamplePlugins {
         @Override
         public WorkloadRequest next(Client client) {
             int key = result(client.number(), client.keys());
-            return sent++ == 0 ? client.write(key) : client.read(key);
+            var write = client.write(key);
+            var read = client.read(key);
+            return sent++ == 0 ? write : read;
         }
     }
 

@@ -3,6 +3,7 @@ package io.ringsim.scenario.check.availability;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,8 +62,7 @@ public final class RingHealth {
     /** Returns the time within which every node must notice that a peer has failed or recovered. */
     public static Duration detectionTime(Model model) {
         double rounds = DETECTION_ROUNDS * Math.max(1, model.phiConvictThreshold() / DEFAULT_THRESHOLD);
-        var silence =
-                model.plugins().failureDetector().map(custom -> custom.get().maxSilence());
+        var silence = model.plugins().failureDetector().map(ModelPlugins::maxSilence);
         return model.gossipInterval().multipliedBy((long) Math.ceil(rounds)).plus(silence.orElse(Duration.ZERO));
     }
 
