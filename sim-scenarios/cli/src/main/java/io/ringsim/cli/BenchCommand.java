@@ -70,7 +70,8 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NAME",
-            description = "The benchmark: runtime, plan, storage, streaming, gossip, membership, sweep, record or cql.")
+            description =
+                    "The benchmark: runtime, plan, storage, streaming, gossip, membership, sweep, record, cql or embedding.")
     private String name = "";
 
     BenchCommand(Shell shell) {
