@@ -328,7 +328,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private void start(NodeRecord record) {
-        if (record.stage() == Stage.DECOMMISSIONED || record.stage() == Stage.REMOVED) {
+        if ((record.stage() == Stage.DECOMMISSIONED && !isDepartureUnrecorded()) || record.stage() == Stage.REMOVED) {
             logRemoval();
             become(record.stage() == Stage.REMOVED ? Mode.DRAINED : Mode.DECOMMISSIONED);
             return;
@@ -336,6 +336,30 @@ public final class Node extends AbstractBehavior<Node.Command> {
         var listener = getContext().messageAdapter(Membership.Event.class, WrappedMembershipEvent::new);
         membership.tell(new Membership.Start(listener, !record.isMember(), record.peers()));
         loadBroadcast = getContext().spawn(LoadBroadcast.create(settings, store, membership), "load-broadcast");
+    }
+
+    private boolean isDepartureUnrecorded() {
+        return settings.operations().removalByMajority()
+                && localState
+                        .record()
+                        .metadata()
+                        .committed()
+                        .filter(entry -> !entry.hasRemoved(settings.node(), -1))
+                        .isPresent();
+    }
+
+    /**
+     * Ends a decommission that a restart interrupted after all data had been streamed. If the peers restarted too, they have
+     * forgotten the node's LEFT state, and would keep it as a dead member.
+     */
+    private void finishDecommission() {
+        logRemoval();
+        become(Mode.DECOMMISSIONED);
+        membership.tell(
+                isDepartureUnrecorded()
+                        ? new Membership.Announce(
+                                Status.LEFT, localState.record().tokens(), List.of())
+                        : Membership.Stop.INSTANCE);
     }
 
     @Override
@@ -523,6 +547,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 && localState.record().isMember()) {
             membership.tell(
                     new Membership.Announce(Status.NORMAL, localState.record().tokens(), List.of()));
+        } else if (event instanceof Membership.DiscoveryCompleted
+                && localState.record().stage() == Stage.DECOMMISSIONED) {
+            finishDecommission();
         }
         publish(localState.knowledge());
         if (event instanceof Membership.PeersUp

@@ -62,6 +62,7 @@ final class Suites {
             "host-regressions/replacement-misses-writes",
             "host-regressions/removal-misses-writes",
             "host-regressions/leaving-host-stops",
+            "host-regressions/departure-is-not-recorded",
             "cassandra-pitfalls/corrupt-file-2.1",
             "cassandra-pitfalls/corrupt-file-4.1",
             "cassandra-pitfalls/two-joins-0.6",

@@ -80,6 +80,14 @@ class HostsSuiteTest {
                 .doesNotContain("repair");
     }
 
+    /** Found by seed 575: the node restarted between announcing LEFT and the majority's record of its departure. */
+    @Test
+    void aDecommissionThatNoMajorityHasRecordedEndsAfterARestart() {
+        var run = run(suite("host-regressions/departure-is-not-recorded"), 575);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
     static LongStream seeds() {
         return LongStream.of(BuildSeeds.upTo(4));
     }
