@@ -113,7 +113,10 @@ class EventJsonTest {
                         new RunEvent.GossipSpread(AT, 0),
                         "'kind':'gossip'",
                         "ring topology change gossiped to all nodes"),
-                new Example(new RunEvent.LoadChanged(AT, 40, 0), "'kind':'load','disk':'40'", "ring load (disk 40)"),
+                new Example(
+                        new RunEvent.Utilization(AT, new NodeId("n1"), 1000, 0, 40, 0, 0),
+                        "'kind':'utilization','node':'n1','disk':'40','millis':'1000'",
+                        "n1 utilization (disk 40, millis 1000)"),
                 new Example(
                         new RunEvent.InvariantViolated(AT, "views agree", "n1 differs"),
                         "'kind':'violation','detail':'n1 differs','invariant':'views agree'",

@@ -70,9 +70,7 @@ public final class RunRecorder {
             livenessChanges.add(changed);
         } else if (event instanceof RunEvent.GossipSpread gossip) {
             step(at, "Stale ring views", "nodes", gossip.unaware());
-        } else if (event instanceof RunEvent.LoadChanged load) {
-            step(at, "Busiest disk", "%", load.disk());
-            step(at, "Busiest network", "%", load.network());
+
         } else if (event instanceof RunEvent.InvariantViolated violation) {
             violations.add(violation);
         }

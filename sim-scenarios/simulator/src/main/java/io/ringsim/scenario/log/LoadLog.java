@@ -10,17 +10,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Samples disk and network utilization. Only the busiest disk and network interface are reported, because they are the
- * bottleneck for streaming.
+ * Samples disk and network utilization.
  */
 final class LoadLog {
     private static final long FIRST_PERIOD = TimeUnit.SECONDS.toNanos(1);
 
     /** The sampling period doubles after this many samples, since a chart of a long run needs no finer resolution. */
     private static final int SAMPLES_PER_PERIOD = 128;
-
-    /** The smallest change that is reported, in percentage points. */
-    private static final long STEP = 10;
 
     private static final long ALL = 100;
 
@@ -32,8 +28,7 @@ final class LoadLog {
     private int samples;
     private long sampledAt;
     private long next = FIRST_PERIOD;
-    private long disk;
-    private long network;
+    private final Map<NodeId, Busy> reported = new HashMap<>();
 
     /** The cumulative busy time of a node's disk and of both directions of its network interface, in nanoseconds. */
     private record Busy(long disk, long sending, long receiving) {
@@ -68,28 +63,29 @@ final class LoadLog {
     }
 
     private void sample(long now) {
-        long busiestDisk = 0;
-        long busiestCard = 0;
         for (var node : ring.nodes()) {
             var busy = Busy.of(node, ring);
             var before = known.put(node.id(), busy);
             var last = before == null ? Busy.NEVER : before;
-            busiestDisk = Math.max(busiestDisk, busy.disk() - last.disk());
-            busiestCard = Math.max(busiestCard, busy.sending() - last.sending());
-            busiestCard = Math.max(busiestCard, busy.receiving() - last.receiving());
+            var shares = new Busy(
+                    share(busy.disk() - last.disk(), now),
+                    share(busy.sending() - last.sending(), now),
+                    share(busy.receiving() - last.receiving(), now));
+            if (!shares.equals(reported.getOrDefault(node.id(), Busy.NEVER))) {
+                reported.put(node.id(), shares);
+                events.accept(new RunEvent.Utilization(
+                        ring.now(),
+                        node.id(),
+                        TimeUnit.NANOSECONDS.toMillis(now - sampledAt),
+                        0,
+                        shares.disk(),
+                        shares.receiving(),
+                        shares.sending()));
+            }
         }
-        report(share(busiestDisk, now), share(busiestCard, now));
     }
 
     private long share(long busy, long now) {
-        return Math.min(ALL, Math.round((double) busy * ALL / (now - sampledAt)));
-    }
-
-    private void report(long diskNow, long networkNow) {
-        if (Math.abs(diskNow - disk) >= STEP || Math.abs(networkNow - network) >= STEP) {
-            disk = diskNow;
-            network = networkNow;
-            events.accept(new RunEvent.LoadChanged(ring.now(), disk, network));
-        }
+        return Math.max(0, Math.min(ALL, Math.round((double) busy * ALL / (now - sampledAt))));
     }
 }

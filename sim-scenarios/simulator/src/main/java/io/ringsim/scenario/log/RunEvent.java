@@ -316,9 +316,13 @@ public sealed interface RunEvent {
         }
     }
 
-    /** The utilization of the busiest disk or of the busiest network interface changed. Both values are percentages. */
-    @JsonTypeName("load")
-    record LoadChanged(Duration at, long disk, long network) implements RunEvent {}
+    /**
+     * The utilization of a node's resources changed. The values are percentages, averaged over the {@code millis} before
+     * {@code at}. They hold until the node's next such event, and are 0 before its first.
+     */
+    @JsonTypeName("utilization")
+    record Utilization(Duration at, NodeId node, long millis, long cpu, long disk, long networkIn, long networkOut)
+            implements OfNode {}
 
     /**
      * The process of a host started or ended. Only in a scenario with hosts.

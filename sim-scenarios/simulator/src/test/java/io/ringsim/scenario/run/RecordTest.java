@@ -63,9 +63,9 @@ class RecordTest {
         assertThat(bytesAt(curve, cut + 24_000) - bytesAt(curve, cut + 2_000))
                 .as("bytes while it was cut off")
                 .isLessThan(curve.get(curve.size() - 1) / 100.0);
-        assertThat(of(RunEvent.LoadChanged.class))
+        assertThat(of(RunEvent.Utilization.class))
                 .isNotEmpty()
-                .allSatisfy(load -> assertThat(List.of(load.disk(), load.network()))
+                .allSatisfy(load -> assertThat(List.of(load.disk(), load.networkIn(), load.networkOut()))
                         .allSatisfy(percent -> assertThat(percent).isBetween(0L, 100L)));
     }
 
