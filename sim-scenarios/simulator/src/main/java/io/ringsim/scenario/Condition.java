@@ -14,6 +14,11 @@ public interface Condition {
     /** Returns the text that follows the node name in a scenario file, such as {@code is NORMAL}. */
     String description();
 
+    /** Returns the condition as written in a scenario file. */
+    default String text() {
+        return node() + " " + description();
+    }
+
     boolean holds(Observations run);
 
     /** Returns whether the condition will become true without any further step, for example once gossip has spread. */

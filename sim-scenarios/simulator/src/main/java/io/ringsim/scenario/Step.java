@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,11 +10,47 @@ import java.util.Optional;
  *
  * @param retry the delay before an operation that did not complete is retried; it is retried until it completes, or
  *     never if this is empty
+ * @param name the name by which other steps and reports refer to the step. Consecutive entries with the same name are
+ *     the parts of one step, such as the restarts of a rolling restart.
+ * @param ifPresent whether the step is left out if its node has not joined yet, or has left
  */
-public record Step(Start start, Action action, Optional<Duration> retry) {
+public record Step(Start start, Action action, Optional<Duration> retry, Optional<String> name, boolean ifPresent) {
+
+    /** The reference to the preceding step in {@link After} and {@link With}. */
+    public static final String PREVIOUS = "previous";
+
+    /** Creates a step without a name. */
+    public Step(Start start, Action action, Optional<Duration> retry) {
+        this(start, action, retry, Optional.empty(), false);
+    }
+
     /** Creates a step without retries. */
     public Step(Start start, Action action) {
         this(start, action, Optional.empty());
+    }
+
+    public Step with(Action other) {
+        return new Step(start, other, retry, name, ifPresent);
+    }
+
+    public Step with(Start other) {
+        return new Step(other, action, retry, name, ifPresent);
+    }
+
+    /** Returns the step's name or, without one, a text such as {@code decommission n4} or {@code partition}. */
+    public String label() {
+        return name.orElseGet(
+                () -> action.name() + node().map(node -> " " + node).orElse(""));
+    }
+
+    /** Returns the node to which the action applies, or empty if it applies to links or to several nodes. */
+    public Optional<NodeId> node() {
+        if (action instanceof OperatorAction operation) {
+            return Optional.of(operation.node());
+        }
+        return action instanceof Fault fault && fault.target().matches("[^ *]+")
+                ? Optional.of(new NodeId(fault.target()))
+                : Optional.empty();
     }
 
     /** An operator action, a fault, or a step of a scenario with hosts. */
@@ -26,7 +63,26 @@ public record Step(Start start, Action action, Optional<Duration> retry) {
     }
 
     /** The trigger of a step. A condition is evaluated from the start of the run, and triggers its step only once. */
-    public sealed interface Start {}
+    public sealed interface Start {
+        /** Returns the condition that must be true before the step starts. */
+        default Optional<Condition> guard() {
+            return Optional.empty();
+        }
+    }
+
+    /** A trigger that depends on another step. */
+    public sealed interface Relative extends Start {
+        /** Returns the name of the other step, or {@link #PREVIOUS}. */
+        String step();
+
+        Duration delay();
+    }
+
+    /** Triggers a step once another step has finished, the delay has passed, and the guard is true. */
+    public record After(String step, Duration delay, Optional<Condition> guard) implements Relative {}
+
+    /** Triggers a step once another step has started, the delay has passed, and the guard is true. */
+    public record With(String step, Duration delay, Optional<Condition> guard) implements Relative {}
 
     /** Triggers a step at a fixed virtual time. */
     public record At(Duration time) implements Start {}
@@ -34,8 +90,13 @@ public record Step(Start start, Action action, Optional<Duration> retry) {
     /** Triggers a step as soon as the condition is true. */
     public record When(Condition condition) implements Start {
         @Override
+        public Optional<Condition> guard() {
+            return Optional.of(condition);
+        }
+
+        @Override
         public String toString() {
-            return condition.node() + " " + condition.description();
+            return condition.text();
         }
     }
 }

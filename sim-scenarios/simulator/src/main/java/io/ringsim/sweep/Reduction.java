@@ -10,7 +10,6 @@ import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.RingSpec.Datacenter;
 import io.ringsim.scenario.RingSpec.Node;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.Step;
 import io.ringsim.workload.KeyChoice;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +94,7 @@ enum Reduction {
             if (step.action() instanceof Fault fault) {
                 for (var smaller : fault.shrinkCandidates()) {
                     var changed = new ArrayList<>(steps);
-                    changed.set(i, new Step(step.start(), smaller, step.retry()));
+                    changed.set(i, step.with(smaller));
                     candidates.add(scenario.withTimeline(changed));
                 }
             }
@@ -141,11 +140,8 @@ enum Reduction {
                 scenario, node -> List.of(new Node(node.node(), node.location(), count, List.of())), tokens -> count);
         return ring.withTimeline(scenario.timeline().stream()
                 .map(step -> step.action() instanceof OperatorAction.Bootstrap joining
-                        ? new Step(
-                                step.start(),
-                                new OperatorAction.Bootstrap(
-                                        joining.node(), joining.location(), count, List.of(), joining.streams()),
-                                step.retry())
+                        ? step.with(new OperatorAction.Bootstrap(
+                                joining.node(), joining.location(), count, List.of(), joining.streams()))
                         : step)
                 .toList());
     }

@@ -86,6 +86,7 @@ final class Samples {
                         "messages.gossip",
                         17L)),
                 faults,
+                List.of(),
                 after,
                 Optional.empty());
         var events = events(result);
@@ -152,6 +153,7 @@ final class Samples {
                         "n7 is NORMAL within 9h", false, "it is JOINING at the end", Optional.empty())),
                 old.network(),
                 old.faults(),
+                List.of(),
                 old.nodes(),
                 Optional.empty());
         return new StoredRun(result, run.before(), run.recording(), run.events(), run.eventCount(), run.folder());
@@ -194,6 +196,7 @@ final class Samples {
                 List.of(new ExpectationRun(name, false, name, Optional.empty())),
                 new TreeMap<>(Map.of(name, 1L)),
                 List.of(new FaultRun(name, name, Duration.ZERO, Duration.ofSeconds(1))),
+                List.of(),
                 List.of(there),
                 Optional.empty());
         var at = Duration.ofSeconds(1);

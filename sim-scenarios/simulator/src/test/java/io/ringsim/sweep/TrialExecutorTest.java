@@ -42,6 +42,7 @@ class TrialExecutorTest {
                 new TreeMap<>(),
                 List.of(),
                 List.of(),
+                List.of(),
                 Optional.empty());
     }
 

@@ -50,6 +50,7 @@ class ReportCommandTest {
                 new TreeMap<>(),
                 List.of(),
                 List.of(),
+                List.of(),
                 Optional.empty());
         try (var folder = RunFolder.open(directory.resolve("out"), "quiet", 7, "")) {
             folder.finish(result);

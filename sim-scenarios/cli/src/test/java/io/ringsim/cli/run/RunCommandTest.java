@@ -64,6 +64,7 @@ class RunCommandTest {
                     new TreeMap<>(),
                     List.of(),
                     List.of(),
+                    List.of(),
                     Optional.empty());
         }
     }

@@ -44,8 +44,7 @@ public final class ScenarioLock {
                                 .toList()))
                 .toList();
         var timeline = scenario.timeline().stream()
-                .map(step ->
-                        new Step(step.start(), locked(step.action(), ring.configuredTokens(scenario)), step.retry()))
+                .map(step -> step.with(locked(step.action(), ring.configuredTokens(scenario))))
                 .toList();
         return scenario.withSeed(seed)
                 .with(new RingSpec(scenario.ring().partitioner(), datacenters))

@@ -18,11 +18,16 @@ public final class StepText {
 
     public String of(Step step) {
         var yaml = new InlineYaml();
-        if (step.start() instanceof Step.When when) {
-            yaml.put("when", "\"" + when + "\"");
-        } else {
-            yaml.put("at", Units.formatDuration(((Step.At) step.start()).time()));
+        step.name().ifPresent(name -> yaml.text("name", name));
+        if (step.start() instanceof Step.At at) {
+            yaml.put("at", Units.formatDuration(at.time()));
+        } else if (step.start() instanceof Step.Relative relative) {
+            yaml.text(relative instanceof Step.After ? "after" : "with", relative.step());
+            if (!relative.delay().isZero()) {
+                yaml.put("delay", Units.formatDuration(relative.delay()));
+            }
         }
+        step.start().guard().ifPresent(condition -> yaml.put("when", "\"" + condition.text() + "\""));
         if (step.action() instanceof OperatorAction operation) {
             yaml.put("do", operation.name()).text("node", operation.node().value());
             operation.write(yaml, ring);
@@ -33,6 +38,9 @@ public final class StepText {
             var fault = (Fault) step.action();
             yaml.put("fault", fault.name());
             fault.write(yaml);
+        }
+        if (step.ifPresent()) {
+            yaml.put("if_present", "true");
         }
         return yaml.toString();
     }

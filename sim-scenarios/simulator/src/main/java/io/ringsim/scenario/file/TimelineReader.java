@@ -67,9 +67,10 @@ final class TimelineReader {
             Optional<? extends Step.Action> action =
                     joining.containsKey(step) ? joining.getOrDefault(step, Optional.empty()) : action(step);
             Optional<Duration> retry = step.has("do") ? step.read("retry", TimelineReader::retry) : Optional.empty();
+            var name = step.text("name");
             step.finish();
             if (start.isPresent() && action.isPresent()) {
-                steps.add(new Step(start.get(), action.get(), retry));
+                steps.add(new Step(start.get(), action.get(), retry, name, false));
             }
         }
         return steps;

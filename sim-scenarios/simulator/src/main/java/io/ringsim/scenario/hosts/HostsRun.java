@@ -401,6 +401,7 @@ public final class HostsRun {
                 expectations,
                 network,
                 log.faults(),
+                List.of(),
                 log.nodes(fleet),
                 Optional.of(new RunResult.ClientsRun(
                         stats(Kind::changesRows), stats(Kind.READ::equals), counts(), latencies())));

@@ -24,6 +24,7 @@ import java.util.TreeMap;
  * @param reason one sentence on why the run failed or is undecided; empty if it passed
  * @param network the network counters, by name
  * @param faults the injected faults, in time order
+ * @param steps the steps of the timeline that started, in that order
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
  * @param clients the client request statistics; empty without a workload
  */
@@ -59,6 +60,7 @@ public record RunResult(
         List<ExpectationRun> expectations,
         SortedMap<String, Long> network,
         List<FaultRun> faults,
+        List<StepRun> steps,
 
         @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
         List<NodeRun> nodes,
@@ -73,6 +75,7 @@ public record RunResult(
         expectations = List.copyOf(expectations);
         network = Collections.unmodifiableSortedMap(new TreeMap<>(network));
         faults = List.copyOf(faults);
+        steps = steps == null ? List.of() : List.copyOf(steps); // absent in the files of earlier versions
         nodes = List.copyOf(nodes);
     }
 
@@ -99,6 +102,7 @@ public record RunResult(
                 List.of(),
                 new TreeMap<>(),
                 List.of(),
+                List.of(),
                 nodes,
                 Optional.empty());
     }
@@ -121,6 +125,7 @@ public record RunResult(
                 expectations,
                 network,
                 faults,
+                steps,
                 nodes,
                 clients);
     }
@@ -292,6 +297,14 @@ public record RunResult(
      *     instantaneous fault
      */
     public record FaultRun(String fault, String detail, Duration started, Duration ended) {}
+
+    /**
+     * A step of the timeline, with its virtual start and end times. A step with several targets or repetitions is one step.
+     *
+     * @param label the step's name or, without one, a text such as {@code decommission n4}, which need not be unique
+     * @param ended the time at which the last operation ended or the last fault was cleared, or the end of the run
+     */
+    public record StepRun(String label, Duration started, Duration ended) {}
 
     /**
      * The state of a node at the start or end of a run.

@@ -22,10 +22,12 @@ import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Tracks the active faults of a run, logs them, and clears each one when its duration ends. */
 final class FaultInjector implements FaultContext {
@@ -36,6 +38,7 @@ final class FaultInjector implements FaultContext {
         private final Duration began;
         private final Runnable end;
         private Optional<Duration> endsAt = Optional.empty();
+        private Optional<Duration> ended = Optional.empty();
 
         private ActiveFault(Fault fault, String detail, Duration began, Runnable end) {
             this.fault = fault;
@@ -55,6 +58,26 @@ final class FaultInjector implements FaultContext {
         }
     }
 
+    /** The faults of one step, including those that a plug-in injects later. */
+    private static final class StepFaults implements StepProgress {
+        private final List<ActiveFault> faults = new ArrayList<>();
+        private Duration lastInjection = Duration.ZERO;
+        private int pending;
+
+        @Override
+        public Optional<Duration> ended() {
+            return pending > 0 || faults.stream().anyMatch(one -> one.ended.isEmpty())
+                    ? Optional.empty()
+                    : Stream.concat(Stream.of(lastInjection), faults.stream().flatMap(one -> one.ended.stream()))
+                            .max(Comparator.naturalOrder());
+        }
+
+        @Override
+        public boolean isFinished() {
+            return pending == 0 && faults.stream().allMatch(one -> one.ended.isPresent() || one.endsAt.isEmpty());
+        }
+    }
+
     /** Stops a custom fault that schedules itself for ever. */
     private static final int SCHEDULED_MAX = 10_000;
 
@@ -67,6 +90,7 @@ final class FaultInjector implements FaultContext {
     private final List<ActiveFault> active = new ArrayList<>();
     private Function<Fault, Runnable> listener = fault -> () -> {};
     private Duration lastChange = Duration.ZERO;
+    private StepFaults currentStep = new StepFaults();
     private int scheduled;
     private int pending;
 
@@ -105,12 +129,30 @@ final class FaultInjector implements FaultContext {
             throw new IllegalArgumentException("the delay of " + step + " is negative");
         }
         var fault = parse(step);
+        var owner = currentStep;
+        owner.pending++;
         pending++;
         agenda.at(ring.now().plus(delay), () -> {
+            owner.pending--;
             pending--;
             lastChange = ring.now();
-            fault.inject(this);
+            injectFor(owner, fault);
         });
+    }
+
+    /** Injects the fault of a step. */
+    StepProgress start(Fault fault) {
+        var step = new StepFaults();
+        injectFor(step, fault);
+        return step;
+    }
+
+    private void injectFor(StepFaults step, Fault fault) {
+        var outer = currentStep;
+        currentStep = step;
+        step.lastInjection = ring.now();
+        fault.inject(this);
+        currentStep = outer;
     }
 
     @Override
@@ -159,6 +201,7 @@ final class FaultInjector implements FaultContext {
             end.run();
         });
         active.add(one);
+        currentStep.faults.add(one);
         lastChange = ring.now();
         log.faultBegan(ring.now(), fault, detail);
         duration.ifPresent(length -> endAfter(one, length));
@@ -212,6 +255,7 @@ final class FaultInjector implements FaultContext {
 
     private void end(ActiveFault one) {
         if (active.remove(one)) {
+            one.ended = Optional.of(ring.now());
             one.end.run();
             lastChange = ring.now();
             log.faultEnded(ring.now(), one.fault, one.detail, one.began);

@@ -62,6 +62,9 @@ final class OperationDriver {
     /** The operations whose outcomes the test has accepted. */
     private final List<RunLog.RequestedOperation> handled = new ArrayList<>();
 
+    /** The progress of the latest attempt of each step. */
+    private final IdentityHashMap<Step, StepProgress> attempts = new IdentityHashMap<>();
+
     private boolean hasStoppedNodes;
 
     OperationDriver(
@@ -84,12 +87,19 @@ final class OperationDriver {
         this.followUps = new FollowUps(ring);
     }
 
-    void start(Step step, OperatorAction operation) {
+    StepProgress start(Step step, OperatorAction operation) {
         var begun = operator.begin(operation);
         log.requested(ring.now(), operation.name(), begun);
         if (step.retry().isPresent()) {
             retried.put(begun, step);
         }
+        attempts.put(
+                step,
+                () -> begun.ended()
+                        .filter(any -> step.retry().isEmpty()
+                                || Expectation.Outcome.of(begun.outcome().orElseThrow())
+                                        == Expectation.Outcome.COMPLETED));
+        return () -> requireNonNull(attempts.get(step)).ended();
     }
 
     /** Records an operation that a test has started. Its outcome is not checked before {@link #checkDeferred}. */
@@ -141,6 +151,9 @@ final class OperationDriver {
         }
         if (!operator.isDone(operation, checker.members())) {
             start(step, operation);
+        } else {
+            var now = Optional.of(ring.now());
+            attempts.put(step, () -> now);
         }
     }
 

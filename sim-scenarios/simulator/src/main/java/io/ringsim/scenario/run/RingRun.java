@@ -95,7 +95,7 @@ final class RingRun implements AutoCloseable {
     private final SettlingTracker settling;
     private final MembershipChecks membership;
     private final Quarantines quarantines;
-    private final List<Step> waiting = new ArrayList<>();
+    private final StepScheduler timeline;
     private final InvariantChecks invariants;
     private final StrictSources sources;
     private final OperationDriver operations;
@@ -142,6 +142,7 @@ final class RingRun implements AutoCloseable {
         this.sources = new StrictSources(
                 ring, invariants, start.settings().operations().consistentRangeMovement());
 
+        this.timeline = new StepScheduler(scenario.timeline(), checker, agenda, settling, this::act);
         ring.listen(log);
         ring.listen(sources);
         ring.listen(quarantines);
@@ -169,9 +170,9 @@ final class RingRun implements AutoCloseable {
 
     /** Updates the record of the timeline, from which the checks derive their exemptions. Executes no step. */
     void amend(Consumer<List<Step>> change) {
-        var timeline = new ArrayList<>(scenario.timeline());
-        change.accept(timeline);
-        scenario = scenario.withTimeline(timeline);
+        var steps = new ArrayList<>(scenario.timeline());
+        change.accept(steps);
+        scenario = scenario.withTimeline(steps);
         hasFinishedSteps = false;
     }
 
@@ -189,9 +190,8 @@ final class RingRun implements AutoCloseable {
     /** Records an operation that a test has started as a step. */
     void started(OperatorAction action, RunningOperation operation) {
         var step = new Step(new Step.At(ring.now()), action);
-        amend(timeline -> timeline.add(step));
-        settling.planned();
-        settling.begun(step);
+        amend(steps -> steps.add(step));
+        timeline.add(step, operation::ended);
         operations.startedByTest(action.name(), operation);
     }
 
@@ -239,14 +239,7 @@ final class RingRun implements AutoCloseable {
         ring.runFor(Duration.ZERO);
         listener.onStart(nodes());
         log.began(scenario);
-        for (var step : scenario.timeline()) {
-            if (step.start() instanceof Step.At at) {
-                settling.planned();
-                agenda.at(at.time(), () -> act(step));
-            } else {
-                waiting.add(step);
-            }
-        }
+        timeline.begin();
         checker.comparisonTimes().forEach(dueTime -> scheduledChecks.at(dueTime, () -> checker.compareViews(dueTime)));
         scenario.invariants().forEach(this::schedule);
         pollHangs();
@@ -333,8 +326,9 @@ final class RingRun implements AutoCloseable {
             sources.poll();
             agenda.runDue(ring.now());
             scheduledChecks.runDue(ring.now());
-            triggerWaitingSteps();
             operations.checkEnded();
+            timeline.poll();
+            operations.checkEnded(); // those that were rejected at once
             for (var mover : log.takeMovers()) {
                 if (faults.isFaultFreeFor(gossipLag()) && !quarantines.mayBeQuarantined(mover)) {
                     invariants.checkAlways(Invariant.pendingRangesAreKnown(mover));
@@ -444,14 +438,12 @@ final class RingRun implements AutoCloseable {
 
     /** Returns whether a node has reached a state that a step waits for, but not all peers have seen it yet. */
     private boolean isGossipSpreading() {
-        return waiting.stream()
-                .anyMatch(step -> step.start() instanceof Step.When when
-                        && when.condition().isImminent(checker));
+        return timeline.conditions().stream().anyMatch(condition -> condition.isImminent(checker));
     }
 
     private boolean isOver() {
         boolean busy = ring.operations().stream().anyMatch(operation -> !operation.isDone() && !hangs.hangs(operation));
-        return agenda.isEmpty() && !busy && (waiting.isEmpty() || !mayStillTrigger());
+        return agenda.isEmpty() && !busy && (timeline.conditions().isEmpty() || !mayStillTrigger());
     }
 
     /** Returns whether a state change is still spreading, or a restarted node is still starting up. */
@@ -619,29 +611,17 @@ final class RingRun implements AutoCloseable {
         return delay.compareTo(MIN_GOSSIP_LAG) > 0 ? delay : MIN_GOSSIP_LAG;
     }
 
-    private void triggerWaitingSteps() {
-        for (var step : List.copyOf(waiting)) {
-            if (step.start() instanceof Step.When when && when.condition().holds(checker)) {
-                waiting.remove(step);
-                act(step);
-            }
-        }
-    }
-
     /** Executes an action that was requested interactively or by a test. */
     void runInteractive(Step.Action action) {
-        settling.planned();
-        act(new Step(new Step.At(ring.now()), action));
+        var step = new Step(new Step.At(ring.now()), action);
+        timeline.add(step, act(step));
+        agenda.runDue(ring.now());
     }
 
-    private void act(Step step) {
-        settling.begun(step);
-        if (step.action() instanceof Fault fault) {
-            fault.inject(faults);
-        } else {
-            operations.start(step, (OperatorAction) step.action());
-        }
-        agenda.runDue(ring.now());
+    private StepProgress act(Step step) {
+        return step.action() instanceof Fault fault
+                ? faults.start(fault)
+                : operations.start(step, (OperatorAction) step.action());
     }
 
     /** Returns the time after the given delay, or the settling deadline if that is earlier. */
@@ -735,6 +715,7 @@ final class RingRun implements AutoCloseable {
                 expectations,
                 traffic(),
                 log.faults(),
+                timeline.steps(),
                 nodes,
                 clients);
     }
@@ -779,9 +760,7 @@ final class RingRun implements AutoCloseable {
     }
 
     private Optional<String> untriggeredStep() {
-        return waiting.stream()
-                .map(step -> "a step was never triggered: when " + step.start())
-                .findFirst();
+        return timeline.untriggered().map(trigger -> "a step was never triggered: " + trigger);
     }
 
     private static String open(List<Expectation.Finding> findings) {

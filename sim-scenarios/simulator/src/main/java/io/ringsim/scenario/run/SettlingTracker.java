@@ -38,8 +38,7 @@ final class SettlingTracker {
         pendingSteps--;
     }
 
-    void begun(Step step) {
-        pendingSteps -= step.start() instanceof Step.At ? 1 : 0;
+    void begun() {
         lastStep = ring.now();
     }
 

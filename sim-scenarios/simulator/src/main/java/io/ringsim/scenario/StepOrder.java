@@ -1,0 +1,84 @@
+package io.ringsim.scenario;
+
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The dependencies among the steps of a timeline. Steps are identified by their index. */
+public final class StepOrder {
+
+    /** The steps with an index from {@code from}, inclusive, to {@code to}, exclusive. */
+    public record Range(int from, int to) {
+        public boolean isIn(BitSet steps) {
+            return steps.nextClearBit(from) >= to;
+        }
+    }
+
+    private final List<Step> steps;
+    private final Map<String, Range> named = new TreeMap<>();
+    private final Map<Integer, Duration> earliest = new TreeMap<>();
+
+    public StepOrder(List<Step> steps) {
+        this.steps = List.copyOf(steps);
+        for (int i = 0; i < steps.size(); i++) {
+            var own = new Range(i, i + 1);
+            steps.get(i)
+                    .name()
+                    .ifPresent(name -> named.merge(
+                            name,
+                            own,
+                            (first, next) -> first.to() == next.from() ? new Range(first.from(), next.to()) : first));
+        }
+        var resolved = new BitSet();
+        int before;
+        do {
+            before = earliest.size();
+            for (int i = resolved.nextClearBit(0); i < steps.size(); i = resolved.nextClearBit(i + 1)) {
+                var start = steps.get(i).start();
+                var awaited = awaitedBy(i).filter(range -> range.isIn(resolved));
+                if (!(start instanceof Step.Relative relative)) {
+                    earliest.put(i, start instanceof Step.At at ? at.time() : Duration.ZERO);
+                } else if (awaited.isPresent()) {
+                    earliest.put(
+                            i,
+                            earliestStart(awaited.get().to() - 1).orElseThrow().plus(relative.delay()));
+                }
+                resolved.set(i, earliest.containsKey(i));
+            }
+        } while (earliest.size() > before);
+    }
+
+    /** Returns all parts of the step to which the entry belongs. */
+    public Range partsOf(int index) {
+        return steps.get(index).name().map(named::get).orElse(new Range(index, index + 1));
+    }
+
+    /**
+     * Returns the steps whose start or end triggers the given one. A part that refers to its own step awaits the earlier
+     * parts. Empty if the trigger is not relative, or refers to no step.
+     */
+    public Optional<Range> awaitedBy(int index) {
+        if (!(steps.get(index).start() instanceof Step.Relative relative)) {
+            return Optional.empty();
+        }
+        boolean isPrevious = relative.step().equals(Step.PREVIOUS);
+        var other = isPrevious ? index == 0 ? null : partsOf(index - 1) : named.get(relative.step());
+        if (other == null) {
+            return Optional.empty();
+        }
+        boolean isOwn = other.from() < index && index < other.to();
+        if (relative instanceof Step.After) {
+            return Optional.of(isOwn ? new Range(other.from(), index) : other);
+        }
+        int first = isOwn && isPrevious ? index - 1 : other.from();
+        return Optional.of(new Range(first, first + 1));
+    }
+
+    /** Returns a time before which the step cannot start, or empty if it depends on a cycle or an unknown step. */
+    public Optional<Duration> earliestStart(int index) {
+        return Optional.ofNullable(earliest.get(index));
+    }
+}

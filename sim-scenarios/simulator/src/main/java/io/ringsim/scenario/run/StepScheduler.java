@@ -1,0 +1,168 @@
+package io.ringsim.scenario.run;
+
+import io.ringsim.scenario.Condition;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.StepOrder;
+import io.ringsim.scenario.log.RunResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Starts each step of a timeline when its trigger fires, and records when the steps start and end. */
+final class StepScheduler {
+
+    private record Started(String label, Duration at, List<StepProgress> parts) {}
+
+    private final List<Step> steps;
+    private final StepOrder order;
+    private final Observations run;
+    private final RunSchedule agenda;
+    private final SettlingTracker settling;
+    private final Function<Step, StepProgress> execute;
+    private final SortedSet<Integer> awaitingSteps = new TreeSet<>();
+    private final SortedMap<Integer, Condition> awaitingConditions = new TreeMap<>();
+    private final SortedMap<Integer, StepProgress> running = new TreeMap<>();
+    private final BitSet begun = new BitSet();
+    private final BitSet finished = new BitSet();
+
+    /** The steps in the order of their start, by the index of their first part. */
+    private final Map<Integer, Started> started = new LinkedHashMap<>();
+
+    StepScheduler(
+            List<Step> steps,
+            Observations run,
+            RunSchedule agenda,
+            SettlingTracker settling,
+            Function<Step, StepProgress> execute) {
+        this.steps = steps;
+        this.order = new StepOrder(steps);
+        this.run = run;
+        this.agenda = agenda;
+        this.settling = settling;
+        this.execute = execute;
+    }
+
+    void begin() {
+        for (int i = 0; i < steps.size(); i++) {
+            var start = steps.get(i).start();
+            if (start instanceof Step.At at) {
+                schedule(i, at.time());
+            } else if (start instanceof Step.When when) {
+                awaitingConditions.put(i, when.condition());
+            } else {
+                awaitingSteps.add(i);
+            }
+        }
+    }
+
+    private void schedule(int index, Duration time) {
+        settling.planned();
+        agenda.at(time, () -> {
+            settling.cancelled();
+            steps.get(index)
+                    .start()
+                    .guard()
+                    .ifPresentOrElse(guard -> awaitingConditions.put(index, guard), () -> start(index));
+        });
+    }
+
+    /** Starts the steps whose triggers have fired, and those that they trigger in turn. */
+    void poll() {
+        boolean hasReleased;
+        do {
+            for (int index : List.copyOf(awaitingConditions.keySet())) {
+                if (holds(index)) {
+                    awaitingConditions.remove(index);
+                    start(index);
+                    agenda.runDue(now());
+                }
+            }
+            running.forEach((index, progress) -> finished.set(index, progress.isFinished()));
+            running.keySet().removeIf(finished::get);
+            hasReleased = awaitingSteps.removeIf(this::release);
+        } while (hasReleased);
+    }
+
+    private boolean holds(int index) {
+        return steps.get(index).start().guard().orElseThrow().holds(run);
+    }
+
+    /** Schedules a step if the steps that it waits for have started or finished. Returns whether they have. */
+    private boolean release(int index) {
+        var start = (Step.Relative) steps.get(index).start();
+        boolean isDue = order.awaitedBy(index).orElseThrow().isIn(start instanceof Step.After ? finished : begun);
+        if (isDue) {
+            schedule(index, now().plus(start.delay()));
+            agenda.runDue(now());
+        }
+        return isDue;
+    }
+
+    private void start(int index) {
+        var step = steps.get(index);
+        begun.set(index);
+        var progress = execute.apply(step);
+        running.put(index, progress);
+        record(order.partsOf(index).from(), step, progress);
+    }
+
+    /** Records a step that a test or an interactive user has started now. */
+    void add(Step step, StepProgress progress) {
+        record(steps.size() + started.size(), step, progress);
+    }
+
+    private void record(int index, Step step, StepProgress progress) {
+        settling.begun();
+        started.computeIfAbsent(index, any -> new Started(step.label(), now(), new ArrayList<>()))
+                .parts()
+                .add(progress);
+    }
+
+    /** Returns the conditions for which steps are waiting. */
+    Collection<Condition> conditions() {
+        return awaitingConditions.values();
+    }
+
+    /** Describes the trigger of a step that has not started, or returns empty if all have. */
+    Optional<String> untriggered() {
+        return Stream.concat(
+                        conditions().stream().map(condition -> "when " + condition.text()),
+                        awaitingSteps.stream()
+                                .map(index -> steps.get(index).label() + " waits for "
+                                        + steps.get(order.awaitedBy(index)
+                                                        .orElseThrow()
+                                                        .from())
+                                                .label()))
+                .findFirst();
+    }
+
+    /** Returns the steps that have started, in that order. A step that is still in progress ends now. */
+    List<RunResult.StepRun> steps() {
+        return started.values().stream()
+                .map(step -> new RunResult.StepRun(
+                        step.label(),
+                        step.at(),
+                        step.parts().stream()
+                                .map(part -> part.ended().orElse(now()))
+                                .max(Comparator.naturalOrder())
+                                .orElseThrow()))
+                .toList();
+    }
+
+    private Duration now() {
+        return run.ring().now();
+    }
+}
