@@ -76,6 +76,7 @@
     <nativeprotocol.version>1.5.3</nativeprotocol.version>
     <palantir.version>2.103.0</palantir.version>
     <jline.version>3.30.6</jline.version>
+    <commons-math.version>3.6.1</commons-math.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <rocksdb.version>9.8.4</rocksdb.version>
@@ -397,6 +398,11 @@
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
         <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-math3</artifactId>
+        <version>${commons-math.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

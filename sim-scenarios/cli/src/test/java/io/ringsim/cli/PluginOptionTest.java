@@ -45,7 +45,7 @@ class PluginOptionTest {
     void aScenarioWithPluginsIsValidatedSweptReplayedAndShrunk(@TempDir Path folder) {
         var plugin = "--plugin=" + buildJar(folder);
         var out = "--out=" + folder;
-        var run = folder.resolve("short-partition/42").toString();
+        var run = folder.resolve("latest").toString();
         var shrunk = folder.resolve("shrunk.yaml");
 
         exits(0, plugin, "validate", SCENARIO);

@@ -27,10 +27,16 @@ public final class Overrides {
             return root;
         }
         var padded = Source.of(source.name(), " ".repeat(equals + 1) + setting.substring(equals + 1));
-        List<String> path = List.of(setting.substring(0, equals).split("\\.", -1));
+
         return Yaml.read(padded, problems)
-                .map(value -> replaced(root, path, value, new SourceSpan(source, 1, 1, equals), problems))
+                .map(value ->
+                        set(root, setting.substring(0, equals), value, new SourceSpan(source, 1, 1, equals), problems))
                 .orElse(root);
+    }
+
+    /** Returns the document with a value at a dotted path. Errors in the path are reported at {@code place}. */
+    public static Yaml set(Yaml root, String path, Yaml value, SourceSpan place, Problems problems) {
+        return replaced(root, List.of(path.split("\\.", -1)), value, place, problems);
     }
 
     private static Yaml replaced(Yaml in, List<String> path, Yaml value, SourceSpan place, Problems problems) {

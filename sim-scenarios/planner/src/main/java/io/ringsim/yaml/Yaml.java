@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.composer.Composer;
@@ -26,6 +27,23 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /** A node of a YAML 1.2 document, with its source location. */
 public sealed interface Yaml {
     SourceSpan place();
+
+    /** Returns the value on one line, in YAML's flow style. */
+    default String inline() {
+        if (this instanceof Sequence sequence) {
+            return sequence.items().stream().map(Yaml::inline).collect(Collectors.joining(", ", "[", "]"));
+        }
+        if (this instanceof Mapping mapping) {
+            return mapping.entries().entrySet().stream()
+                    .map(entry ->
+                            entry.getKey() + ": " + entry.getValue().value().inline())
+                    .collect(Collectors.joining(", ", "{", "}"));
+        }
+        String text = ((Scalar) this).text();
+        return text.matches("[\\w.+-][\\w ./%()=<>+-]*")
+                ? text
+                : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+    }
 
     /**
      * A scalar value.

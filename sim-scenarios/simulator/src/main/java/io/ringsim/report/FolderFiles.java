@@ -1,5 +1,7 @@
 package io.ringsim.report;
 
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.file.ScenarioWriter;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -10,19 +12,59 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** File operations on a run folder. Every I/O error is reported as a {@link RunFolderException}. */
 public final class FolderFiles {
     static final String LATEST = "latest";
     private static final int NAME_LENGTH = 100;
+    private static final int SETTINGS_LENGTH = 60;
+    private static final int HASH_LENGTH = 10;
 
     private FolderFiles() {}
+
+    /**
+     * Returns the directory name for the runs of a scenario with overridden values, such as {@code ring_delay-10s-3fa9c2d17b}.
+     * The name has only lower-case ASCII, and ends with a hash of the settings and the whole scenario.
+     *
+     * @param settings the overridden values, as {@code KEY=VALUE}; without any, the name is empty
+     */
+    public static String variantName(List<String> settings, Scenario scenario) {
+        if (settings.isEmpty()) {
+            return "";
+        }
+        var sorted = settings.stream().sorted().toList();
+        String readable = sorted.stream()
+                .map(setting -> setting.replaceFirst("^[^=]*\\.", ""))
+                .collect(Collectors.joining("-"))
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9_]+", "-");
+        String hash =
+                digest(sorted + ScenarioWriter.write(scenario.withSeed(0))).substring(0, HASH_LENGTH);
+        return readable.substring(0, Math.min(readable.length(), SETTINGS_LENGTH))
+                        .replaceAll("^-|-$", "") + "-" + hash;
+    }
+
+    /** Returns whether a directory name has the form of a {@link #variantName}. */
+    public static boolean isVariantName(String name) {
+        return name.matches("[a-z0-9_-]+-[0-9a-f]{" + HASH_LENGTH + "}");
+    }
+
+    /** Returns 32 hexadecimal digits that identify a text. */
+    public static String digest(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
+                .toString()
+                .replace("-", "");
+    }
 
     /**
      * Converts a scenario name to a single directory name that is not hidden, has no path separator and is not
      * {@code latest}.
      */
-    static String name(String scenario) {
+    public static String name(String scenario) {
         var safe = new StringBuilder();
         scenario.codePoints()
                 .limit(NAME_LENGTH)
@@ -37,8 +79,8 @@ public final class FolderFiles {
         }
     }
 
-    /** Creates the directory, or deletes the files of an earlier run from it. Other files are kept. */
-    static void createOrClear(Path folder) {
+    /** Creates the directory and its parents, unless they exist. */
+    public static void create(Path folder) {
         try {
             Files.createDirectories(folder);
         } catch (FileAlreadyExistsException file) {
@@ -47,6 +89,11 @@ public final class FolderFiles {
         } catch (IOException cause) {
             throw failure(folder, cause);
         }
+    }
+
+    /** Creates the directory, or deletes the files of an earlier run from it. Other files are kept. */
+    static void createOrClear(Path folder) {
+        create(folder);
         try {
             for (String old : RunFolder.FILES) {
                 Files.deleteIfExists(folder.resolve(old));
@@ -61,9 +108,14 @@ public final class FolderFiles {
 
     /** Writes the file atomically: after a failure, the previous content is unchanged. */
     public static void write(Path file, String content) {
+        write(file, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Writes a binary file atomically. */
+    public static void write(Path file, byte[] content) {
         Path temporary = file.resolveSibling("." + file.getFileName() + ".part");
         try {
-            Files.write(temporary, content.getBytes(StandardCharsets.UTF_8));
+            Files.write(temporary, content);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException cause) {
             discard(temporary);
@@ -84,7 +136,7 @@ public final class FolderFiles {
      * Points {@code latest} to the folder. Uses a symbolic link, or a text file if the file system does not support
      * links.
      */
-    static void pointLatest(Path base, Path folder) {
+    public static void pointLatest(Path base, Path folder) {
         Path target = base.relativize(folder);
         Path fresh = base.resolve(".latest-" + target.toString().replaceAll("[/\\\\]", "-"));
         try {

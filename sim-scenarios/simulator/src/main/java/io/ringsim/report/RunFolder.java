@@ -2,7 +2,9 @@ package io.ringsim.report;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.runtime.Clock;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.KeyHistory;
+import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -11,6 +13,7 @@ import io.ringsim.workload.Edn;
 import io.ringsim.workload.History;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The output folder of one run, {@code BASE/NAME/SEED/}. The events and the log are written during the run, and all
+ * The output folder of one run, {@code BASE/NAME/SEED/} or {@code BASE/NAME/VARIANT/SEED/}. The events and the log are written during the run, and all
  * other files at its end. {@code BASE/latest} points to the most recently opened folder.
  *
  * <p>An "undecided" verdict is written first, so a run that was killed is never mistaken for a run that passed.
@@ -85,7 +88,11 @@ public final class RunFolder implements RunListener, AutoCloseable {
      * @param lock the fully resolved scenario, as YAML
      */
     public static RunFolder open(Path base, String scenario, long seed, String lock) {
-        Path folder = base.resolve(FolderFiles.name(scenario)).resolve(Long.toString(seed));
+        return open(base, base.resolve(FolderFiles.name(scenario)).resolve(Long.toString(seed)), scenario, seed, lock);
+    }
+
+    /** Opens the given folder below {@code base}, as {@link #open(Path, String, long, String)} opens the default one. */
+    public static RunFolder open(Path base, Path folder, String scenario, long seed, String lock) {
         FolderFiles.createOrClear(folder);
         FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(undecided(scenario, seed, Duration.ZERO)));
         FolderFiles.write(folder.resolve(LOCK), lock);
@@ -99,6 +106,17 @@ public final class RunFolder implements RunListener, AutoCloseable {
     /** Loads a run from its folder or from the {@code latest} link. */
     public static StoredRun read(Path path) {
         return RunFolderReader.read(path);
+    }
+
+    /** Returns whether a folder has the report of this run, rather than none or that of a different run. */
+    public static boolean holds(Path folder, Scenario scenario, RunResult result) {
+        try {
+            return Files.exists(folder.resolve(REPORT))
+                    && Files.readString(folder.resolve(VERDICT)).contains('"' + result.traceHash() + '"')
+                    && Files.readString(folder.resolve(LOCK)).equals(ScenarioLock.text(scenario, result.seed()));
+        } catch (IOException incomplete) {
+            return false;
+        }
     }
 
     public Path path() {

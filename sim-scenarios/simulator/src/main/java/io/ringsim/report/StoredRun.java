@@ -71,7 +71,11 @@ public record StoredRun(
 
     /** Quotes a path for a shell command, if necessary. */
     public static String quoted(Path path) {
-        String text = path.toString();
+        return quoted(path.toString());
+    }
+
+    /** Quotes an argument for a shell command, if necessary. */
+    public static String quoted(String text) {
         return text.matches("[\\w./@%+=:,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

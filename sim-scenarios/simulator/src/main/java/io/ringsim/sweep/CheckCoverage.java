@@ -1,11 +1,7 @@
 package io.ringsim.sweep;
 
 import io.ringsim.check.CheckResult.Status;
-import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.InvariantRun;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,36 +25,44 @@ public record CheckCoverage(
         String unit,
         long tolerated,
         SortedMap<String, Long> skipReasons) {
-    /** Returns the coverage of each check, in the order of reports. */
-    public static List<CheckCoverage> of(List<RunResult> runs) {
-        var byName = new LinkedHashMap<String, List<InvariantRun>>();
-        runs.forEach(run -> run.invariants()
-                .forEach(check -> byName.computeIfAbsent(check.name(), any -> new ArrayList<>())
-                        .add(check)));
-        return byName.values().stream().map(CheckCoverage::sum).toList();
-    }
-
-    private static CheckCoverage sum(List<InvariantRun> all) {
+    /** Returns the coverage of a check in one run. */
+    static CheckCoverage of(InvariantRun check) {
         var reasons = new TreeMap<String, Long>();
-        all.stream()
-                .filter(check -> check.status() == Status.SKIPPED)
-                .forEach(check -> reasons.merge(check.reason(), 1L, Long::sum));
-        long passed = count(all, Status.PASSED);
-        long failed = count(all, Status.FAILED);
+        if (check.status() == Status.SKIPPED) {
+            reasons.put(check.reason(), 1L);
+        }
+        long passed = count(check, Status.PASSED);
+        long failed = count(check, Status.FAILED);
         return new CheckCoverage(
-                all.get(0).name(),
+                check.name(),
                 passed + failed,
                 passed,
                 failed,
-                count(all, Status.SKIPPED),
-                count(all, Status.NOT_APPLICABLE),
-                all.stream().mapToLong(InvariantRun::examined).sum(),
-                all.get(0).unit(),
-                all.stream().mapToLong(check -> check.tolerated().size()).sum(),
+                count(check, Status.SKIPPED),
+                count(check, Status.NOT_APPLICABLE),
+                check.examined(),
+                check.unit(),
+                check.tolerated().size(),
                 reasons);
     }
 
-    private static long count(List<InvariantRun> all, Status status) {
-        return all.stream().filter(check -> check.status() == status).count();
+    CheckCoverage plus(CheckCoverage other) {
+        var reasons = new TreeMap<>(skipReasons);
+        other.skipReasons.forEach((reason, seeds) -> reasons.merge(reason, seeds, Long::sum));
+        return new CheckCoverage(
+                name,
+                ran + other.ran,
+                passed + other.passed,
+                failed + other.failed,
+                skipped + other.skipped,
+                notApplicable + other.notApplicable,
+                examined + other.examined,
+                unit,
+                tolerated + other.tolerated,
+                reasons);
+    }
+
+    private static long count(InvariantRun check, Status status) {
+        return check.status() == status ? 1 : 0;
     }
 }

@@ -4,7 +4,6 @@ import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.RunResult.OperationRun;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -61,13 +60,8 @@ public enum CoveragePoint {
         this.isReached = isReached;
     }
 
-    /** Returns the points that none of the runs covered, or an empty list if no run had a fault. */
-    static List<CoveragePoint> missedBy(List<RunResult> runs) {
-        return runs.stream().allMatch(run -> run.faults().isEmpty())
-                ? List.of()
-                : Arrays.stream(values())
-                        .filter(point -> runs.stream().noneMatch(point.isReached))
-                        .toList();
+    boolean isReachedBy(RunResult run) {
+        return isReached.test(run);
     }
 
     private static Stream<OperationRun> operations(RunResult run) {

@@ -8,19 +8,27 @@ import io.ringsim.workload.Percentiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/**
- * The results of running one scenario with many seeds.
- *
- * @param runs the results, in seed order
- */
-public record SweepResult(String scenario, List<RunResult> runs) {
-    public SweepResult {
-        runs = List.copyOf(runs);
-    }
+/** The totals of one scenario over many seeds. Keeps a few numbers per run, not the run's result. Not thread-safe. */
+public final class SweepResult {
+    private final Map<RunResult.Verdict, Long> outcomes = new EnumMap<>(RunResult.Verdict.class);
+    private final Map<FailurePattern, Failures> failures = new LinkedHashMap<>();
+    private final Map<String, RequestCounts> requests = new LinkedHashMap<>();
+    private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
+    private final Set<CoveragePoint> uncovered = EnumSet.allOf(CoveragePoint.class);
+    private final Map<String, List<Long>> times = new LinkedHashMap<>();
+    private final List<Long> streamed = new ArrayList<>();
+    private final List<Long> retries = new ArrayList<>();
+    private final List<Long> runTimes = new ArrayList<>();
+    private boolean hasFaults;
+
+    private record Failures(RunResult first, List<Long> seeds) {}
 
     /**
      * The distribution of one quantity across all runs.
@@ -36,37 +44,61 @@ public record SweepResult(String scenario, List<RunResult> runs) {
         COUNT
     }
 
+    /** Adds the run of the next seed, and returns this object. */
+    public SweepResult add(RunResult run) {
+        outcomes.merge(run.outcome(), 1L, Long::sum);
+        if (run.outcome() != RunResult.Verdict.PASSED) {
+            failures.computeIfAbsent(FailurePattern.of(run), any -> new Failures(run, new ArrayList<>()))
+                    .seeds()
+                    .add(run.seed());
+        }
+        run.invariants().forEach(check -> checks.merge(check.name(), CheckCoverage.of(check), CheckCoverage::plus));
+        hasFaults |= !run.faults().isEmpty();
+        uncovered.removeIf(point -> point.isReachedBy(run));
+        addTimes(run, times);
+        run.clients().ifPresent(clients -> {
+            clients.requests().forEach(counts -> requests.merge(counts.kind(), counts, RequestCounts::plus));
+            addTime(times, "write p99", clients.writes().p99());
+            addTime(times, "read p99", clients.reads().p99());
+        });
+        streamed.add(run.nodes().stream().mapToLong(NodeRun::bytesIn).sum());
+        retries.add(run.operations().stream()
+                .flatMap(operation -> operation.sessions().stream())
+                .mapToLong(RunResult.SessionRun::retries)
+                .sum());
+        runTimes.add(run.virtualTime().toNanos());
+        return this;
+    }
+
+    public int seeds() {
+        return runTimes.size();
+    }
+
     public long count(RunResult.Verdict outcome) {
-        return runs.stream().filter(run -> run.outcome() == outcome).count();
+        return outcomes.getOrDefault(outcome, 0L);
     }
 
     /** Returns the runs that did not pass, grouped by failure pattern, the largest group first. */
     public List<FailureGroup> failures() {
-        var groups = new LinkedHashMap<FailurePattern, List<RunResult>>();
-        runs.stream()
-                .filter(run -> run.outcome() != RunResult.Verdict.PASSED)
-                .forEach(run -> groups.computeIfAbsent(FailurePattern.of(run), any -> new ArrayList<>())
-                        .add(run));
-        return groups.values().stream()
-                .map(group -> new FailureGroup(
-                        group.get(0), group.stream().map(RunResult::seed).toList()))
+        return failures.values().stream()
+                .map(group -> new FailureGroup(group.first(), group.seeds()))
                 .sorted(Comparator.comparingInt(group -> -group.seeds().size()))
                 .toList();
     }
 
     /** Returns the outcomes of each kind of client request, summed over all runs. Empty without a workload. */
     public List<RequestCounts> requests() {
-        var sums = new LinkedHashMap<String, RequestCounts>();
-        runs.stream()
-                .flatMap(run -> run.clients().stream())
-                .flatMap(clients -> clients.requests().stream())
-                .forEach(counts -> sums.merge(counts.kind(), counts, RequestCounts::plus));
-        return List.copyOf(sums.values());
+        return List.copyOf(requests.values());
+    }
+
+    /** Returns the coverage of each check, in the order of reports. */
+    public List<CheckCoverage> checks() {
+        return List.copyOf(checks.values());
     }
 
     /** Returns the coverage points that no run reached. The list is empty if no run had a fault. */
     public List<CoveragePoint> uncovered() {
-        return CoveragePoint.missedBy(runs);
+        return hasFaults ? List.copyOf(uncovered) : List.of();
     }
 
     /**
@@ -74,29 +106,12 @@ public record SweepResult(String scenario, List<RunResult> runs) {
      * the request latencies.
      */
     public List<Metric> metrics() {
-        if (runs.isEmpty()) {
+        if (runTimes.isEmpty()) {
             return List.of();
-        }
-        var times = new LinkedHashMap<String, List<Long>>();
-        var streamed = new ArrayList<Long>();
-        var retries = new ArrayList<Long>();
-        var all = new ArrayList<Long>();
-        for (var run : runs) {
-            addTimes(run, times);
-            run.clients().ifPresent(clients -> {
-                add(times, "write p99", clients.writes().p99());
-                add(times, "read p99", clients.reads().p99());
-            });
-            streamed.add(run.nodes().stream().mapToLong(NodeRun::bytesIn).sum());
-            retries.add(run.operations().stream()
-                    .flatMap(operation -> operation.sessions().stream())
-                    .mapToLong(RunResult.SessionRun::retries)
-                    .sum());
-            all.add(run.virtualTime().toNanos());
         }
         var metrics = new ArrayList<Metric>();
         times.forEach((name, each) -> metrics.add(new Metric(name, Unit.NANOSECONDS, new Percentiles<>(each))));
-        metrics.add(new Metric("run time", Unit.NANOSECONDS, new Percentiles<>(all)));
+        metrics.add(new Metric("run time", Unit.NANOSECONDS, new Percentiles<>(runTimes)));
         metrics.add(new Metric("streamed", Unit.BYTES, new Percentiles<>(streamed)));
         metrics.add(new Metric("file retries", Unit.COUNT, new Percentiles<>(retries)));
         return metrics;
@@ -105,12 +120,15 @@ public record SweepResult(String scenario, List<RunResult> runs) {
     private static void addTimes(RunResult run, Map<String, List<Long>> times) {
         for (var operation : run.operations()) {
             if (operation.outcome() == Expectation.Outcome.COMPLETED) {
-                add(times, operation.operation() + " time", operation.ended().minus(operation.started()));
+                addTime(
+                        times,
+                        operation.operation() + " time",
+                        operation.ended().minus(operation.started()));
             }
         }
     }
 
-    private static void add(Map<String, List<Long>> times, String name, Duration time) {
+    private static void addTime(Map<String, List<Long>> times, String name, Duration time) {
         times.computeIfAbsent(name, any -> new ArrayList<>()).add(time.toNanos());
     }
 }

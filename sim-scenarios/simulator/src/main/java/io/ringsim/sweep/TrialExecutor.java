@@ -6,9 +6,11 @@ import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.ScenarioRunner;
 import java.util.Collections;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -74,6 +76,24 @@ public final class TrialExecutor {
     /** Runs trials as {@link #run} does, but also passes the number of the trial to {@code ends}. */
     NavigableMap<Long, RunResult> runUntil(
             LongFunction<Trial> trials, long count, BiPredicate<Long, RunResult> ends, Consumer<RunResult> done) {
+        var results = new TreeMap<Long, RunResult>();
+        long last = stream(trials, count, ends, (number, result) -> {
+            results.put(number, result);
+            done.accept(result);
+        });
+        return results.headMap(last, true);
+    }
+
+    /**
+     * Runs trials as {@link #run} does, but keeps no result in memory.
+     *
+     * @return the number of the trial that stopped the sweep, or {@code count - 1}
+     */
+    public long stream(
+            LongFunction<Trial> trials,
+            long count,
+            BiPredicate<Long, RunResult> ends,
+            BiConsumer<Long, RunResult> done) {
         var queue = new TrialQueue(trials, count, ends, done, isInterrupted);
         workers.accept(queue);
         var pool = Executors.newFixedThreadPool(jobs);
@@ -81,7 +101,7 @@ public final class TrialExecutor {
             for (var worker : pool.invokeAll(Collections.nCopies(jobs, (Callable<Boolean>) () -> work(queue)))) {
                 worker.get();
             }
-            return queue.results();
+            return queue.close();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while simulations were running", stopped);

@@ -1,18 +1,17 @@
 package io.ringsim.sweep;
 
 import io.ringsim.scenario.log.RunResult;
-import java.util.NavigableMap;
+import java.util.BitSet;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * The numbered trials of one sweep, and their results. Thread-safe.
+ * The numbered trials of one sweep. Thread-safe.
  *
  * <p>Local threads {@link #take} trials, and remote workers {@link #borrow} them. When no new trial is left, local
  * threads also run the borrowed trials that have no result yet, so a sweep finishes even if workers fail. The first
@@ -21,9 +20,9 @@ import java.util.function.LongFunction;
 public final class TrialQueue {
     private final LongFunction<Trial> trials;
     private final BiPredicate<Long, RunResult> ends;
-    private final Consumer<RunResult> done;
+    private final BiConsumer<Long, RunResult> done;
     private final BooleanSupplier isInterrupted;
-    private final NavigableMap<Long, RunResult> results = new TreeMap<>();
+    private final BitSet finished = new BitSet();
     private final NavigableSet<Long> borrowed = new TreeSet<>();
     private long next;
     private long last;
@@ -32,7 +31,7 @@ public final class TrialQueue {
             LongFunction<Trial> trials,
             long count,
             BiPredicate<Long, RunResult> ends,
-            Consumer<RunResult> done,
+            BiConsumer<Long, RunResult> done,
             BooleanSupplier isInterrupted) {
         this.trials = trials;
         this.last = count - 1;
@@ -67,7 +66,7 @@ public final class TrialQueue {
     }
 
     synchronized boolean isWanted(long number) {
-        return number <= last && !results.containsKey(number) && !isInterrupted.getAsBoolean();
+        return number <= last && !finished.get(Math.toIntExact(number)) && !isInterrupted.getAsBoolean();
     }
 
     /**
@@ -75,14 +74,16 @@ public final class TrialQueue {
      * earlier trial.
      */
     public synchronized boolean add(long number, RunResult result) {
-        if (number > last || results.putIfAbsent(number, result) != null) {
+        if (number > last || finished.get(Math.toIntExact(number))) {
             return false;
         }
+        done.accept(number, result);
+        finished.set(Math.toIntExact(number));
         borrowed.remove(number);
         if (ends.test(number, result)) {
             last = number;
         }
-        done.accept(result);
+
         return true;
     }
 
@@ -90,7 +91,10 @@ public final class TrialQueue {
         last = -1;
     }
 
-    synchronized NavigableMap<Long, RunResult> results() {
-        return new TreeMap<>(results.headMap(last, true));
+    /** Rejects all further results, and returns the number of the last trial that counts. */
+    synchronized long close() {
+        long end = last;
+        abandon();
+        return end;
     }
 }

@@ -229,7 +229,14 @@ public final class RingScenario implements Extension {
         all.add("keyspaces.ks.replication={ class: " + strategy + " }");
         all.addAll(settings);
         try {
-            return ScenarioFolder.read(Source.of(name, "ringsim: 1"), Path.of(""), all);
+            var experiment = ScenarioFolder.read(Source.of(name, "ringsim: 1"), Path.of(""), all);
+            if (experiment.isSweep()) {
+                throw BadInput.in(
+                        name,
+                        "vary and seeds are keys of scenario files",
+                        "use a parameterized test, or RingScenario.files");
+            }
+            return experiment.first();
         } catch (BadInput invalid) {
             throw new ExtensionConfigurationException("the RingScenario is invalid:\n"
                     + String.valueOf(invalid.getMessage()).replace("--set ", ""));

@@ -3,12 +3,14 @@ package io.ringsim.testkit;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
 import io.ringsim.runtime.SeedRange;
 import io.ringsim.runtime.junit.SeededTests;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.file.Experiment;
+import io.ringsim.scenario.file.ExperimentReader;
 import io.ringsim.scenario.file.PluginChecks;
-import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.run.RingRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * Scenario files as dynamic tests, one for each file and seed. Obtain it from {@link RingScenario#files}. Immutable and
+ * Scenario files as dynamic tests, one for each file, variant and seed. Obtain it from {@link RingScenario#files}. Immutable and
  * thread-safe.
  *
  * <p>The system properties {@code ringsim.seed} and {@code ringsim.seeds} select seeds as for a {@link RingTest}, and
@@ -39,7 +41,7 @@ public final class ScenarioFolder {
     }
 
     /**
-     * Runs each file with the seeds from 1 to {@code count}. By default, a file runs once with its {@code seed}.
+     * Runs each file with the seeds from 1 to {@code count}. By default, a file runs with its {@code seed} or {@code seeds}.
      *
      * @param count the number of seeds
      * @return a modified copy
@@ -89,10 +91,10 @@ public final class ScenarioFolder {
 
     private Stream<DynamicTest> testsOf(Path file, TestMethod factory) {
         var name = String.valueOf(file.equals(folder) ? file.getFileName() : folder.relativize(file));
-        Scenario scenario;
+        Experiment experiment;
         try {
-            scenario = read(Source.read(file), absolute(file.resolve("..")), List.of())
-                    .requireActivity(file.toString());
+            experiment = read(Source.read(file), absolute(file.resolve("..")), List.of())
+                    .map(scenario -> scenario.requireActivity(file.toString()));
         } catch (BadInput invalid) {
             return Stream.of(DynamicTest.dynamicTest(name, () -> {
                 throw new AssertionError(invalid.getMessage());
@@ -100,12 +102,16 @@ public final class ScenarioFolder {
         }
         var selected = SeededTests.selected(ScenarioFolder::property);
         boolean isSingle = selected.filter(range -> range.count() == 1).isPresent();
-        var range = selected.or(() -> seeds).orElse(new SeedRange(scenario.seed(), scenario.seed()));
-        return range.stream()
-                .mapToObj(seed -> DynamicTest.dynamicTest(name + ", seed " + seed, () -> {
-                    var command = factory.command(seed) + " -D" + FILE_PROPERTY + "=" + StoredRun.quoted(file);
-                    run(scenario, seed, new TestReport(factory.folder().resolve(name), command, isSingle));
-                }));
+        var range = selected.or(() -> seeds).orElse(experiment.seedRange());
+        return experiment.variants().stream()
+                .flatMap(variant -> range.stream()
+                        .mapToObj(seed -> DynamicTest.dynamicTest(variant.label(name) + ", seed " + seed, () -> {
+                            var command = factory.command(seed) + " -D" + FILE_PROPERTY + "=" + StoredRun.quoted(file);
+                            var reports = factory.folder()
+                                    .resolve(name)
+                                    .resolve(FolderFiles.variantName(variant.settings(), variant.scenario()));
+                            run(variant.scenario(), seed, new TestReport(reports, command, isSingle));
+                        })));
     }
 
     private static void run(Scenario scenario, long seed, TestReport report) {
@@ -114,16 +120,17 @@ public final class ScenarioFolder {
     }
 
     /** Reads a scenario, and logs its warnings. Idle plug-ins are reported after the run, when all steps are known. */
-    static Scenario read(Source source, Path imports, List<String> overrides) {
+    static Experiment read(Source source, Path imports, List<String> overrides) {
         var problems = new Problems();
-        var scenario = ScenarioReader.read(source, imports, overrides, problems);
-        var idle = PluginChecks.idle(scenario).stream()
+        var experiment = ExperimentReader.read(source, imports, overrides, List.of(), problems);
+        var idle = experiment.variants().stream()
+                .flatMap(variant -> PluginChecks.idle(variant.scenario()).stream())
                 .map(PluginChecks.Idle::what)
                 .toList();
         problems.warnings().stream()
                 .filter(warning -> !idle.contains(warning.what()))
                 .forEach(warning -> TestReport.warn(warning.headline()));
-        return scenario;
+        return experiment;
     }
 
     private static Path absolute(Path path) {

@@ -25,7 +25,7 @@ class CoveragePointTest {
                     model: { ring_delay: 5s }
                     """ + timeline), Path.of("."), List.of(), new Problems());
         var run = new RingRunner().run(scenario, 1, RunListener.SILENT);
-        return new SweepResult("marks", List.of(run)).uncovered();
+        return new SweepResult().add(run).uncovered();
     }
 
     @Test

@@ -23,15 +23,20 @@ import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.StepText;
+import io.ringsim.scenario.file.Variant;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Prints the plan of each operation in a scenario without running the scenario. */
 final class DryRun {
@@ -92,33 +97,69 @@ final class DryRun {
             Optional<List<String>> warnings,
             Optional<String> refused) {}
 
-    /** Prints the scenario's steps, including those generated randomly from the seed. */
-    void print(Scenario written, long seed) {
-        Scenario scenario = ScenarioGenerator.of(written, seed);
-        List<PlannedStep> lines = scenario.hasHosts()
+    record Document(
+            String schema, String scenario, Map<String, String> variant, long seed, int nodes, List<StepJson> steps) {}
+
+    /** Prints the steps of every variant, including those generated randomly from the first seed. */
+    void print(List<Experiment> experiments) {
+        for (var experiment : experiments) {
+            var plans = new LinkedHashMap<Variant, List<PlannedStep>>();
+            long seed = experiment.seedRange().first();
+            for (var variant : experiment
+                    .map(written -> ScenarioGenerator.of(written, seed))
+                    .variants()) {
+                plans.put(variant, plan(variant.scenario(), seed));
+            }
+            switch (format) {
+                case TEXT -> plans.forEach((variant, lines) -> text(variant, seed, lines));
+                case CSV -> csv(experiment.variants().get(0).values().keySet(), plans);
+                case JSON, NDJSON -> json(seed, plans);
+            }
+            if (experiment.isSweep()) {
+                shell.printErr(experiment.first().name() + ": the sweep has " + Amounts.count(experiment.runs(), "run")
+                        + "; the plans are those of seed " + seed);
+            }
+        }
+    }
+
+    private List<PlannedStep> plan(Scenario scenario, long seed) {
+        return scenario.hasHosts()
                 ? scenario.timeline().stream()
                         .map(step -> new PlannedStep(text(scenario, step), Optional.empty()))
                         .toList()
                 : lines(scenario, ScenarioRing.of(scenario, seed));
-        if (format == Format.TEXT) {
-            text(scenario, seed, lines);
-            return;
-        }
-        if (format == Format.CSV) {
-            var csv = new Csv("step", "bytes", "likely", "limited_by");
-            lines.forEach(line -> csv.row(line.step, line.bytes(), line.duration(), line.limitedBy()));
-            shell.out().print(csv);
-            return;
-        }
-        record Document(String schema, String scenario, long seed, int nodes, List<StepJson> steps) {}
-        var steps = lines.stream().map(PlannedStep::json).toList();
-        int nodes = scenario.ring().nodes().size();
-        shell.out().print(format.json(new Document("ringsim/dry-run/1", scenario.name(), seed, nodes, steps)));
     }
 
-    private void text(Scenario scenario, long seed, List<PlannedStep> lines) {
+    private void csv(Set<String> keys, Map<Variant, List<PlannedStep>> plans) {
+        var csv = new Csv()
+                .row(Stream.concat(Stream.of("step", "bytes", "likely", "limited_by"), keys.stream())
+                        .toArray());
+        plans.forEach((variant, lines) -> lines.forEach(line -> csv.row(Stream.concat(
+                        Stream.of(line.step, line.bytes(), line.duration(), line.limitedBy()),
+                        variant.values().values().stream())
+                .toArray())));
+        shell.out().print(csv);
+    }
+
+    private void json(long seed, Map<Variant, List<PlannedStep>> plans) {
+        var documents = new ArrayList<Document>();
+        plans.forEach((variant, lines) -> documents.add(new Document(
+                "ringsim/dry-run/1",
+                variant.scenario().name(),
+                variant.values(),
+                seed,
+                variant.scenario().ring().nodes().size(),
+                lines.stream().map(PlannedStep::json).toList())));
+        shell.out().print(format.json(documents.size() == 1 ? documents.get(0) : documents, documents));
+    }
+
+    private void text(Variant variant, long seed, List<PlannedStep> lines) {
+        Scenario scenario = variant.scenario();
         var text = new StringBuilder();
-        text.append(scenario.name()).append(", seed ").append(seed).append(": ");
+        text.append(variant.label(scenario.name()))
+                .append(", seed ")
+                .append(seed)
+                .append(": ");
         text.append(scenario.ring().nodes().size()).append(" nodes, ");
         text.append(scenario.ring().partitioner().name())
                 .append(", profile ")

@@ -76,7 +76,7 @@ public final class ReportCommand implements Callable<Integer> {
         if (output.format() == Format.CSV) {
             shell.out().print(Report.render(stored, "csv"));
         } else {
-            new RunPrinter(shell, output.format(), isVerbose, any -> stored.folder()).print(List.of(stored.result()));
+            new RunPrinter(shell, output.format(), isVerbose, any -> stored.folder()).print(stored.result());
         }
     }
 }

@@ -1,35 +1,27 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
-import io.ringsim.input.BadInput;
-import io.ringsim.input.MalformedText;
-import io.ringsim.input.Problem;
-import io.ringsim.input.Problems;
-import io.ringsim.input.Units;
-import io.ringsim.report.RunFolder;
-import io.ringsim.runtime.SeedRange;
-import io.ringsim.scenario.Limits;
+import io.ringsim.experiment.ExperimentResult;
+import io.ringsim.experiment.MetricSelection;
+import io.ringsim.experiment.ResultStore;
+import io.ringsim.experiment.VariantFolder;
+import io.ringsim.experiment.VariantResult;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sweep.SweepResult;
-import io.ringsim.sweep.TrialExecutor;
+import io.ringsim.sweep.TrialQueue;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code run} command. */
 @Command(
@@ -39,6 +31,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Each run writes its events, metrics, result and HTML report to the folder OUT/NAME/SEED. Ctrl-C stops"
                     + " a run early and saves the partial results.",
+            "",
+            "With --set or --vary, the folder is OUT/NAME/VARIANT/SEED. A sweep prints means with confidence intervals, plots them in OUT/NAME/experiment.html, and resumes when it is run again.",
             "",
             "With --seeds, seeds that fail in the same way are grouped, and a run folder is written for the first seed of a group."
                     + " --stop-at-first finds the smallest failing seed, regardless of --jobs.",
@@ -57,56 +51,29 @@ import picocli.CommandLine.Parameters;
             "  ringsim run bootstrap",
             "  ringsim run cassandra-pitfalls",
             "  ringsim run scenario.yaml --seed 7 --set model.ring_delay=10s",
+            "  ringsim run bootstrap --vary model.stream_throughput_outbound=25MiB/s,100MiB/s --seeds 1..3",
             "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first",
             "  ringsim run chaos --seeds 1..10000 --listen 10.0.0.1:25600 --secret-file secret",
             "  ringsim run scenario.yaml --dry-run"
         })
 public final class RunCommand implements Callable<Integer> {
-    private static final long SEEDS_MAX = 1_000_000;
 
     private static final String LOG = "ringsim.log";
 
     private final Shell shell;
 
-    @Parameters(arity = "1..*", paramLabel = "FILE|SUITE", description = "Scenario files, or names from suite list.")
-    private List<String> names = new ArrayList<>();
+    @Mixin
+    private ScenarioOptions scenarios = new ScenarioOptions();
 
-    @Option(names = "--seed", paramLabel = "N", description = "The random seed (default: the scenario's seed, or 42).")
-    private Optional<Long> seed = Optional.empty();
-
-    @Option(
-            names = "--seeds",
-            paramLabel = "A..B",
-            description = "Runs a sweep: one run for each seed from A to B, inclusive.")
-    private String seeds = "";
+    @Mixin
+    private SweepOptions sweep = new SweepOptions();
 
     @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            description = "The number of seeds that a sweep runs in parallel (default: one per core).")
-    private int jobs;
-
-    @Option(
-            names = "--listen",
-            paramLabel = "HOST:PORT",
-            description =
-                    "Accepts workers for the sweep at this address (ringsim node --worker HOST:PORT). Requires a shared secret.")
-    private String listen = "";
-
-    @Option(names = "--secret-file", paramLabel = "FILE", description = SweepWorkers.SECRET_FILE)
-    private String secretFile = "";
-
-    @Option(names = "--stop-at-first", description = "Stops the sweep at the first failing seed.")
-    private boolean stopsAtFirst;
-
-    @Option(
-            names = "--set",
-            paramLabel = "KEY=VALUE",
-            description = "Overrides a scenario value, for example model.ring_delay=10s or timeline.0.at=1m.")
-    private List<String> settings = new ArrayList<>();
-
-    @Option(names = "--until", paramLabel = "TIME", description = "Stops the run at this virtual time.")
-    private String until = "";
+            names = "--metric",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The metrics to compare, for example bootstrap.duration or 'clients.*.p99'. '*' selects all.")
+    private List<String> metrics = new ArrayList<>();
 
     @Option(
             names = "--dry-run",
@@ -144,158 +111,79 @@ public final class RunCommand implements Callable<Integer> {
         if (System.getProperty(LOG) == null) {
             System.setProperty(LOG, "OFF"); // the run's events already record the faults that nodes log
         }
-        List<Scenario> scenarios = scenarios();
+        var files = scenarios.load(shell, Path.of(out), dryRun);
+        var variants = files.stream().flatMap(file -> file.variants().stream()).toList();
+        boolean isSweep = files.stream().anyMatch(file -> file.experiment().isSweep());
         ProgressStyle style = ProgressStyle.of(progress, shell.terminal());
-        if (!seeds.isEmpty() && seed.isPresent()) {
-            throw BadInput.in("--seeds", "--seed and --seeds cannot be combined", "omit one of them");
-        }
-        Optional<SeedRange> range = seeds.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Arguments.read("--seeds", seeds, RunCommand::seedRange));
-        if (jobs < 0 || (jobs > 0 && range.isEmpty())) {
-            throw BadInput.in(
-                    "--jobs",
-                    jobs < 0 ? "'" + jobs + "' is not a valid number of jobs" : "this option requires --seeds",
-                    "use for example --seeds 1..200 --jobs 4");
-        }
-        if (stopsAtFirst && range.isEmpty()) {
-            throw BadInput.in(
-                    "--stop-at-first",
-                    "this option requires --seeds",
-                    "use for example --seeds 1..200 --stop-at-first");
-        }
-        if (!listen.isEmpty() && range.isEmpty()) {
-            throw BadInput.in(
-                    "--listen", "this option requires --seeds", "use for example --seeds 1..10000 --listen " + listen);
-        }
-        if (!secretFile.isEmpty() && listen.isEmpty()) {
-            throw BadInput.in("--secret-file", "this option requires --listen", "add --listen HOST:PORT, or omit it");
-        }
+        sweep.check(isSweep);
+        var selection = new MetricSelection(metrics);
+
         if (dryRun) {
-            scenarios.forEach(
-                    scenario -> new DryRun(shell, output.format()).print(scenario, seed.orElse(scenario.seed())));
+            new DryRun(shell, output.format())
+                    .print(files.stream()
+                            .map(ScenarioOptions.Loaded::experiment)
+                            .toList());
             return ExitCode.OK;
         }
         try (var interrupt = Interrupt.watch()) {
-            var printer = new RunPrinter(shell, output.format(), isVerbose, Path.of(out));
-            var results = new ArrayList<RunResult>();
-            if (range.isPresent()) {
-                var sweeps = sweeps(scenarios, range.get(), style, interrupt);
-                printer.printSweeps(sweeps);
-                sweeps.forEach(sweep -> results.addAll(sweep.runs()));
-            } else {
-                for (Scenario scenario : scenarios) {
-                    if (!interrupt.isRequested()) {
-                        results.add(runSingle(scenario, style, interrupt));
-                    }
-                }
-                printer.print(results);
-            }
-            return interrupt.isRequested() ? ExitCode.INTERRUPTED : exitCode(results);
+            var recorder = new RecordingRunner(shell, Path.of(out), interrupt::isRequested);
+            var result = new ExperimentResult(
+                    isSweep
+                            ? sweeps(files, recorder, style)
+                            : variants.stream()
+                                    .takeWhile(any -> !interrupt.isRequested())
+                                    .map(variant -> runSingle(variant, recorder, style, interrupt))
+                                    .toList());
+            var printer = new ExperimentPrinter(shell, output.format(), isVerbose, result, selection);
+            printer.print(isSweep);
+
+            return interrupt.isRequested() ? ExitCode.INTERRUPTED : exitCode(result);
         }
     }
 
-    /** Reads all scenarios. Errors in any of them are reported together. */
-    private List<Scenario> scenarios() {
-        var all = new Problems();
-        var scenarios = new ArrayList<Scenario>();
-        Optional<Duration> end =
-                until.isEmpty() ? Optional.empty() : Optional.of(Arguments.read("--until", until, RunCommand::endTime));
-        for (String name :
-                names.stream().flatMap(any -> Suites.members(any).stream()).toList()) {
-            var problems = new Problems();
-            try {
-                Scenario scenario = ScenarioFiles.read(name, settings, problems, shell);
-                if (!dryRun) {
-                    scenario.requireActivity(name);
-                }
-                scenarios.add(end.map(endTime -> endingAt(scenario, endTime)).orElse(scenario));
-            } catch (BadInput bad) {
-                for (Problem problem : bad.problems()) {
-                    all.add(problem);
-                }
-            }
-            shell.warn(problems.warnings());
-        }
-        all.throwIfAny();
-        return scenarios;
-    }
-
-    private static Duration endTime(String text) {
-        Duration endTime = Units.time(text);
-        if (endTime.isZero()) {
-            throw new MalformedText("the time must be greater than zero", "use for example --until 1h");
-        }
-        return endTime;
-    }
-
-    private static Scenario endingAt(Scenario scenario, Duration end) {
-        return scenario.with(new Limits(end, scenario.limits().events()));
-    }
-
-    private RunResult runSingle(Scenario written, ProgressStyle style, Interrupt interrupt) {
-        long chosen = seed.orElse(written.seed());
-        Scenario scenario = written.withProfileFor(chosen);
-        shell.printErr(scenario.name() + ": seed " + chosen + ", profile " + scenario.profile() + ", membership "
+    private VariantResult runSingle(
+            VariantFolder variant, RecordingRunner recorder, ProgressStyle style, Interrupt interrupt) {
+        long seed = variant.scenario().seed();
+        Scenario scenario = variant.scenario().withProfileFor(seed);
+        shell.printErr(scenario.name() + ": seed " + seed + ", profile " + scenario.profile() + ", membership "
                 + scenario.membership());
-        try (var folder = RunFolder.open(Path.of(out), scenario.name(), chosen, ScenarioLock.text(scenario, chosen));
-                var logs = new HostLogCollector(folder);
-                var line = new ProgressLine(shell, style, scenario, interrupt)) {
-            RunResult result =
-                    shell.runner().get().run(scenario, chosen, new CompositeRunListener(List.of(folder, logs, line)));
-            line.clear();
-            KeyExplanations.save(shell, scenario, result, folder, interrupt::isRequested);
-            folder.finish(result);
-            return result;
+        try (var line = new ProgressLine(shell, style, scenario, interrupt)) {
+            RunResult result = recorder.run(variant, seed, line);
+            return new VariantResult(variant, List.of(seed), any -> result);
         }
     }
 
-    private List<SweepResult> sweeps(
-            List<Scenario> scenarios, SeedRange range, ProgressStyle style, Interrupt interrupt) {
-        var worlds = new TrialExecutor(shell.runner(), jobs, interrupt::isRequested);
-        if (listen.isEmpty()) {
-            return sweeps(scenarios, range, style, worlds);
+    private List<VariantResult> sweeps(
+            List<ScenarioOptions.Loaded> files, RecordingRunner recorder, ProgressStyle style) {
+        if (sweep.listen.isEmpty()) {
+            return sweeps(files, recorder, style, queue -> {});
         }
-        try (var host = SweepWorkers.listen(shell, listen, secretFile)) {
-            var sweeps = sweeps(scenarios, range, style, worlds.sharedWith(host::share));
+        try (var host = SweepWorkers.listen(shell, sweep.listen, sweep.secretFile)) {
+            var results = sweeps(files, recorder, style, host::share);
             shell.printErr("workers ran " + Amounts.count(host.resultsOfWorkers(), "seed"));
-            return sweeps;
+            return results;
         }
     }
 
-    private List<SweepResult> sweeps(
-            List<Scenario> scenarios, SeedRange range, ProgressStyle style, TrialExecutor worlds) {
-        var sweeps = new ArrayList<SweepResult>();
-        for (Scenario scenario : scenarios) {
-            if (!worlds.isInterrupted()) {
-                sweeps.add(new ScenarioSweep(shell, style, Path.of(out), worlds, scenario, range).run(stopsAtFirst));
+    private List<VariantResult> sweeps(
+            List<ScenarioOptions.Loaded> files,
+            RecordingRunner recorder,
+            ProgressStyle style,
+            Consumer<TrialQueue> workers) {
+        String build = ResultStore.build();
+        var results = new ArrayList<VariantResult>();
+        for (var file : files) {
+            if (!recorder.isInterrupted().getAsBoolean()) {
+                results.addAll(new ScenarioSweep(recorder, sweep, file, build).run(style, workers));
             }
         }
-        return sweeps;
+        return results;
     }
 
-    private static int exitCode(List<RunResult> results) {
-        if (results.stream().anyMatch(result -> result.outcome() == RunResult.Verdict.FAILED)) {
+    private static int exitCode(ExperimentResult result) {
+        if (result.count(RunResult.Verdict.FAILED) > 0) {
             return ExitCode.FAILED;
         }
-        return results.stream().allMatch(result -> result.outcome() == RunResult.Verdict.PASSED)
-                ? ExitCode.OK
-                : ExitCode.UNDECIDED;
-    }
-
-    private static SeedRange seedRange(String text) {
-        Optional<SeedRange> parsed;
-        try {
-            parsed = SeedRange.parse(text);
-        } catch (IllegalArgumentException empty) {
-            throw new MalformedText("'" + text + "' is an empty range", "put the smaller seed first");
-        }
-        var range = parsed.orElseThrow(
-                () -> new MalformedText("'" + text + "' is not a range of seeds", "use A..B, for example 1..200"));
-        if (range.count() > SEEDS_MAX) {
-            throw new MalformedText(
-                    "'" + text + "' has more than " + SEEDS_MAX + " seeds", "split it into smaller sweeps");
-        }
-        return range;
+        return result.count(RunResult.Verdict.UNDECIDED) > 0 ? ExitCode.UNDECIDED : ExitCode.OK;
     }
 }

@@ -1,34 +1,25 @@
 package io.ringsim.cli.run;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
-import io.ringsim.report.Csv;
-import io.ringsim.report.Json;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.explain.Offender;
 import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sweep.SweepResult;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Prints the results of runs and sweeps. */
+/** Prints the result of a single run. */
 final class RunPrinter {
     private final Shell shell;
     private final Format format;
     private final boolean isVerbose;
     private final Function<RunResult, Path> folder;
-
-    RunPrinter(Shell shell, Format format, boolean isVerbose, Path out) {
-        this(shell, format, isVerbose, result -> out.resolve(result.scenario()).resolve(Long.toString(result.seed())));
-    }
 
     /** Creates a printer that looks up the folder of each run with the given function. */
     RunPrinter(Shell shell, Format format, boolean isVerbose, Function<RunResult, Path> folder) {
@@ -38,65 +29,20 @@ final class RunPrinter {
         this.folder = folder;
     }
 
-    /** Prints the results of individual runs. */
-    void print(List<RunResult> results) {
-        switch (format) {
-            case TEXT -> results.forEach(this::text);
-            case JSON -> {
-                if (results.size() == 1) {
-                    shell.out().print(RunJson.pretty(results.get(0)));
-                } else {
-                    shell.out().print(json(Optional.empty(), results));
-                }
-            }
-            case NDJSON, CSV -> lines(results);
-        }
-        if (format != Format.TEXT) {
-            for (RunResult result : results) {
-                explainCommand(result).ifPresent(command -> shell.printErr("Explain " + command));
-                shell.printErr(summaryLine(result));
-            }
-        }
-    }
-
-    void printSweeps(List<SweepResult> sweeps) {
-        var printer = new SweepPrinter(shell, isVerbose, this::replayCommand, this::explainCommand);
-
-        var runs = sweeps.stream().flatMap(sweep -> sweep.runs().stream()).toList();
-        switch (format) {
-            case TEXT -> sweeps.forEach(printer::text);
-            case JSON ->
-                shell.out()
-                        .print(json(
-                                Optional.of(sweeps.stream().map(printer::json).toList()), runs));
-            case NDJSON, CSV -> lines(runs);
-        }
-    }
-
-    /** Returns an indented document in which each run takes one line. */
-    private static String json(Optional<List<SweepPrinter.SweepJson>> sweeps, List<RunResult> runs) {
-        record Document(String schema, Optional<List<SweepPrinter.SweepJson>> sweeps, List<RawValue> runs) {}
-        var lines = runs.stream().map(run -> new RawValue(RunJson.compact(run))).toList();
-        return Json.pretty(new Document("ringsim/runs/1", sweeps, lines));
-    }
-
-    /** Prints one NDJSON or CSV line per run. */
-    private void lines(List<RunResult> results) {
-        if (format == Format.NDJSON) {
-            results.forEach(result -> shell.out().print(RunJson.compact(result) + "\n"));
+    /** Prints a run as text, JSON or NDJSON. */
+    void print(RunResult result) {
+        if (format == Format.TEXT) {
+            text(result);
             return;
         }
-        var csv = new Csv("scenario", "seed", "outcome", "reason", "virtual_time", "wall_time", "events", "trace_hash");
-        results.forEach(run -> csv.row(
-                run.scenario(),
-                run.seed(),
-                RunJson.word(run.outcome()),
-                run.reason(),
-                run.virtualTime(),
-                run.wallTime(),
-                run.events(),
-                run.traceHash()));
-        shell.out().print(csv);
+        shell.out().print(format == Format.JSON ? RunJson.pretty(result) : RunJson.compact(result) + "\n");
+        printSummary(result);
+    }
+
+    /** Prints the outcome, and the commands that examine a failure, to standard error. */
+    void printSummary(RunResult result) {
+        explainCommand(result).ifPresent(command -> shell.printErr("Explain " + command));
+        shell.printErr(summaryLine(result));
     }
 
     private void text(RunResult result) {
@@ -175,11 +121,11 @@ final class RunPrinter {
                 + (result.outcome() == RunResult.Verdict.PASSED ? "" : "; reproduce with " + replayCommand(result));
     }
 
-    private Optional<String> explainCommand(RunResult result) {
+    Optional<String> explainCommand(RunResult result) {
         return Offender.first(result).map(any -> StoredRun.explain(folder.apply(result)));
     }
 
-    private String replayCommand(RunResult result) {
+    String replayCommand(RunResult result) {
         return "./ringsim run " + folder.apply(result).resolve("scenario.lock.yaml") + " --seed " + result.seed()
                 + StoredRun.pluginOptions();
     }

@@ -8,11 +8,14 @@ import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.file.Experiment;
+import io.ringsim.scenario.file.ExperimentReader;
 import io.ringsim.scenario.file.ScenarioReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Loads scenarios from files by path, and built-in scenarios by name. */
 public final class ScenarioFiles {
@@ -22,7 +25,15 @@ public final class ScenarioFiles {
 
     /** Reads a scenario file or a built-in scenario. The name {@code -} reads standard input. */
     public static Scenario read(String name, List<String> overrides, Problems problems, Shell shell) {
-        return LauncherAgent.installFor(find(name, overrides, problems, shell));
+        return LauncherAgent.installFor(
+                find(name, shell, (source, folder) -> ScenarioReader.read(source, folder, overrides, problems)));
+    }
+
+    /** Reads all variants of a scenario file or a built-in scenario. */
+    static Experiment readExperiment(
+            String name, List<String> overrides, List<String> varied, Problems problems, Shell shell) {
+        return find(name, shell, (source, folder) -> ExperimentReader.read(source, folder, overrides, varied, problems))
+                .map(LauncherAgent::installFor);
     }
 
     /** Returns the scenario of a stored run. */
@@ -31,12 +42,12 @@ public final class ScenarioFiles {
         return LauncherAgent.installFor(ScenarioReader.read(stored.lock()));
     }
 
-    private static Scenario find(String name, List<String> overrides, Problems problems, Shell shell) {
+    private static <T> T find(String name, Shell shell, BiFunction<Source, Path, T> reader) {
         Path file = Path.of(name);
         Optional<Source> suite = Suites.source(withoutPrefix(name));
         // A directory with the same name may just hold earlier runs of the built-in scenario.
         if (suite.isPresent() && (!Files.exists(file) || Files.isDirectory(file))) {
-            return ScenarioReader.read(suite.get(), Path.of("."), overrides, problems);
+            return reader.apply(suite.get(), Path.of("."));
         }
         if (!name.equals("-")
                 && !Files.exists(file)
@@ -46,7 +57,7 @@ public final class ScenarioFiles {
                     name, "no such file or built-in scenario", Suggestion.remedy(withoutPrefix(name), Suites.names()));
         }
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("."));
-        return ScenarioReader.read(shell.read(name), folder, overrides, problems);
+        return reader.apply(shell.read(name), folder);
     }
 
     private static String withoutPrefix(String name) {

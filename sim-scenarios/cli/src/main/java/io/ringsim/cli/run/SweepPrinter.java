@@ -3,6 +3,9 @@ package io.ringsim.cli.run;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
+import io.ringsim.experiment.ExperimentResult;
+import io.ringsim.experiment.SampleMean;
+import io.ringsim.experiment.VariantResult;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
@@ -12,8 +15,7 @@ import io.ringsim.sweep.FailureGroup;
 import io.ringsim.sweep.SweepResult;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Prints the result of a sweep: the number of seeds per outcome, each distinct failure, and metrics over all seeds. */
@@ -24,43 +26,35 @@ final class SweepPrinter {
 
     private final Shell shell;
     private final boolean isVerbose;
-    private final Function<RunResult, String> replay;
-    private final Function<RunResult, Optional<String>> explain;
+    private final VariantResult variant;
+    private final SweepResult sweep;
+    private final RunPrinter runs;
 
-    /**
-     * Creates a printer.
-     *
-     * @param replay returns the command line that reproduces a run
-     * @param explain returns the command line that explains a run's failed data check, if it has one
-     */
-    SweepPrinter(
-            Shell shell,
-            boolean isVerbose,
-            Function<RunResult, String> replay,
-            Function<RunResult, Optional<String>> explain) {
-        this.explain = explain;
-
+    SweepPrinter(Shell shell, boolean isVerbose, VariantResult variant, RunPrinter runs) {
         this.isVerbose = isVerbose;
         this.shell = shell;
-        this.replay = replay;
+        this.variant = variant;
+        this.sweep = variant.totals();
+        this.runs = runs;
     }
 
-    void text(SweepResult sweep) {
-        int seeds = sweep.runs().size();
-        var text = new StringBuilder(sweep.scenario()).append(": ").append(Amounts.count(seeds, "seed"));
-        for (RunResult.Verdict verdict : RunResult.Verdict.values()) {
-            if (sweep.count(verdict) > 0) {
-                text.append(", ").append(sweep.count(verdict)).append(' ').append(RunJson.word(verdict));
-            }
-        }
-        text.append("\n\n");
+    /** Prints the number of seeds per outcome, and each distinct failure. */
+    void printOutcomes() {
+        var text = new StringBuilder(variant.folder().label() + ": " + Amounts.count(sweep.seeds(), "seed") + ", "
+                + ExperimentResult.outcomes(sweep::count) + "\n\n");
         var failures = sweep.failures();
-        failures.stream().limit(GROUPS_SHOWN).forEach(group -> text.append(group(group, seeds)));
+        failures.stream().limit(GROUPS_SHOWN).forEach(group -> text.append(group(group, sweep.seeds())));
         if (failures.size() > GROUPS_SHOWN) {
             text.append("... and ")
                     .append(failures.size() - GROUPS_SHOWN)
                     .append(" more distinct failures; --format json lists all of them\n\n");
         }
+        shell.out().print(text);
+    }
+
+    /** Prints what the seeds covered, and the percentiles over all seeds. */
+    void printCoverage() {
+        var text = new StringBuilder();
         if (!sweep.uncovered().isEmpty()) {
             text.append("Not covered by any seed: ")
                     .append(sweep.uncovered().stream()
@@ -71,7 +65,7 @@ final class SweepPrinter {
         if (!sweep.requests().isEmpty()) {
             text.append(requests(sweep)).append('\n');
         }
-        text.append(CheckTables.ofSweep(CheckCoverage.of(sweep.runs()), isVerbose));
+        text.append(CheckTables.ofSweep(sweep.checks(), isVerbose));
         var table = new TextTable("", ">p50", ">p90", ">p99", ">max");
         sweep.metrics()
                 .forEach(metric -> table.row(
@@ -80,7 +74,7 @@ final class SweepPrinter {
                         formatPercentile(metric, 90),
                         formatPercentile(metric, 99),
                         formatPercentile(metric, 100)));
-        shell.out().print(text.append(sweep.metrics().isEmpty() ? "" : table));
+        shell.out().print(text.append(sweep.metrics().isEmpty() ? "" : table + "\n"));
     }
 
     private static TextTable requests(SweepResult sweep) {
@@ -102,9 +96,19 @@ final class SweepPrinter {
         String which = group.seeds().size() == 1
                 ? "seed " + first.seed()
                 : group.seeds().size() + " of " + seeds + " seeds, first " + first.seed();
-        return which + ": " + RunJson.word(first.outcome()) + ", " + first.reason() + "\n  " + replay.apply(first)
+        return which + ": " + RunJson.word(first.outcome()) + ", " + first.reason() + "\n  " + replay(first)
                 + "\n"
-                + explain.apply(first).map(command -> "  " + command + "\n").orElse("") + others(group.seeds()) + "\n";
+                + runs.explainCommand(first)
+                        .filter(any -> variant.folder().holds(first))
+                        .map(command -> "  " + command + "\n")
+                        .orElse("")
+                + others(group.seeds()) + "\n";
+    }
+
+    private String replay(RunResult run) {
+        return variant.folder().holds(run)
+                ? runs.replayCommand(run)
+                : variant.folder().command() + " --seed " + run.seed();
     }
 
     /** Lists the other seeds of a failure, so that a fix can be tested on them without another sweep. */
@@ -130,6 +134,7 @@ final class SweepPrinter {
 
     record SweepJson(
             String scenario,
+            Map<String, String> variant,
             int seeds,
             long passed,
             long failed,
@@ -138,7 +143,8 @@ final class SweepPrinter {
             List<String> unseen,
             List<RequestsJson> requests,
             List<CheckCoverage> checks,
-            List<MetricJson> figures) {}
+            List<MetricJson> figures,
+            Map<String, SampleMean> metrics) {}
 
     /** The counts of one kind of request, and the fraction that succeeded, from 0 to 1. */
     record RequestsJson(
@@ -166,24 +172,26 @@ final class SweepPrinter {
     /** The percentiles are durations or numbers, depending on the unit of the metric. */
     record MetricJson(String name, int count, Object p50, Object p90, Object p99, Object max) {}
 
-    SweepJson json(SweepResult sweep) {
+    SweepJson json(Map<String, SampleMean> means) {
         return new SweepJson(
-                sweep.scenario(),
-                sweep.runs().size(),
+                variant.folder().scenario().name(),
+                variant.folder().variant().values(),
+                sweep.seeds(),
                 sweep.count(RunResult.Verdict.PASSED),
                 sweep.count(RunResult.Verdict.FAILED),
                 sweep.count(RunResult.Verdict.UNDECIDED),
                 sweep.failures().stream().map(this::json).toList(),
                 sweep.uncovered().stream().map(CoveragePoint::toString).toList(),
                 sweep.requests().stream().map(RequestsJson::of).toList(),
-                CheckCoverage.of(sweep.runs()),
-                sweep.metrics().stream().map(SweepPrinter::json).toList());
+                sweep.checks(),
+                sweep.metrics().stream().map(SweepPrinter::json).toList(),
+                means);
     }
 
     private FailureJson json(FailureGroup group) {
         var first = group.first();
         var listed = group.seeds().stream().limit(SEEDS_LISTED).toList();
-        return new FailureJson(first.outcome(), first.reason(), group.seeds().size(), listed, replay.apply(first));
+        return new FailureJson(first.outcome(), first.reason(), group.seeds().size(), listed, replay(first));
     }
 
     private static MetricJson json(SweepResult.Metric metric) {

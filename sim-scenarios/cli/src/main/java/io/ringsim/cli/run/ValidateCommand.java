@@ -4,12 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.report.Csv;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.PluginChecks;
 import io.ringsim.scenario.file.ScenarioSchema;
 import java.util.ArrayList;
@@ -47,9 +49,9 @@ public final class ValidateCommand implements Callable<Integer> {
         this.shell = shell;
     }
 
-    private record Checked(String file, Optional<Scenario> scenario, List<Problem> errors, List<Problem> warnings) {
+    private record Checked(String file, Optional<Experiment> experiment, List<Problem> errors, List<Problem> warnings) {
         CheckedJson json() {
-            return new CheckedJson("ringsim/validate/1", file, scenario.isPresent(), errors, warnings);
+            return new CheckedJson("ringsim/validate/1", file, experiment.isPresent(), errors, warnings);
         }
     }
 
@@ -89,21 +91,21 @@ public final class ValidateCommand implements Callable<Integer> {
                 shell.out().print(output.format().json(rows, rows));
             }
         }
-        return checked.stream().allMatch(file -> file.scenario().isPresent()) ? ExitCode.OK : ExitCode.BAD_INPUT;
+        return checked.stream().allMatch(file -> file.experiment().isPresent()) ? ExitCode.OK : ExitCode.BAD_INPUT;
     }
 
     private Checked check(String file) {
         var problems = new Problems();
         try {
-            Scenario scenario = ScenarioFiles.read(file, List.of(), problems, shell);
-            checkPlugins(file, scenario);
-            return new Checked(file, Optional.of(scenario), List.of(), problems.warnings());
+            var experiment = ScenarioFiles.readExperiment(file, List.of(), List.of(), problems, shell);
+            experiment.variants().forEach(variant -> checkPlugins(variant.label(file), variant.scenario()));
+            return new Checked(file, Optional.of(experiment), List.of(), problems.warnings());
         } catch (BadInput bad) {
             return new Checked(file, Optional.empty(), bad.problems(), problems.warnings());
         }
     }
 
-    private static void checkPlugins(String file, Scenario scenario) {
+    static void checkPlugins(String file, Scenario scenario) {
         try {
             PluginChecks.checkInitialRing(scenario);
         } catch (PluginException failure) {
@@ -114,15 +116,21 @@ public final class ValidateCommand implements Callable<Integer> {
     private void text(Checked checked) {
         shell.warn(checked.warnings());
         checked.errors().forEach(error -> shell.printErr(error.toString()));
-        checked.scenario()
-                .ifPresent(scenario -> shell.out()
-                        .print(checked.file() + ": " + scenario.name() + ", "
-                                + scenario.ring().nodes().size() + " nodes, "
-                                + scenario.timeline().size() + " steps, "
-                                + scenario.expect().size() + " expectations\n"));
-        if (checked.scenario().isEmpty()) {
+        checked.experiment()
+                .ifPresent(experiment -> shell.out().print(checked.file() + ": " + describe(experiment) + "\n"));
+        if (checked.experiment().isEmpty()) {
             int count = checked.errors().size();
             shell.printErr(checked.file() + ": " + count + " error" + (count == 1 ? "" : "s"));
         }
+    }
+
+    private static String describe(Experiment experiment) {
+        var scenario = experiment.first();
+        return scenario.name() + ", " + scenario.ring().nodes().size() + " nodes, "
+                + scenario.timeline().size() + " steps, " + scenario.expect().size() + " expectations"
+                + (experiment.isSweep()
+                        ? ", " + Amounts.count(experiment.variants().size(), "variant") + " with "
+                                + Amounts.count(experiment.seedRange().count(), "seed")
+                        : "");
     }
 }

@@ -155,7 +155,7 @@ class RunCommandTest {
 
     @Test
     void aSweepSavesTheRunsThatDidNotPass() {
-        CommandResult ran = run(SMALL, "--seeds", "10..15", "--progress", "none");
+        CommandResult ran = run(SMALL, "--seeds", "10..15", "--keep", "2", "--progress", "none");
 
         assertThat(ran.out())
                 .startsWith("small: 6 seeds, 4 passed, 1 failed, 1 undecided\n")

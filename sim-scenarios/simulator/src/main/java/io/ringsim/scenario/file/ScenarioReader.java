@@ -25,7 +25,6 @@ import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
-import io.ringsim.yaml.Overrides;
 import io.ringsim.yaml.Yaml;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,7 +69,7 @@ public final class ScenarioReader {
     }
 
     /**
-     * Reads a scenario from text.
+     * Reads one scenario from text. Of an experiment, returns the first variant and seed, with a warning.
      *
      * @param folder the directory against which imported files are resolved
      * @param overrides values that replace those of the file, such as {@code model.ring_delay=10s}
@@ -78,25 +77,33 @@ public final class ScenarioReader {
      * @throws io.ringsim.input.BadInput if the text is invalid; the exception lists all errors
      */
     public static Scenario read(Source source, Path folder, List<String> overrides, Problems problems) {
-        PluginChecks.checkInstalled();
-        Optional<Yaml> document = Yaml.read(source, problems).map(root -> Overrides.apply(root, overrides, problems));
+        var experiment = ExperimentReader.read(source, folder, overrides, List.of(), problems);
+        if (experiment.runs() > 1) {
+            problems.warning(
+                    source,
+                    "the file describes " + experiment.runs() + " runs, but this command uses only "
+                            + experiment.variants().get(0).label("one"),
+                    "use ringsim run for all of them");
+        }
+        return experiment.first().withSeed(experiment.seedRange().first());
+    }
+
+    /** Reads the scenario of a mapping in which all overrides and varied values are in place. */
+    static Scenario read(Yaml document, Source source, Path folder, Problems problems) {
+        Keys keys = Keys.of(document, "", problems).orElseThrow();
+        List<Profile> profiles = profiles(keys, problems);
+        Scenario first = new ScenarioReader(problems, folder).scenario(keys, source, profiles.get(0));
         problems.throwIfAny();
-        Optional<Keys> keys = document.flatMap(root -> Keys.of(root, "", problems));
-        problems.throwIfAny();
-        List<Profile> profiles = profiles(keys.orElseThrow(), problems);
-        Scenario first = new ScenarioReader(problems, folder).scenario(keys.orElseThrow(), source, profiles.get(0));
-        problems.throwIfAny();
-        keys.orElseThrow().map("model").ifPresent(model -> PluginChecks.warnIfIdle(first, model, problems));
+        keys.map("model").ifPresent(model -> PluginChecks.warnIfIdle(first, model, problems));
         var alternatives = new ArrayList<Scenario.Alternative>();
         for (Profile profile : profiles.subList(1, profiles.size())) {
-            Scenario other = readAgain(document.orElseThrow(), source, folder, profile);
+            Scenario other = readAgain(document, source, folder, profile);
             if (!other.ring().equals(first.ring()) || !other.timeline().equals(first.timeline())) {
-                keys.orElseThrow()
-                        .error(
-                                "profile",
-                                "the ring differs between profiles " + first.profile() + " and " + profile
-                                        + ", whose defaults differ",
-                                "use explicit values for num_tokens and partitioner");
+                keys.error(
+                        "profile",
+                        "the ring differs between profiles " + first.profile() + " and " + profile
+                                + ", whose defaults differ",
+                        "use explicit values for num_tokens and partitioner");
                 problems.throwIfAny();
             }
             alternatives.add(new Scenario.Alternative(profile, other.membership(), other.model()));
@@ -132,7 +139,7 @@ public final class ScenarioReader {
         }
         String name = keys.read("name", ScenarioReader::name).orElseGet(() -> nameOf(Path.of(source.name())));
         String description = keys.text("description").orElse("");
-        keys.has("profile"); // marks the key as known; the caller has read it
+        keys.present(List.of("profile", "seeds", "vary")); // marks the keys as known; the callers have read them
         long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
         Limits limits = keys.map("limits").map(ScenarioReader::limits).orElse(Limits.DEFAULTS);
         if (keys.has("hosts")) {

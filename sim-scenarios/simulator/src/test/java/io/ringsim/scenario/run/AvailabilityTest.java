@@ -124,7 +124,7 @@ class AvailabilityTest {
                 .allMatch(timeout -> timeout.reason().startsWith("modelled overload"));
         var writes = run.clients().orElseThrow().requests().get(0);
         assertThat(writes).isEqualTo(new RequestCounts("write", writes.sent(), 0, 0, writes.sent(), 0));
-        assertThat(new SweepResult("twice", List.of(run, run)).requests()).contains(writes.plus(writes));
+        assertThat(new SweepResult().add(run).add(run).requests()).contains(writes.plus(writes));
     }
 
     @Test

@@ -1,0 +1,208 @@
+package io.ringsim.cli.run;
+
+import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.data.Amounts;
+import io.ringsim.experiment.ExperimentResult;
+import io.ringsim.experiment.MetricSelection;
+import io.ringsim.experiment.RunMetric;
+import io.ringsim.experiment.RunMetrics;
+import io.ringsim.experiment.VariantResult;
+import io.ringsim.report.Csv;
+import io.ringsim.report.Json;
+import io.ringsim.report.RunJson;
+import io.ringsim.scenario.log.RunResult;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Prints the results of {@code run}: a table that compares the variants, or one row of data for each run. */
+final class ExperimentPrinter {
+    private final Shell shell;
+    private final Format format;
+    private final boolean isVerbose;
+    private final ExperimentResult result;
+    private final MetricSelection selection;
+    private final List<RunMetric> metrics;
+
+    ExperimentPrinter(
+            Shell shell, Format format, boolean isVerbose, ExperimentResult result, MetricSelection selection) {
+        this.shell = shell;
+        this.format = format;
+        this.isVerbose = isVerbose;
+        this.result = result;
+        this.selection = selection;
+        metrics = format == Format.TEXT ? selection.orMain(result.metrics()) : selection.orAll(result.metrics());
+    }
+
+    void print(boolean isSweep) {
+        selection
+                .unmatched(result.metrics())
+                .forEach(name -> shell.printErr("--metric: warning: no run has a value for " + name));
+        boolean isPlainRun = !isSweep
+                && result.variants().size() == 1
+                && selection.patterns().isEmpty();
+        if (isPlainRun && format != Format.CSV) {
+            forEachRun((variant, run) -> runPrinter(variant).print(run));
+            return;
+        }
+        switch (format) {
+            case TEXT -> text(isSweep);
+            case JSON -> json(isSweep);
+            case NDJSON -> forEachRun((variant, run) -> shell.out().print(line(variant, run) + "\n"));
+            case CSV -> csv();
+        }
+        if (!isSweep && format != Format.TEXT) {
+            forEachRun((variant, run) -> runPrinter(variant).printSummary(run));
+        }
+    }
+
+    private void text(boolean isSweep) {
+        if (isSweep) {
+            result.variants().forEach(this::details);
+        } else {
+            forEachRun((variant, run) -> runPrinter(variant).print(run));
+            shell.out().print("\n");
+        }
+        if (!result.keys().isEmpty()) {
+            shell.out()
+                    .print((result.names().size() == 1 ? result.names().get(0) : "Comparison") + ": " + result.summary()
+                            + "\n\n");
+        }
+        String table = (result.keys().isEmpty() ? rowPerMetric() : rowPerVariant()).toString();
+        shell.out().print(table + "\n");
+        if (table.contains("+/-")) {
+            shell.out().print("Values are means over the seeds +/- their 95% confidence intervals.\n");
+        }
+        if (table.contains("(n=")) {
+            shell.out()
+                    .print(
+                            "n is the number of runs that have the metric; an operation has a duration only if it completed.\n");
+        }
+        int hidden = result.metrics().size() - metrics.size();
+        if (hidden > 0 && selection.patterns().isEmpty()) {
+            shell.out().print("--metric or --format csv shows " + Amounts.count(hidden, "more metric") + ".\n");
+        }
+    }
+
+    private void details(VariantResult variant) {
+        boolean showsAll = isVerbose || result.variedKeys().isEmpty();
+        if (showsAll || !variant.totals().failures().isEmpty()) {
+            sweepPrinter(variant).printOutcomes();
+        }
+        if (showsAll) {
+            sweepPrinter(variant).printCoverage();
+        }
+    }
+
+    private TextTable rowPerMetric() {
+        var table = new TextTable("Metric", ">Mean");
+        metrics.forEach(
+                metric -> table.row(metric.name(), result.variants().get(0).format(metric)));
+        return table;
+    }
+
+    private TextTable rowPerVariant() {
+        var keys = result.keys();
+        var table = new TextTable(cells(
+                keys.stream().map(result::heading),
+                Stream.of("Runs"),
+                metrics.stream().map(metric -> ">" + metric.name())));
+        for (var variant : result.variants()) {
+            table.row(cells(
+                    keys.stream().map(variant::value),
+                    Stream.of(ExperimentResult.outcomes(variant.totals()::count)),
+                    metrics.stream().map(variant::format)));
+        }
+        return table;
+    }
+
+    private void csv() {
+        var keys = result.variedKeys();
+        shell.out()
+                .print(new Csv(cells(
+                        Stream.of(
+                                "scenario",
+                                "seed",
+                                "outcome",
+                                "reason",
+                                "virtual_time",
+                                "wall_time",
+                                "events",
+                                "trace_hash"),
+                        keys.stream(),
+                        metrics.stream().map(RunMetric::column))));
+        forEachRun((variant, run) -> {
+            var values = RunMetrics.of(run);
+            shell.out()
+                    .print(new Csv(cells(
+                            Stream.of(
+                                    variant.folder().name(),
+                                    run.seed(),
+                                    RunJson.word(run.outcome()),
+                                    run.reason(),
+                                    run.virtualTime(),
+                                    run.wallTime(),
+                                    run.events(),
+                                    run.traceHash()),
+                            keys.stream().map(variant::value),
+                            metrics.stream()
+                                    .map(metric ->
+                                            values.containsKey(metric) ? RunMetric.plain(values.get(metric)) : ""))));
+        });
+    }
+
+    private static String[] cells(Stream<?>... groups) {
+        return Stream.of(groups).flatMap(group -> group.map(Object::toString)).toArray(String[]::new);
+    }
+
+    /** Prints an indented document in which each run takes one line. Only one run at a time is in memory. */
+    private void json(boolean isSweep) {
+        record Head(String schema, Optional<List<SweepPrinter.SweepJson>> sweeps) {}
+        var sweeps =
+                result.variants().stream().map(variant -> sweepPrinter(variant).json(byColumn(variant.means())));
+        shell.out()
+                .print(unclosed(Json.pretty(
+                                new Head("ringsim/runs/1", isSweep ? Optional.of(sweeps.toList()) : Optional.empty())))
+                        + ",\n  \"runs\": [");
+        var isFirst = new AtomicBoolean(true);
+        forEachRun((variant, run) ->
+                shell.out().print((isFirst.getAndSet(false) ? "" : ",") + "\n    " + line(variant, run)));
+        shell.out().print("\n  ]\n}\n");
+    }
+
+    private String line(VariantResult variant, RunResult run) {
+        return unclosed(RunJson.compact(run)) + ",\"variant\":"
+                + Json.compact(variant.folder().variant().values()) + ",\"metrics\":"
+                + Json.compact(byColumn(RunMetrics.of(run))) + "}";
+    }
+
+    private static String unclosed(String object) {
+        return object.substring(0, object.lastIndexOf('}')).stripTrailing();
+    }
+
+    private <T> Map<String, T> byColumn(Map<RunMetric, T> values) {
+        var columns = new LinkedHashMap<String, T>();
+        metrics.stream()
+                .filter(values::containsKey)
+                .forEach(metric -> columns.put(metric.column(), values.get(metric)));
+        return columns;
+    }
+
+    private void forEachRun(BiConsumer<VariantResult, RunResult> action) {
+        result.variants().forEach(variant -> variant.runs().forEach(run -> action.accept(variant, run)));
+    }
+
+    private RunPrinter runPrinter(VariantResult variant) {
+        return new RunPrinter(shell, format, isVerbose, run -> variant.folder().run(run.seed()));
+    }
+
+    private SweepPrinter sweepPrinter(VariantResult variant) {
+        return new SweepPrinter(shell, isVerbose, variant, runPrinter(variant));
+    }
+}

@@ -1,0 +1,81 @@
+package io.ringsim.cli.run;
+
+import io.ringsim.input.BadInput;
+import io.ringsim.scenario.file.Experiment;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options of {@code run} that apply only to sweeps. */
+final class SweepOptions {
+    private static final int KEPT_SEEDS = 20;
+    private static final int KEPT_RUNS = 240;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "The number of seeds that a sweep runs in parallel (default: one per core).")
+    int jobs;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description =
+                    "Accepts workers for the sweep at this address (ringsim node --worker HOST:PORT). Requires a shared secret.")
+    String listen = "";
+
+    @Option(names = "--secret-file", paramLabel = "FILE", description = SweepWorkers.SECRET_FILE)
+    String secretFile = "";
+
+    @Option(names = "--stop-at-first", description = "Stops the sweep at the first failing seed.")
+    boolean stopsAtFirst;
+
+    @Option(names = "--fresh", description = "Runs every seed of a sweep, even if an earlier sweep saved its result.")
+    boolean isFresh;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "N",
+            description = "Writes run folders for the first N seeds of each variant of a sweep (default: up to "
+                    + KEPT_SEEDS + ").")
+    private Optional<Integer> keep = Optional.empty();
+
+    void check(boolean isSweep) {
+        if (jobs < 0) {
+            throw BadInput.in("--jobs", "'" + jobs + "' is not a valid number of jobs", "use for example --jobs 4");
+        }
+        if (keep.orElse(0) < 0) {
+            throw BadInput.in("--keep", "the number of seeds is negative", "use for example --keep 5");
+        }
+        if (!isSweep) {
+            reject("--jobs", jobs > 0);
+            reject("--stop-at-first", stopsAtFirst);
+            reject("--listen", !listen.isEmpty());
+            reject("--fresh", isFresh);
+            reject("--keep", keep.isPresent());
+        }
+        if (!secretFile.isEmpty() && listen.isEmpty()) {
+            throw BadInput.in("--secret-file", "this option requires --listen", "add --listen HOST:PORT, or omit it");
+        }
+    }
+
+    private static void reject(String option, boolean isGiven) {
+        if (isGiven) {
+            throw BadInput.in(option, "this option requires --seeds or --vary", "add for example --seeds 1..200");
+        }
+    }
+
+    /** Returns the number of seeds of each variant that get a run folder even if they pass. */
+    int keptSeeds(Experiment experiment) {
+        int usual = experiment.first().hasHosts()
+                ? 1
+                : Math.max(
+                        1,
+                        Math.min(KEPT_SEEDS, KEPT_RUNS / experiment.variants().size()));
+        return keep.orElse(stopsAtFirst ? 0 : usual);
+    }
+
+    /** Returns whether a kept seed runs again if it has no folder. By default, the work of remote workers is not repeated. */
+    boolean repeatsKeptSeeds() {
+        return keep.isPresent() || listen.isEmpty();
+    }
+}

@@ -1,0 +1,73 @@
+package io.ringsim.cli.run;
+
+import io.ringsim.cli.terminal.ProgressStyle;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.data.Amounts;
+import io.ringsim.runtime.RealWorld;
+import io.ringsim.scenario.file.Variant;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.sweep.FailurePattern;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Prints the progress of a sweep, its remaining time, and the first run of each distinct failure. */
+@RealWorld("reports progress in wall-clock time")
+final class SweepProgress implements AutoCloseable {
+    private static final long STEPS = 20;
+
+    private final Shell shell;
+    private final ProgressStyle style;
+    private final String name;
+    private final long total;
+    private final int jobs;
+    private final long startNanos = System.nanoTime();
+    private final Set<FailurePattern> reportedFailures = new HashSet<>();
+    private long done;
+    private int drawnWidth;
+
+    SweepProgress(Shell shell, ProgressStyle style, String name, long total, int jobs) {
+        this.shell = shell;
+        this.style = style;
+        this.name = name;
+        this.total = total;
+        this.jobs = jobs;
+        draw(name + ": 0%, 0 of " + total + " runs");
+    }
+
+    void onResult(Variant variant, RunResult result) {
+        done++;
+        if (style == ProgressStyle.NONE) {
+            return;
+        }
+        if (result.outcome() != RunResult.Verdict.PASSED && reportedFailures.add(FailurePattern.of(result))) {
+            draw("");
+            shell.printErr(text() + "; " + variant.label("seed " + result.seed()) + ": " + result.reason());
+        } else if (style == ProgressStyle.PLAIN && done * STEPS / total != (done - 1) * STEPS / total) {
+            shell.printErr(text());
+        }
+        draw(text());
+    }
+
+    private String text() {
+        double seconds = Math.max(1e-3, (System.nanoTime() - startNanos) / 1e9);
+        // When the first run ends, the runs that started with it are nearly done too.
+        long left = (long) Math.ceil(seconds * (total - done) / Math.max(done, jobs));
+        return name + ": " + done * 100 / total + "%, " + done + " of " + total + " runs, "
+                + Amounts.decimal(done / seconds, done < seconds ? 2 : 1) + "/s"
+                + (left == 0 ? "" : ", ETA " + Amounts.duration(Duration.ofSeconds(left)));
+    }
+
+    private void draw(String line) {
+        if (style == ProgressStyle.BAR) {
+            shell.err().print("\r" + " ".repeat(drawnWidth) + "\r" + line);
+            shell.err().flush();
+            drawnWidth = line.length();
+        }
+    }
+
+    @Override
+    public void close() {
+        draw("");
+    }
+}

@@ -1,0 +1,85 @@
+package io.ringsim.experiment;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.report.RunJson;
+import io.ringsim.scenario.log.RunResult;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The results of all variants of all files of one command. */
+public record ExperimentResult(List<VariantResult> variants) {
+    /** The key that distinguishes the files. */
+    static final String SCENARIO = "scenario";
+
+    public ExperimentResult {
+        variants = List.copyOf(variants);
+    }
+
+    /** Returns the names of the scenarios. */
+    public List<String> names() {
+        return variants.stream()
+                .map(variant -> variant.folder().name())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the dotted paths of the varied keys. */
+    public List<String> variedKeys() {
+        return variants.stream()
+                .flatMap(variant -> variant.folder().variant().values().keySet().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the keys that distinguish the variants: {@code scenario} if there are several files, then the varied keys. */
+    public List<String> keys() {
+        return names().size() > 1
+                ? Stream.concat(Stream.of(SCENARIO), variedKeys().stream()).toList()
+                : variedKeys();
+    }
+
+    /** Returns the last part of a key, or the whole key if that part is ambiguous or too short to be understood. */
+    public String heading(String key) {
+        String last = key.substring(key.lastIndexOf('.') + 1);
+        return last.length() > 4
+                        && keys().stream()
+                                        .filter(other -> ("." + other).endsWith("." + last))
+                                        .count()
+                                == 1
+                ? last
+                : key;
+    }
+
+    /** Returns the metrics that at least one run has. */
+    public List<RunMetric> metrics() {
+        return variants.stream()
+                .flatMap(variant -> variant.means().keySet().stream())
+                .distinct()
+                .toList();
+    }
+
+    public long count(RunResult.Verdict outcome) {
+        return variants.stream()
+                .mapToLong(variant -> variant.totals().count(outcome))
+                .sum();
+    }
+
+    /** Returns the number of variants, runs and outcomes: {@code 2 variants, 6 runs, 5 passed, 1 failed}. */
+    public String summary() {
+        long runs =
+                variants.stream().mapToLong(variant -> variant.totals().seeds()).sum();
+        return (keys().isEmpty() ? "" : Amounts.count(variants.size(), "variant") + ", ") + Amounts.count(runs, "run")
+                + ", " + outcomes(this::count);
+    }
+
+    /** Formats the counts of the outcomes that occurred: {@code 5 passed, 1 failed}. */
+    public static String outcomes(ToLongFunction<RunResult.Verdict> count) {
+        String text = Stream.of(RunResult.Verdict.values())
+                .filter(outcome -> count.applyAsLong(outcome) > 0)
+                .map(outcome -> count.applyAsLong(outcome) + " " + RunJson.word(outcome))
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? "not run" : text;
+    }
+}

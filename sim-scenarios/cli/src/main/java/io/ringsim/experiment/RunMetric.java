@@ -1,0 +1,64 @@
+package io.ringsim.experiment;
+
+import io.ringsim.data.Amounts;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+
+/**
+ * A quantity that has at most one value per run.
+ *
+ * @param name the dotted name, such as {@code bootstrap.duration}
+ */
+public record RunMetric(String name, Unit unit) {
+    /** The unit of a metric's values. */
+    public enum Unit {
+        SECONDS("_s"),
+        MILLISECONDS("_ms"),
+        BYTES("_bytes"),
+        PERCENT("_percent"),
+        COUNT("");
+
+        private final String suffix;
+
+        Unit(String suffix) {
+            this.suffix = suffix;
+        }
+    }
+
+    /** Returns the name with the unit, for CSV and JSON: {@code bootstrap.duration_s}. */
+    public String column() {
+        return name + unit.suffix;
+    }
+
+    /** Formats a value that is not negative, with its unit. */
+    public String format(double value) {
+        return switch (unit) {
+            case SECONDS -> time(value);
+            case MILLISECONDS -> time(value / 1e3);
+            case BYTES -> Amounts.bytes(Math.round(value));
+            case PERCENT ->
+                (value > 90 ? BigDecimal.valueOf(100).subtract(rounded(100 - value)) : rounded(value)).toPlainString()
+                        + "%";
+            case COUNT -> value < 100 ? rounded(value).toPlainString() : Amounts.count(Math.round(value));
+        };
+    }
+
+    /** Returns a value as a decimal number without an exponent, for CSV. */
+    public static String plain(double value) {
+        return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+    }
+
+    private static String time(double seconds) {
+        if (seconds >= 60) {
+            return Amounts.duration(Duration.ofSeconds(Math.round(seconds)));
+        }
+        return seconds >= 1
+                ? rounded(seconds).toPlainString() + "s"
+                : rounded(seconds * 1e3).toPlainString() + "ms";
+    }
+
+    private static BigDecimal rounded(double value) {
+        return BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros();
+    }
+}

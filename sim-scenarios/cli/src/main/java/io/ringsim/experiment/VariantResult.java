@@ -1,0 +1,71 @@
+package io.ringsim.experiment;
+
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.sweep.SweepResult;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+
+/** The runs of one variant and their statistics. Results are loaded one at a time, so that a large sweep fits the heap. */
+public final class VariantResult {
+    private final VariantFolder folder;
+    private final List<Long> seeds;
+    private final LongFunction<RunResult> results;
+    private final SweepResult totals = new SweepResult();
+    private final Map<RunMetric, SampleMean> means = new LinkedHashMap<>();
+
+    /**
+     * Computes the statistics.
+     *
+     * @param seeds the seeds that have a result, in ascending order
+     * @param results loads the result of a seed
+     */
+    public VariantResult(VariantFolder folder, List<Long> seeds, LongFunction<RunResult> results) {
+        this.folder = folder;
+        this.seeds = List.copyOf(seeds);
+        this.results = results;
+        var samples = new LinkedHashMap<RunMetric, SummaryStatistics>();
+        runs().forEach(run -> {
+            totals.add(run);
+            RunMetrics.of(run)
+                    .forEach((metric, value) -> samples.computeIfAbsent(metric, any -> new SummaryStatistics())
+                            .addValue(value));
+        });
+        samples.forEach((metric, sample) -> means.put(metric, SampleMean.of(sample)));
+    }
+
+    public VariantFolder folder() {
+        return folder;
+    }
+
+    /** Returns the results in seed order. */
+    public Stream<RunResult> runs() {
+        return seeds.stream().map(results::apply);
+    }
+
+    public SweepResult totals() {
+        return totals;
+    }
+
+    /** Returns the mean of each metric that at least one run has. */
+    public Map<RunMetric, SampleMean> means() {
+        return Collections.unmodifiableMap(means);
+    }
+
+    /** Formats the mean of a metric, or returns a dash if no run has the metric. */
+    public String format(RunMetric metric) {
+        var mean = means.get(metric);
+        return mean == null ? "-" : mean.format(metric, seeds.size());
+    }
+
+    /** Returns the value of a key of {@link ExperimentResult#keys}, or an empty string if only another file varies the key. */
+    public String value(String key) {
+        return key.equals(ExperimentResult.SCENARIO)
+                ? folder.name()
+                : folder.variant().values().getOrDefault(key, "");
+    }
+}
