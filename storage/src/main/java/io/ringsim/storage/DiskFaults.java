@@ -11,10 +11,9 @@ public final class DiskFaults {
     private final SortedMap<TableId, SortedSet<String>> corruptSSTables = new TreeMap<>();
     private int corruptReads;
     private int corruptWrites;
-    private double slowdown = 1;
+
     private boolean readOnly;
     private boolean full;
-    private long stuckUntil;
 
     /** Corrupts the first chunk in each of the next {@code times} reads that start at the beginning of a file. */
     public void corruptNextReads(int times) {
@@ -29,23 +28,6 @@ public final class DiskFaults {
     /** Corrupts the SSTable permanently. */
     public void corruptPermanently(TableId table, String sstable) {
         corruptSSTables.computeIfAbsent(table, any -> new TreeSet<>()).add(sstable);
-    }
-
-    /** Makes every new disk operation take {@code factor} times as long. A factor of 1 clears the fault. */
-    public void slowDown(double factor) {
-        if (!(factor > 0)) {
-            throw new IllegalArgumentException("the disk slowdown factor must be positive, but is " + factor);
-        }
-        slowdown = factor;
-    }
-
-    /** Stalls the disk: no operation completes before the given time, in nanoseconds on the simulation's clock. */
-    public void stuckUntil(long nanos) {
-        stuckUntil = nanos;
-    }
-
-    public long stuckUntil() {
-        return stuckUntil;
     }
 
     /** Makes every write fail, as on a file system that was remounted read-only. {@code false} clears the fault. */
@@ -64,10 +46,6 @@ public final class DiskFaults {
 
     public boolean isFull() {
         return full;
-    }
-
-    public double slowdown() {
-        return slowdown;
     }
 
     public boolean corruptsRead(TableId table, String sstable, long offset) {

@@ -10,6 +10,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.Tracing;
+import io.ringsim.storage.disk.DiskTime;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.PendingWrite;
 import io.ringsim.storage.engine.StorageEngine;
@@ -40,6 +41,7 @@ final class OpenStore {
 
     private final ActorContext<LocalStore.Command> context;
     private final ExecutorIo io;
+    private final DiskTime diskTime;
     private final Executor executor;
     private final NodeRecordFile records;
     private final StorageEngine engine;
@@ -55,11 +57,13 @@ final class OpenStore {
             ActorContext<LocalStore.Command> context,
             StorageEngine engine,
             ExecutorIo io,
+            DiskTime diskTime,
             Executor executor,
             NodeRecordFile records,
             NodeRecord record) {
         this.context = context;
         this.io = io;
+        this.diskTime = diskTime;
         this.executor = executor;
         this.records = records;
         this.engine = engine;
@@ -110,7 +114,12 @@ final class OpenStore {
         }
         io.run(
                 Io.TaskQueue.READ,
-                () -> engine.read(read.query(), read.tracing()),
+                () -> {
+                    diskTime.beginRead();
+                    var partition = engine.read(read.query(), read.tracing());
+                    diskTime.endRead(partition.dataSize());
+                    return partition;
+                },
                 DiskOutcomes.replyingTo(read.replyTo(), LocalStore.Rows::new, LocalStore.Refused::new));
         return Behaviors.same();
     }

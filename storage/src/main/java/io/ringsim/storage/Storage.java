@@ -14,6 +14,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.DiskTime;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.StorageEngine;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,13 +45,12 @@ public final class Storage {
     /**
      * The dependencies and settings of a store.
      *
-     * @param diskNanos returns the simulated duration, in nanoseconds, of the disk operations since the previous call;
-     *     always 0 for a real disk
+     * @param diskTime the simulated duration of disk operations; always 0 for a real disk
      * @param opened called with the engine once it is open
      */
     public record Setup(
             Disk disk,
-            LongSupplier diskNanos,
+            DiskTime diskTime,
             Partitioner partitioner,
             List<TableMetadata> schema,
             EngineSettings settings,
@@ -108,7 +107,7 @@ public final class Storage {
         return new ExecutorIo(
                 executor,
                 (delay, task) -> system.scheduler().scheduleOnce(delay, task, system.executionContext()),
-                setup.diskNanos());
+                setup.diskTime()::takeNanos);
     }
 
     /**
@@ -130,8 +129,9 @@ public final class Storage {
         return Behaviors.receive(LocalStore.Command.class)
                 .onMessage(Opened.class, opened -> {
                     setup.opened().accept(opened.engine());
-                    return stash.unstashAll(
-                            new OpenStore(context, opened.engine(), io, executor, records, opened.record()).behavior());
+                    return stash.unstashAll(new OpenStore(
+                                    context, opened.engine(), io, setup.diskTime(), executor, records, opened.record())
+                            .behavior());
                 })
                 .onMessage(OpenFailed.class, failed -> {
                     throw new StoreNotOpened(failed.reason());

@@ -19,19 +19,12 @@ import java.util.Optional;
  */
 public interface StreamStore {
     sealed interface Command extends LocalStore.Extension
-            permits Select,
-                    Release,
-                    ReleaseAll,
-                    Read,
-                    Open,
-                    Begin,
-                    Write,
-                    Receive,
-                    Rewind,
-                    Discard,
-                    Seal,
-                    Commit,
-                    Abort {}
+            permits Select, Release, ReleaseAll, Read, Open, Incoming, Abort {}
+
+    /** A command for the files that one session receives for one table. */
+    sealed interface Incoming extends Command {
+        ReceiveId id();
+    }
 
     /**
      * Flushes the keyspaces and selects the files that contain the ranges. The store holds references to their SSTables
@@ -111,7 +104,7 @@ public interface StreamStore {
     record Opened(OutgoingContent content) implements OpenOutcome {}
 
     /** Prepares the store to receive the files of one table in one stream session. */
-    record Begin(ReceiveId id) implements Command {}
+    record Begin(ReceiveId id) implements Incoming {}
 
     /**
      * Appends a chunk to an incoming file.
@@ -120,7 +113,7 @@ public interface StreamStore {
      */
     record Write(
             ReceiveId id, int sequence, long offset, int length, Bytes content, ActorRef<? super WriteOutcome> replyTo)
-            implements Command {}
+            implements Incoming {}
 
     sealed interface WriteOutcome permits ChunkWritten, Corrupt, IoFailed {}
 
@@ -134,7 +127,7 @@ public interface StreamStore {
     record Corrupt(int sequence, String reason) implements WriteOutcome, SealOutcome {}
 
     /** Requests direct access to the incoming files of a table, for a caller that appends the bytes itself. */
-    record Receive(ReceiveId id, ActorRef<? super ReceiveOutcome> replyTo) implements Command {}
+    record Receive(ReceiveId id, ActorRef<? super ReceiveOutcome> replyTo) implements Incoming {}
 
     sealed interface ReceiveOutcome permits Receiving, IoFailed {}
 
@@ -142,7 +135,7 @@ public interface StreamStore {
     record Receiving(IncomingContent content) implements ReceiveOutcome {}
 
     /** Discards the unverified tail of an incoming file, so that the tail can be received again. */
-    record Rewind(ReceiveId id, int sequence, ActorRef<? super RewindOutcome> replyTo) implements Command {}
+    record Rewind(ReceiveId id, int sequence, ActorRef<? super RewindOutcome> replyTo) implements Incoming {}
 
     sealed interface RewindOutcome permits Rewound, IoFailed {}
 
@@ -154,7 +147,7 @@ public interface StreamStore {
     record Rewound(int sequence, long offset) implements RewindOutcome {}
 
     /** Discards a partly received file, so that it can be received again from the start. */
-    record Discard(ReceiveId id, int sequence) implements Command {}
+    record Discard(ReceiveId id, int sequence) implements Incoming {}
 
     /**
      * Completes and fsyncs a received file. The file is not visible to reads until {@link Commit}.
@@ -162,14 +155,14 @@ public interface StreamStore {
      * @param stored the size of the file on disk, in bytes
      */
     record Seal(ReceiveId id, int sequence, Coverage coverage, long stored, ActorRef<? super SealOutcome> replyTo)
-            implements Command {}
+            implements Incoming {}
 
     sealed interface SealOutcome permits Sealed, Corrupt, IoFailed {}
 
     record Sealed(int sequence) implements SealOutcome {}
 
     /** Makes all sealed files visible to reads, atomically. */
-    record Commit(ReceiveId id, ActorRef<? super CommitOutcome> replyTo) implements Command {}
+    record Commit(ReceiveId id, ActorRef<? super CommitOutcome> replyTo) implements Incoming {}
 
     sealed interface CommitOutcome permits Committed, IoFailed {}
 

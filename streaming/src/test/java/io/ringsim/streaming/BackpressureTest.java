@@ -69,7 +69,7 @@ class BackpressureTest {
         try (var ring = sized(seed, settings, inFlight)) {
             var source = ring.start(1, table(ORDERS, bytes, 1 + random.nextInt(8)));
             var slow = ring.start(2);
-            ring.disk(slow).faults().slowDown(random.nextInt(500, 50_000));
+            ring.disk(slow).queue().resource().slowDown(random.nextInt(500, 50_000), Long.MAX_VALUE);
 
             ring.stream(slow, "p", move(source, slow, 0, 1000));
             ring.simulation.runFor(WATCHED);
@@ -127,7 +127,7 @@ class BackpressureTest {
             var source = ring.start(1, table(ORDERS, settings.chunks().windowBytes() * WINDOWS, 2));
             var slow = ring.start(2);
             var fast = ring.start(3);
-            ring.disk(slow).faults().slowDown(slowdown);
+            ring.disk(slow).queue().resource().slowDown(slowdown, Long.MAX_VALUE);
             var late =
                     isBeside ? ring.stream(slow, "slow", move(source, slow, 0, 900)) : List.<RangeStreamer.Event>of();
             var begin = ring.simulation.now();

@@ -281,7 +281,7 @@ class FailingSessionsTest {
         try (var ring = new StreamRing(13, settings, StorageSettings.defaults())) {
             var source = ring.start(1, table(ORDERS, 900_000_000, 4));
             var joiner = ring.start(2);
-            ring.disk(source).faults().slowDown(1e7);
+            ring.disk(source).queue().resource().slowDown(1e7, Long.MAX_VALUE);
 
             var events = ring.stream(joiner, "p", move(source, joiner, 0, 1000));
 

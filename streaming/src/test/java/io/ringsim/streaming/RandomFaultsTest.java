@@ -64,7 +64,8 @@ class RandomFaultsTest {
     private record SizedDisks(StreamRing ring) implements RandomStreams.Disks {
         @Override
         public String injectFault(NodeId node, Randomness chance) {
-            var faults = ring.disk(node).faults();
+            var disk = ring.disk(node);
+            var faults = disk.faults();
             switch (chance.nextInt(4)) {
                 case 0 -> {
                     faults.corruptNextReads(1 + chance.nextInt(3));
@@ -75,7 +76,7 @@ class RandomFaultsTest {
                     return "corrupt writes of " + node;
                 }
                 case 2 -> {
-                    faults.slowDown(chance.pick(List.of(1.0, 100.0, 1e4)));
+                    disk.queue().resource().slowDown(chance.pick(List.of(1.0, 100.0, 1e4)), Long.MAX_VALUE);
                     return "slow disk of " + node;
                 }
                 default -> {

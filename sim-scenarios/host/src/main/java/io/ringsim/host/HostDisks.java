@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.DiskTime;
 import io.ringsim.storage.disk.MemoryDisk;
 import io.ringsim.storage.disk.RealDisk;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.LongSupplier;
 import org.apiguardian.api.API;
 
 /**
@@ -22,7 +22,7 @@ public interface HostDisks {
      *
      * @param nanos returns the simulated I/O time since the previous call, in nanoseconds; always 0 for a real disk
      */
-    record NodeDisk(Disk disk, LongSupplier nanos) {}
+    record NodeDisk(Disk disk, DiskTime nanos) {}
 
     /** Opens the disk of a starting node. */
     NodeDisk of(NodeId node) throws IOException;

@@ -7,6 +7,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.VirtualDevice;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.disk.SimulatedDiskSettings;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +47,10 @@ public final class SimulatedHostDisks implements HostDisks, VirtualDevice {
     @Override
     public HostDisks.NodeDisk of(NodeId node) {
         var disk = disk(node);
-        return new HostDisks.NodeDisk(disk, new DiskQueue(disk, clock)::takeNanos);
+        var queue =
+                new DiskQueue(SimulatedDiskSettings.defaults().readBytesPerSecond(), random.fork("queue of " + node));
+        // Hosts have no load model, so each read costs what its own operations cost.
+        return new HostDisks.NodeDisk(disk, queue.timeOf(disk, clock, bytes -> 0)::takeNanos);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ringsim.scenario;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.sim.TableTraffic;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -44,7 +45,18 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
      * @param dataPerNode the bytes on each node that is not listed in {@code exceptions}
      * @param sstables the number of SSTables on each node
      */
-    public record Table(String name, long dataPerNode, SortedMap<NodeId, Long> exceptions, int sstables) {
+    public record Table(
+            String name, long dataPerNode, SortedMap<NodeId, Long> exceptions, int sstables, TableTraffic traffic) {
+        /** Creates a table without background traffic. */
+        public Table(String name, long dataPerNode, SortedMap<NodeId, Long> exceptions, int sstables) {
+            this(name, dataPerNode, exceptions, sstables, TableTraffic.NONE);
+        }
+
+        /** Returns a copy with the given background traffic. */
+        public Table with(TableTraffic other) {
+            return new Table(name, dataPerNode, exceptions, sstables, other);
+        }
+
         public Table {
             exceptions = Collections.unmodifiableSortedMap(new TreeMap<>(exceptions));
         }

@@ -4,6 +4,7 @@ import io.ringsim.data.TableOptions;
 import io.ringsim.host.Profile;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.sim.RingSettings;
+import io.ringsim.sim.ServiceCosts;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
@@ -25,6 +26,8 @@ public record Model(
         SyncMode commitLogSync,
         Network network,
         Disk disk,
+        ServiceCosts costs,
+        Rate compactionThroughput,
         Storage storage,
         ModelPlugins plugins) {
     /**
@@ -113,6 +116,8 @@ public record Model(
                 commitLogSync,
                 network,
                 disk,
+                costs,
+                compactionThroughput,
                 storage,
                 plugins);
     }
@@ -144,6 +149,8 @@ public record Model(
                         new Rate(network.egress()),
                         network.sameRack().loss()),
                 new Disk(new Rate(disk.readBytesPerSecond()), new Rate(disk.writeBytesPerSecond()), disk.capacity()),
+                settings.costs(),
+                new Rate(settings.engine().compaction().throughput()),
                 Storage.DEFAULTS,
                 ModelPlugins.NONE);
     }

@@ -62,7 +62,7 @@ final class ByteConservation {
     static CheckResult of(SimulatedRing ring, TokenRing members, Map<NodeId, SizedStore> initial) {
         var conservation = new ByteConservation(ring, members, initial);
         for (var node : members.nodes()) {
-            var store = ((SizedNodeDisk) ring.node(node).disk()).tables();
+            var store = ring.node(node).sizedDisk().store();
             for (var keyspace : ring.design().keyspaces()) {
                 store.tablesOf(keyspace.name()).forEach(table -> conservation.check(node, keyspace, table));
             }
@@ -72,6 +72,10 @@ final class ByteConservation {
 
     private void check(NodeId node, Keyspace keyspace, SizedTable table) {
         if (table.sstables().isEmpty()) {
+            return;
+        }
+        if (!ring.design().tablesOf(keyspace.name()).contains(table.id())) {
+            tally.skip("rows that background traffic added are not counted");
             return;
         }
         tally.examined(1);

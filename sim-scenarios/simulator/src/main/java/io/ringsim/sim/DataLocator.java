@@ -104,10 +104,9 @@ record DataLocator(SimulatedRing ring, TokenRing members, ReplicationStrategy re
 
     /** Returns the average size of the initial copies of the ranges. */
     private long bytesIn(Coverage ranges) {
-        long all = ((NodeDisks.Sizes) ring.disks())
-                .initial().values().stream()
-                        .mapToLong(store -> store.table(table).bytesIn(ranges))
-                        .sum();
+        long all = ring.disks().initial().values().stream()
+                .mapToLong(store -> store.table(table).bytesIn(ranges))
+                .sum();
         var token = ranges.ranges().get(0).right();
         return all
                 / Math.max(

@@ -109,9 +109,10 @@ public interface Invariant extends Plugin {
     static Invariant bytesAreConserved() {
         return of(
                 Check.BYTES_ARE_CONSERVED,
-                ring -> ring.disks() instanceof NodeDisks.Sizes sizes
+                ring -> !ring.design().hasRows() || !ring.design().tables().isEmpty()
                         ? referenceView(ring)
-                                .map(view -> ByteConservation.of(ring, view.ring(), sizes.initial()))
+                                .map(view -> ByteConservation.of(
+                                        ring, view.ring(), ring.disks().initial()))
                                 .orElseGet(Invariant::noRunningMember)
                         : CheckResult.notApplicable("the tables have rows, which are checked one by one"));
     }

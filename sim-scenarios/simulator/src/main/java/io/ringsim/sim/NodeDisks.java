@@ -1,124 +1,97 @@
 package io.ringsim.sim;
 
-import static java.util.Objects.requireNonNull;
-
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.SimulatedDiskSettings;
-import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStore;
 import io.ringsim.storage.sized.StorageSettings;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Creates the disks of a ring's nodes, which hold either real rows or only sizes. */
-interface NodeDisks {
+/** Creates the disks of a ring's nodes, which hold size-only tables, tables with rows, or both. */
+final class NodeDisks {
+    /** The disk time of each file operation of the storage engine. */
+    static final long NANOS_PER_OPERATION = 20_000;
+
+    /** The memory of each node's storage engine. It is small, so that one JVM can simulate many nodes. */
+    private static final long MEMORY = 4L << 20;
+
+    private final RingDesign design;
+    private final StorageSettings settings;
+    private final Simulation simulation;
+    private final SortedMap<NodeId, SizedStore> initial;
+    private final RowsNodeDisk.Shared shared;
+
+    NodeDisks(RingDesign design, RingSettings ring, Simulation simulation) {
+        this.design = design;
+        this.settings = ring.storage();
+        this.simulation = simulation;
+        this.initial = design.tables().isEmpty() ? new TreeMap<>() : design.stores();
+        var tables = new TreeMap<TableId, TableRows>();
+        for (var table : design.rowTables()) {
+            tables.put(table.id(), TableRows.of(table, design.partitioner(), simulation.randomness()));
+        }
+        this.shared = new RowsNodeDisk.Shared(
+                simulation.clock(),
+                design.partitioner(),
+                ring.engine()
+                        .withMemory(MEMORY)
+                        .withEntireSSTables(settings.model().entireSSTables()),
+                tables,
+                !design.tables().isEmpty(),
+                bytes -> ring.costs().readNanos(bytes, ring.storage()));
+    }
+
+    static long orUnlimited(long bytesPerSecond) {
+        return bytesPerSecond == 0 ? Long.MAX_VALUE : bytesPerSecond;
+    }
+
+    /** Returns the size-only tables with which each initial member started. */
+    SortedMap<NodeId, SizedStore> initial() {
+        return initial;
+    }
+
     /** Creates the disk of an initial member, loaded with its data. */
-    NodeDisk ofMember(NodeId member);
-
-    /** Creates an empty disk. */
-    NodeDisk empty(NodeId node);
-
-    static NodeDisks of(RingDesign design, RingSettings settings, Simulation simulation) {
-        return design.hasRows()
-                ? new Rows(design, settings.storage(), settings.engine(), simulation)
-                : new Sizes(design, settings.storage(), simulation.clock());
-    }
-
-    /** Creates size-only disks. */
-    final class Sizes implements NodeDisks {
-        private final SortedMap<NodeId, SizedStore> stores;
-        private final StorageSettings settings;
-        private final Clock clock;
-
-        private Sizes(RingDesign design, StorageSettings settings, Clock clock) {
-            this.stores = design.stores();
-            this.settings = settings;
-            this.clock = clock;
-        }
-
-        /** Returns the tables with which each initial member started. */
-        SortedMap<NodeId, SizedStore> initial() {
-            return stores;
-        }
-
-        @Override
-        public NodeDisk ofMember(NodeId member) {
-            return new SizedNodeDisk(new SizedDisk(stores.getOrDefault(member, SizedStore.EMPTY)), settings, clock);
-        }
-
-        @Override
-        public NodeDisk empty(NodeId node) {
-            return new SizedNodeDisk(SizedDisk.empty(), settings, clock);
-        }
-    }
-
-    /** Creates disks with real rows. */
-    final class Rows implements NodeDisks {
-        private static final long NANOS_PER_OPERATION = 20_000;
-
-        /** The memory of each node's storage engine. It is small, so that one JVM can simulate many nodes. */
-        private static final long MEMORY = 4L << 20;
-
-        private final RingDesign design;
-        private final Simulation simulation;
-        private final SimulatedDiskSettings settings;
-        private final RowsNodeDisk.Shared world;
-
-        private Rows(RingDesign design, StorageSettings settings, EngineSettings engine, Simulation simulation) {
-            this.design = design;
-            this.simulation = simulation;
-            this.settings = new SimulatedDiskSettings(
-                    settings.capacity(),
-                    orUnlimited(settings.readBytesPerSecond()),
-                    orUnlimited(settings.writeBytesPerSecond()),
-                    NANOS_PER_OPERATION,
-                    settings.syncTime().toNanos());
-            var tables = new TreeMap<TableId, TableRows>();
-            for (var table : design.rowTables()) {
-                tables.put(table.id(), TableRows.of(table, design.partitioner(), simulation.randomness()));
-            }
-            this.world = new RowsNodeDisk.Shared(
-                    simulation.clock(),
-                    design.partitioner(),
-                    engine.withMemory(MEMORY)
-                            .withEntireSSTables(settings.model().entireSSTables()),
-                    tables);
-        }
-
-        private static long orUnlimited(long bytesPerSecond) {
-            return bytesPerSecond == 0 ? Long.MAX_VALUE : bytesPerSecond;
-        }
-
-        @Override
-        public NodeDisk ofMember(NodeId member) {
-            var disk = disk(member);
+    NodeDisk ofMember(NodeId member) {
+        var disk = disk(member, initial.getOrDefault(member, SizedStore.EMPTY));
+        if (disk instanceof RowsNodeDisk withRows) {
             var ring = design.ring();
             for (var keyspace : design.keyspaces()) {
                 var owned = Coverage.of(keyspace.replication().rangesOf(ring, member));
-                for (var table : design.tablesOf(keyspace.name())) {
-                    disk.load(requireNonNull(world.tables().get(table)), owned);
-                }
+                design.tablesOf(keyspace.name()).stream()
+                        .flatMap(table -> Stream.ofNullable(shared.tables().get(table)))
+                        .forEach(rows -> withRows.load(rows, owned));
             }
-            return disk;
         }
+        return disk;
+    }
 
-        @Override
-        public NodeDisk empty(NodeId node) {
-            return disk(node);
-        }
+    /** Creates an empty disk. */
+    NodeDisk empty(NodeId node) {
+        return disk(node, SizedStore.EMPTY);
+    }
 
-        private RowsNodeDisk disk(NodeId node) {
-            return new RowsNodeDisk(
-                    node,
-                    world,
-                    SimulatedDisk.empty(settings),
-                    simulation.randomness().fork("disk of " + node));
+    private NodeDisk disk(NodeId node, SizedStore store) {
+        var queue = new DiskQueue(
+                settings.readBytesPerSecond(), simulation.randomness().fork("disk queue of " + node));
+        var sized = new SizedNodeDisk(new SizedDisk(store, NodeRecord.NEW, queue), settings, simulation.clock());
+        if (!design.hasRows()) {
+            return sized;
         }
+        var files = SimulatedDisk.empty(new SimulatedDiskSettings(
+                settings.capacity(),
+                orUnlimited(settings.readBytesPerSecond()),
+                orUnlimited(settings.writeBytesPerSecond()),
+                NANOS_PER_OPERATION,
+                settings.syncTime().toNanos()));
+        return new RowsNodeDisk(
+                node, shared, files, sized, simulation.randomness().fork("disk of " + node));
     }
 }

@@ -46,7 +46,7 @@ final class ReplicaComparison {
         var hashes = new TreeMap<Key, SortedMap<NodeId, Integer>>();
         var readable = new TreeSet<NodeId>();
         for (var node : members.nodes()) {
-            if (!(ring.node(node).disk() instanceof RowsNodeDisk disk)) {
+            if (!ring.design().hasRows(table) || !(ring.node(node).disk() instanceof RowsNodeDisk disk)) {
                 return;
             }
             boolean isRead = disk.scan(

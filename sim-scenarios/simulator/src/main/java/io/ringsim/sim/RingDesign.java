@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * The initial state of a simulated ring: its members and their tokens, its keyspaces, and its tables. All tables are
- * either size-only or store real rows. Immutable and thread-safe.
+ * The initial state of a simulated ring: its members and their tokens, its keyspaces, and its tables. Each table is
+ * size-only or stores real rows. Immutable and thread-safe.
  *
  * @param partitioner the ring's partitioner
  * @param members the initial members; the first three are the seed nodes
@@ -78,14 +78,27 @@ public record RingDesign(
      * @param id the keyspace and table name
      * @param bytes the bytes on each member; a member that is not listed has none
      * @param sstables the number of SSTables into which each member's bytes are split
+     * @param traffic the background traffic
      */
-    public record Table(TableId id, SortedMap<NodeId, Long> bytes, int sstables) {
+    public record Table(TableId id, SortedMap<NodeId, Long> bytes, int sstables, TableTraffic traffic) {
+        /**
+         * Creates a table without background traffic.
+         *
+         * @param id the table's name
+         * @param bytes the bytes on each initial member
+         * @param sstables the number of SSTables on each member
+         */
+        public Table(TableId id, SortedMap<NodeId, Long> bytes, int sstables) {
+            this(id, bytes, sstables, TableTraffic.NONE);
+        }
+
         /**
          * Creates a table with an immutable copy of the sizes.
          *
          * @param id the keyspace and table name
          * @param bytes the bytes on each member; a member that is not listed has none
          * @param sstables the number of SSTables into which each member's bytes are split
+         * @param traffic the background traffic
          */
         public Table {
             bytes = Collections.unmodifiableSortedMap(new TreeMap<>(bytes));
@@ -142,16 +155,12 @@ public record RingDesign(
      * @param keyspaces the keyspaces and their replication
      * @param tables the size-only tables; must be empty if there are row tables
      * @param rowTables the tables with real rows
-     * @throws IllegalArgumentException if there are both size-only tables and row tables
      */
     public RingDesign {
         members = List.copyOf(members);
         keyspaces = List.copyOf(keyspaces);
         tables = List.copyOf(tables);
         rowTables = List.copyOf(rowTables);
-        if (!tables.isEmpty() && !rowTables.isEmpty()) {
-            throw new IllegalArgumentException("a ring cannot have both size-only tables and row tables");
-        }
     }
 
     /**
@@ -166,9 +175,18 @@ public record RingDesign(
         this(partitioner, members, keyspaces, tables, List.of());
     }
 
-    /** {@return whether the tables store real rows rather than only sizes} */
+    /** {@return whether any table stores real rows} */
     public boolean hasRows() {
         return !rowTables.isEmpty();
+    }
+
+    /**
+     * {@return whether a table stores real rows}
+     *
+     * @param table the table's name
+     */
+    public boolean hasRows(TableId table) {
+        return rowTables.stream().anyMatch(any -> any.id().equals(table));
     }
 
     /** Returns the seed nodes, as in cassandra.yaml: the first three members. */
@@ -202,7 +220,7 @@ public record RingDesign(
             return tables;
         }
         var ring = ring();
-        var sizes = new ArrayList<Table>();
+        var sizes = new ArrayList<>(tables);
         for (var keyspace : keyspaces) {
             var owned = ring.ownership(keyspace.replication());
             for (var table : rowTables) {
@@ -233,7 +251,7 @@ public record RingDesign(
      * @return true if the ring is size-only and no member has any bytes of the table
      */
     public boolean isEmpty(TableId table) {
-        return !hasRows()
+        return !hasRows(table)
                 && tables.stream()
                         .filter(any -> any.id().equals(table))
                         .allMatch(any -> any.bytes().values().stream().allMatch(bytes -> bytes == 0));

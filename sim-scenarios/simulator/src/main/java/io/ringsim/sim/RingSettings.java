@@ -28,6 +28,7 @@ import java.util.List;
  * @param engine the storage engine settings for row tables; a crash can lose acknowledged writes unless the commit log
  *     is fsynced before the acknowledgement
  * @param network the latency, loss and bandwidth of the network
+ * @param costs the CPU of each node, and the cost of requests and streams
  */
 public record RingSettings(
         SchedulingPolicy policy,
@@ -39,7 +40,8 @@ public record RingSettings(
         StreamingSettings streaming,
         StorageSettings storage,
         EngineSettings engine,
-        NetworkSettings network) {
+        NetworkSettings network,
+        ServiceCosts costs) {
     /** {@return the default settings, which are those of {@link Profile#RINGSIM} and of a scenario file} */
     public static RingSettings defaults() {
         return of(Profile.RINGSIM);
@@ -69,7 +71,8 @@ public record RingSettings(
                 profile.streaming(),
                 disks.with(disks.model().withEntireSSTables(profile.streamsEntireSSTables())),
                 EngineSettings.simulated(),
-                NetworkSettings.defaults());
+                NetworkSettings.defaults(),
+                ServiceCosts.DEFAULTS);
     }
 
     /**
@@ -79,7 +82,7 @@ public record RingSettings(
      */
     public RingSettings with(SchedulingPolicy other) {
         return new RingSettings(
-                other, operations, requests, membership, cluster, gossip, streaming, storage, engine, network);
+                other, operations, requests, membership, cluster, gossip, streaming, storage, engine, network, costs);
     }
 
     /**
@@ -89,7 +92,7 @@ public record RingSettings(
      */
     public RingSettings with(OperationSettings other) {
         return new RingSettings(
-                policy, other, requests, membership, cluster, gossip, streaming, storage, engine, network);
+                policy, other, requests, membership, cluster, gossip, streaming, storage, engine, network, costs);
     }
 
     /**
@@ -99,7 +102,7 @@ public record RingSettings(
      */
     public RingSettings with(CoordinatorSettings other) {
         return new RingSettings(
-                policy, operations, other, membership, cluster, gossip, streaming, storage, engine, network);
+                policy, operations, other, membership, cluster, gossip, streaming, storage, engine, network, costs);
     }
 
     /**
@@ -109,7 +112,7 @@ public record RingSettings(
      */
     public RingSettings with(ClusterSettings other) {
         return new RingSettings(
-                policy, operations, requests, membership, other, gossip, streaming, storage, engine, network);
+                policy, operations, requests, membership, other, gossip, streaming, storage, engine, network, costs);
     }
 
     /**
@@ -119,7 +122,7 @@ public record RingSettings(
      */
     public RingSettings with(MembershipKind other) {
         return new RingSettings(
-                policy, operations, requests, other, cluster, gossip, streaming, storage, engine, network);
+                policy, operations, requests, other, cluster, gossip, streaming, storage, engine, network, costs);
     }
 
     /**
@@ -129,7 +132,7 @@ public record RingSettings(
      */
     public RingSettings with(GossipSettings other) {
         return new RingSettings(
-                policy, operations, requests, membership, cluster, other, streaming, storage, engine, network);
+                policy, operations, requests, membership, cluster, other, streaming, storage, engine, network, costs);
     }
 
     /**
@@ -139,7 +142,7 @@ public record RingSettings(
      */
     public RingSettings with(StreamingSettings other) {
         return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, other, storage, engine, network);
+                policy, operations, requests, membership, cluster, gossip, other, storage, engine, network, costs);
     }
 
     /**
@@ -149,7 +152,7 @@ public record RingSettings(
      */
     public RingSettings with(StorageSettings other) {
         return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, streaming, other, engine, network);
+                policy, operations, requests, membership, cluster, gossip, streaming, other, engine, network, costs);
     }
 
     /**
@@ -168,7 +171,7 @@ public record RingSettings(
      */
     public RingSettings with(EngineSettings other) {
         return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, streaming, storage, other, network);
+                policy, operations, requests, membership, cluster, gossip, streaming, storage, other, network, costs);
     }
 
     /**
@@ -178,6 +181,16 @@ public record RingSettings(
      */
     public RingSettings with(NetworkSettings other) {
         return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, streaming, storage, engine, other);
+                policy, operations, requests, membership, cluster, gossip, streaming, storage, engine, other, costs);
+    }
+
+    /**
+     * {@return a copy with the given CPU and service costs}
+     *
+     * @param other the new costs
+     */
+    public RingSettings with(ServiceCosts other) {
+        return new RingSettings(
+                policy, operations, requests, membership, cluster, gossip, streaming, storage, engine, network, other);
     }
 }

@@ -19,7 +19,6 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.Storage;
 import io.ringsim.storage.disk.CorruptFile;
-import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.StorageEngine;
@@ -38,9 +37,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 
 /**
- * A node disk that stores real rows. Inspections from outside the simulation cost no simulated disk time.
+ * A node disk that stores real rows beside any size-only tables.
+ * Inspections from outside the simulation cost no simulated disk time.
  *
  * <p>The initial rows are written directly into SSTables, few enough not to trigger a compaction.
  */
@@ -50,7 +51,13 @@ final class RowsNodeDisk implements NodeDisk {
     private static final int FLIP_INTERVAL = 4 << 10;
 
     /** The settings and tables that all disks of a ring share. */
-    record Shared(Clock clock, Partitioner partitioner, EngineSettings settings, SortedMap<TableId, TableRows> tables) {
+    record Shared(
+            Clock clock,
+            Partitioner partitioner,
+            EngineSettings settings,
+            SortedMap<TableId, TableRows> tables,
+            boolean hasSizedTables,
+            LongUnaryOperator readCost) {
         List<TableMetadata> schema() {
             return tables.values().stream().map(rows -> rows.table().metadata()).toList();
         }
@@ -65,22 +72,24 @@ final class RowsNodeDisk implements NodeDisk {
     private final Shared shared;
     private final Randomness random;
     private final DiskFaultHistory faultHistory;
+    private final SizedNodeDisk sized;
     private SimulatedDisk disk;
-    private DiskQueue queue;
-    private long stuckUntil;
-    private double slowdown = 1;
-    private long slowUntil;
     private boolean running;
     private Optional<StorageEngine> engine = Optional.empty();
     private Consumer<StorageEngine> onOpened = opened -> {};
 
-    RowsNodeDisk(NodeId node, Shared shared, SimulatedDisk empty, Randomness random) {
+    RowsNodeDisk(NodeId node, Shared shared, SimulatedDisk empty, SizedNodeDisk sized, Randomness random) {
         this.node = node;
         this.shared = shared;
         this.random = random;
         this.faultHistory = new DiskFaultHistory(shared.clock());
         this.disk = empty;
-        this.queue = new DiskQueue(empty, shared.clock());
+        this.sized = sized;
+        sized.disk().shareWith(() -> disk.usedBytes());
+    }
+
+    SizedNodeDisk sized() {
+        return sized;
     }
 
     /** Writes the table's initial rows in the given ranges, before the node's first start. */
@@ -111,9 +120,10 @@ final class RowsNodeDisk implements NodeDisk {
     public Behavior<LocalStore.Command> store() {
         var mounted = disk;
         running = true;
-        return Storage.create(new Storage.Setup(
+        mounted.shareWith(sized.disk()::used);
+        var rows = Storage.create(new Storage.Setup(
                 mounted,
-                queue::takeNanos,
+                sized.disk().queue().timeOf(mounted, shared.clock(), shared.readCost()),
                 shared.partitioner(),
                 shared.schema(),
                 shared.settings(),
@@ -124,21 +134,25 @@ final class RowsNodeDisk implements NodeDisk {
                         onOpened.accept(opened);
                     }
                 }));
+        return shared.hasSizedTables() ? sized.storeWith(rows, this::hasRows) : rows;
+    }
+
+    private boolean hasRows(TableId table) {
+        return shared.tables().containsKey(table);
     }
 
     @Override
     public void crash() {
         faultHistory.set(Cause.HUNG, false);
         disk = disk.crash(random);
-        queue = new DiskQueue(disk, shared.clock());
-        queue.stuckUntil(stuckUntil);
-        queue.slowDown(slowdown, slowUntil);
+        sized.crash();
         running = false;
         engine = Optional.empty();
     }
 
     @Override
     public void writeRecord(NodeRecord record) {
+        sized.writeRecord(record);
         untimed(() -> {
             new NodeRecordFile(disk, shared.partitioner()).write(record);
             return record;
@@ -153,18 +167,21 @@ final class RowsNodeDisk implements NodeDisk {
 
     @Override
     public void observe(NodeId owner, DiskObserver observer) {
+        if (shared.hasSizedTables()) {
+            sized.observe(owner, observer);
+        }
         onOpened = opened -> observer.opened(owner, opened, disk);
         engine.ifPresent(onOpened);
     }
 
     @Override
     public long bytes() {
-        return inspect(StorageEngine::bytes).orElse(0L);
+        return inspect(StorageEngine::bytes).orElse(0L) + sized.bytes();
     }
 
     @Override
     public long busyNanos() {
-        return queue.busyNanos();
+        return sized.busyNanos();
     }
 
     @Override
@@ -177,7 +194,7 @@ final class RowsNodeDisk implements NodeDisk {
     @Override
     public Optional<DataLocation.Finding> missingData(TableId table, Coverage owned) {
         var rows = shared.tables().get(table);
-        return rows == null ? Optional.empty() : ofServed(table, engine -> missing(engine, rows, owned));
+        return rows == null ? sized.missingData(table, owned) : ofServed(table, engine -> missing(engine, rows, owned));
     }
 
     private static Optional<DataLocation.Finding> missing(StorageEngine engine, TableRows rows, Coverage owned)
@@ -200,6 +217,9 @@ final class RowsNodeDisk implements NodeDisk {
 
     @Override
     public Optional<DataLocation.Finding> foreignData(TableId table, Coverage owned) {
+        if (!hasRows(table)) {
+            return sized.foreignData(table, owned);
+        }
         var first = new ArrayList<Key>();
         scan(table, partition -> {
             if (first.isEmpty() && !owned.contains(partition.key().token())) {
@@ -274,14 +294,13 @@ final class RowsNodeDisk implements NodeDisk {
 
     /** Performs I/O that costs no simulated disk time. */
     private <T> T untimed(IoAction<T> action) {
-        queue.deferCost();
-        try {
-            return action.take();
-        } catch (IOException failed) {
-            throw new UnreadableDisk(node, failed);
-        } finally {
-            disk.takeCost();
-        }
+        return disk.untimed(() -> {
+            try {
+                return action.take();
+            } catch (IOException failed) {
+                throw new UnreadableDisk(node, failed);
+            }
+        });
     }
 
     /** Permanently flips bits throughout the given number of data files. */
@@ -344,17 +363,13 @@ final class RowsNodeDisk implements NodeDisk {
     @Override
     public void slowDown(double factor, Optional<Duration> duration) {
         faultHistory.set(Cause.SLOW, factor > 1);
-        slowdown = factor;
-        slowUntil =
-                duration.map(time -> shared.clock().nanos() + time.toNanos()).orElse(Long.MAX_VALUE);
-        queue.slowDown(slowdown, slowUntil);
+        sized.slowDown(factor, duration);
     }
 
     @Override
     public void stall(Duration duration) {
         faultHistory.add(Cause.STUCK, Duration.ZERO, duration.negated());
-        stuckUntil = shared.clock().nanos() + duration.toNanos();
-        queue.stuckUntil(stuckUntil);
+        sized.stall(duration);
     }
 
     @Override
@@ -371,11 +386,13 @@ final class RowsNodeDisk implements NodeDisk {
     public void readOnly(boolean readOnly) {
         faultHistory.set(Cause.READ_ONLY, readOnly);
         disk.faults().readOnly(readOnly);
+        sized.readOnly(readOnly);
     }
 
     @Override
     public void full(boolean full) {
         faultHistory.set(Cause.FULL, full);
+        sized.full(full);
         if (full) {
             disk.faults().noSpaceFrom(0);
         } else {

@@ -20,11 +20,13 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class SimulatedNode {
     private final SimulatedRing ring;
     private final NodeId id;
     private final Location location;
+    private final NodeCpu cpu;
     private List<Token> tokens;
     private NodeDisk disk;
     private Mode mode = Mode.STARTING;
@@ -50,7 +53,8 @@ public final class SimulatedNode {
     private boolean isEvicted;
     private Duration clockAhead = Duration.ZERO;
 
-    SimulatedNode(SimulatedRing ring, NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
+    SimulatedNode(SimulatedRing ring, NodeId id, Location location, List<Token> tokens, NodeDisk disk, NodeCpu cpu) {
+        this.cpu = cpu;
         this.ring = ring;
         this.id = id;
         this.location = location;
@@ -390,6 +394,36 @@ public final class SimulatedNode {
     @Override
     public String toString() {
         return id.toString();
+    }
+
+    NodeCpu cpu() {
+        return cpu;
+    }
+
+    SizedDisk sizedDisk() {
+        return (disk instanceof RowsNodeDisk rows ? rows.sized() : (SizedNodeDisk) disk).disk();
+    }
+
+    /** {@return the nanoseconds during which the running process had work pending on its CPU, plus those on its disk} */
+    @API(status = API.Status.INTERNAL)
+    public long busyNanos() {
+        return cpu.busyNanos() + disk.busyNanos();
+    }
+
+    /**
+     * {@return the cumulative service time that was asked of a resource, in nanoseconds} It grows faster than the clock
+     * under overload.
+     *
+     * @param resource the resource
+     */
+    public long demandNanos(NodeResource resource) {
+        long now = ring.simulation().clock().nanos();
+        return switch (resource) {
+            case CPU -> cpu.queue().demandNanos(now);
+            case DISK -> sizedDisk().queue().resource().demandNanos(now);
+            case NETWORK_IN -> ring.network().demandNanos(id, false);
+            case NETWORK_OUT -> ring.network().demandNanos(id, true);
+        };
     }
 
     ActorRef<Node.Command> process() {

@@ -12,6 +12,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.metadata.Founding;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.LatencySampler;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.node.Mode;
@@ -121,6 +122,8 @@ public final class SimulatedRing implements AutoCloseable {
     private final NodeDisks disks;
     private final StreamLedger streams = new StreamLedger();
     private final Workloads workloads;
+    private final LatencySampler requestTime;
+    private final BackgroundTraffic traffic;
     private final long seed;
     private Duration began = Duration.ZERO;
     private @Nullable RingDriver driver;
@@ -138,12 +141,14 @@ public final class SimulatedRing implements AutoCloseable {
         this.network = new SimulatedNetwork(
                 simulation.clock(), simulation.events(), simulation.randomness().fork("network"), settings.network());
         this.emptyView = RingView.empty(design.partitioner());
-        this.disks = NodeDisks.of(design, settings, simulation);
+        this.disks = new NodeDisks(design, settings, simulation);
         this.wiring = new Wiring(settings, design.seeds(), simulation, network, this::node, this::onMembershipEnded);
         this.system = simulation.start(
                 "ringsim", Guardian.create(this::onNodeEvent, this::onNotStarted), LibraryConfig.DEFAULTS);
         this.subsystems = subsystems.apply(wiring);
         this.workloads = new Workloads(this, settings, system::tell);
+        this.requestTime = LatencySampler.of(settings.costs().request());
+        this.traffic = new BackgroundTraffic(this, requestTime);
     }
 
     /**
@@ -187,6 +192,7 @@ public final class SimulatedRing implements AutoCloseable {
             UnaryOperator<Subsystems> subsystems) {
         var ring = new SimulatedRing(design, settings, simulationSettings.policy(settings.policy()), subsystems);
         ring.startMembers();
+        ring.traffic.start();
         return ring;
     }
 
@@ -313,7 +319,12 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     private SimulatedNode enter(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
-        var node = new SimulatedNode(this, id, location, tokens, disk);
+        var cpu = new NodeCpu(
+                settings.costs(),
+                requestTime,
+                simulation.clock(),
+                simulation.randomness().fork("cpu of " + id));
+        var node = new SimulatedNode(this, id, location, tokens, disk, cpu);
         nodes.put(id, node);
         network.place(id, location);
         return node;
@@ -396,6 +407,15 @@ public final class SimulatedRing implements AutoCloseable {
 
     void started(SimulatedNode node) {
         workloads.started(node);
+        if (traffic.isActive()) {
+            system.tell(new Guardian.Subscribe(node.process(), traffic::onState));
+        }
+    }
+
+    /** Ends the background traffic of all tables, so that an overloaded ring can recover for the final checks. */
+    @API(status = API.Status.INTERNAL)
+    public void stopBackgroundTraffic() {
+        traffic.stop();
     }
 
     /** Pauses the node's process and holds back its messages; returns the action that resumes it. */

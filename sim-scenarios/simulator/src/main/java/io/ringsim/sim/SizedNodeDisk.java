@@ -10,14 +10,15 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.sized.MixedStorage;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.storage.sized.SizedStorage;
-import io.ringsim.storage.sized.SizedStore;
 import io.ringsim.storage.sized.StorageSettings;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A node disk that tracks only table sizes. All writes are durable immediately. */
 final class SizedNodeDisk implements NodeDisk {
@@ -57,13 +58,18 @@ final class SizedNodeDisk implements NodeDisk {
         return disk.store().bytes();
     }
 
-    SizedStore tables() {
-        return disk.store();
+    SizedDisk disk() {
+        return disk;
+    }
+
+    /** Returns a store that has both these tables and those of a store with rows. */
+    Behavior<LocalStore.Command> storeWith(Behavior<LocalStore.Command> rows, Predicate<TableId> hasRows) {
+        return MixedStorage.create(rows, hasRows, disk, settings);
     }
 
     @Override
     public long busyNanos() {
-        return disk.busy().totalAt(clock.nanos());
+        return disk.queue().busyNanos(clock.nanos());
     }
 
     @Override
@@ -114,7 +120,9 @@ final class SizedNodeDisk implements NodeDisk {
     }
 
     @Override
-    public void crash() {}
+    public void crash() {
+        disk.queue().clear(clock.nanos());
+    }
 
     @Override
     public void corruptFiles(int files) {
@@ -123,12 +131,16 @@ final class SizedNodeDisk implements NodeDisk {
 
     @Override
     public void slowDown(double factor, Optional<Duration> duration) {
-        disk.faults().slowDown(factor);
+        disk.queue()
+                .resource()
+                .slowDown(
+                        factor,
+                        duration.map(time -> clock.nanos() + time.toNanos()).orElse(Long.MAX_VALUE));
     }
 
     @Override
     public void stall(Duration duration) {
-        disk.faults().stuckUntil(clock.nanos() + duration.toNanos());
+        disk.queue().resource().stall(clock.nanos() + duration.toNanos());
     }
 
     @Override

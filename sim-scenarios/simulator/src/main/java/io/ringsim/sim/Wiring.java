@@ -103,7 +103,8 @@ final class Wiring implements Subsystems {
 
     @Override
     public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-        return node.spawn(nodes.apply(self).disk().store(), "store");
+        var machine = nodes.apply(self);
+        return node.spawn(machine.cpu().running(machine.disk().store()), "store");
     }
 
     @Override

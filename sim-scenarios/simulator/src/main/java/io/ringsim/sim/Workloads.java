@@ -68,8 +68,7 @@ final class Workloads {
      */
     RingClients start(Workload workload, List<Token> joining, Function<RingClients, History> history) {
         var table = workload.table();
-        if (!ring.design().hasRows()
-                || !ring.design().tablesOf(table.keyspace()).contains(table)) {
+        if (!ring.design().hasRows(table)) {
             throw new IllegalArgumentException("a workload needs a table with rows, but " + table + " has none");
         }
         var replication = ring.design().keyspaces().stream()

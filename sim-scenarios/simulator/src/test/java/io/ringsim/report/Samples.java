@@ -88,7 +88,8 @@ final class Samples {
                 faults,
                 List.of(),
                 after,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         var events = events(result);
         return new StoredRun(
                 result,
@@ -155,7 +156,8 @@ final class Samples {
                 old.faults(),
                 List.of(),
                 old.nodes(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         return new StoredRun(result, run.before(), run.recording(), run.events(), run.eventCount(), run.folder());
     }
 
@@ -198,7 +200,8 @@ final class Samples {
                 List.of(new FaultRun(name, name, Duration.ZERO, Duration.ofSeconds(1))),
                 List.of(),
                 List.of(there),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         var at = Duration.ofSeconds(1);
         var events = List.<RunEvent>of(
                 new RunEvent.Untyped(at, name, Optional.of(node), new TreeMap<>(Map.of(name, name, "kind_", name))),

@@ -1,75 +1,95 @@
 package io.ringsim.storage.disk;
 
+import io.ringsim.resource.ResourceQueue;
 import io.ringsim.runtime.BusyTime;
 import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import java.util.function.LongUnaryOperator;
 
-/** The request queue of a simulated disk. Operations complete one at a time, in FIFO order, in virtual time. */
+/** The queue of a simulated disk, which all tables of a node share. Times are virtual nanoseconds. Not thread-safe. */
 public final class DiskQueue {
-    private final SimulatedDisk disk;
-    private final Clock clock;
-    private final BusyTime busy = new BusyTime();
-    private long deferredCost;
-    private long freeAt;
-    private double slowdown = 1;
-    private long slowUntil;
+    private final ResourceQueue resource;
+    private final long slice;
+    private BusyTime busy = new BusyTime();
 
-    public DiskQueue(SimulatedDisk disk, Clock clock) {
-        this.disk = disk;
-        this.clock = clock;
+    /** Creates the queue of a disk with the given read throughput in bytes per second, or 0 for no limit. */
+    public DiskQueue(long bytesPerSecond, Randomness random) {
+        this.slice = nanosFor(ResourceQueue.SLICE_BYTES, bytesPerSecond);
+        this.resource = new ResourceQueue(1, slice, random);
     }
 
-    /** Stalls the disk: no operation completes before the given clock time, in nanoseconds. */
-    public void stuckUntil(long nanos) {
-        freeAt = Math.max(freeAt, nanos);
+    /** Returns the time to transfer the bytes at the given throughput, which is 0 for no limit. */
+    public static long nanosFor(long bytes, long bytesPerSecond) {
+        return bytesPerSecond == 0 ? 0 : (long) (bytes * 1e9 / bytesPerSecond);
+    }
+
+    /** Returns the underlying queue, for faults, background load and utilization. */
+    public ResourceQueue resource() {
+        return resource;
+    }
+
+    /** Queues sequential I/O, and returns the time from now until it completes. */
+    public long transfer(long now, long cost) {
+        return pendingUntil(now, resource.bulk(now, cost));
+    }
+
+    private long pendingUntil(long now, long end) {
+        busy.add(now, end);
+        return end - now;
+    }
+
+    /** Returns the total time since the last {@link #clear} during which an operation was pending, including stalls. */
+    public long busyNanos(long now) {
+        return busy.totalAt(now);
+    }
+
+    /** Discards the work of a process that has ended. */
+    public void clear(long now) {
+        resource.clear(now);
+        busy = new BusyTime();
     }
 
     /**
-     * Makes operations take {@code factor} times as long until the given clock time. Work that remains then continues
-     * at normal speed.
+     * Returns the time source for a store on a simulated disk.
      *
-     * @param factor the slowdown; 1 clears the fault
+     * @param readCost maps the bytes that a partition read returns to its service time. That time replaces the cost of
+     *     the read's own operations, because a simulated table is so small that it often fits into a memtable.
      */
-    public void slowDown(double factor, long untilNanos) {
-        slowdown = factor;
-        slowUntil = untilNanos;
-    }
+    public DiskTime timeOf(SimulatedDisk disk, Clock clock, LongUnaryOperator readCost) {
+        return new DiskTime() {
+            private long readBytes = -1;
 
-    /**
-     * Returns the nanoseconds from now until the operations issued since the previous call complete, or
-     * {@link Long#MAX_VALUE} if they never do.
-     */
-    public long takeNanos() {
-        long cost = disk.takeCost();
-        if (cost == Long.MAX_VALUE) {
-            return cost;
-        }
-        cost += deferredCost;
-        deferredCost = 0;
-        if (cost == 0) {
-            return 0;
-        }
-        long now = clock.nanos();
-        freeAt = endOf(Math.max(now, freeAt), cost);
-        busy.add(now, freeAt);
-        return freeAt - now;
-    }
+            @Override
+            public void beginRead() {
+                // Commit log writes are written back asynchronously. A read must not pay for them.
+                long pending = disk.takeTransferCost();
+                if (pending > 0) {
+                    resource.bulk(clock.nanos(), pending);
+                }
+            }
 
-    private long endOf(long begin, long cost) {
-        double doneSlowly = Math.min((double) cost, (double) Math.max(0, slowUntil - begin) / slowdown);
-        return begin + cost + (long) (doneSlowly * (slowdown - 1));
-    }
+            @Override
+            public void endRead(long bytes) {
+                readBytes = bytes;
+            }
 
-    /** Returns the total time, in nanoseconds, during which the disk had pending work, including stalls. */
-    public long busyNanos() {
-        return busy.totalAt(clock.nanos());
-    }
-
-    /**
-     * Sets aside the cost of the operations so far, so that the next operations can be measured separately. The next
-     * {@link #takeNanos} includes that cost.
-     */
-    public void deferCost() {
-        long cost = disk.takeCost();
-        deferredCost += cost == Long.MAX_VALUE ? 0 : cost;
+            @Override
+            public long takeNanos() {
+                boolean isRead = readBytes >= 0;
+                long measured = disk.takeTransferCost();
+                long cost = isRead ? readCost.applyAsLong(readBytes) : measured;
+                long sync = disk.takeCost();
+                readBytes = -1;
+                if (sync == Long.MAX_VALUE || (cost == 0 && sync == 0)) {
+                    return sync;
+                }
+                long now = clock.nanos();
+                long end = isRead
+                        ? resource.requestOrShed(now, cost)
+                        : cost <= slice ? resource.request(now, cost) : resource.bulk(now, cost);
+                // An fsync makes its caller wait, while the device serves other requests.
+                return pendingUntil(now, resource.endOf(end, sync));
+            }
+        };
     }
 }

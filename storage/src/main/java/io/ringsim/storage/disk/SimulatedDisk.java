@@ -8,6 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -31,6 +32,8 @@ public final class SimulatedDisk implements Disk {
     private boolean locked;
     private long operations;
     private long cost;
+    private long forceCost;
+    private LongSupplier occupied = () -> 0;
     private boolean isInspected;
 
     private SimulatedDisk(SimulatedDiskSettings settings, SimulatedFaults faults, FileNames names) {
@@ -81,7 +84,37 @@ public final class SimulatedDisk implements Disk {
     public long takeCost() {
         long taken = hung.isPresent() ? Long.MAX_VALUE : cost;
         cost = 0;
+        forceCost = 0;
         return taken;
+    }
+
+    /** Returns and removes the part of {@link #takeCost} that is not spent in an fsync. Returns 0 if an operation is stuck. */
+    long takeTransferCost() {
+        long taken = cost == Long.MAX_VALUE ? 0 : cost - forceCost;
+        cost -= taken;
+        return taken;
+    }
+
+    /** Runs operations that cost no time. Unlike those of {@link #inspect}, they are counted and subject to faults. */
+    public <T> T untimed(Supplier<T> action) {
+        long before = cost;
+        long forceBefore = forceCost;
+        try {
+            return action.get();
+        } finally {
+            cost = before;
+            forceCost = forceBefore;
+        }
+    }
+
+    /** Shares the capacity of this instance with other data, whose size in bytes the supplier returns. */
+    public void shareWith(LongSupplier other) {
+        occupied = other;
+    }
+
+    /** Returns the bytes that the files occupy. */
+    public long usedBytes() {
+        return names.allocated();
     }
 
     /**
@@ -271,7 +304,9 @@ public final class SimulatedDisk implements Disk {
      * Charges the cost of an fsync and applies the fsync faults. Returns false if the fsync must silently do nothing.
      */
     boolean beginForce(String path) throws IOException {
+        long before = cost;
         charge((double) settings.nanosPerForce());
+        forceCost += cost - before;
         end(path);
         if (faults.forcesFail()) {
             throw new IOException(path + ": fsync failed: the device could not write the buffered data");
@@ -302,6 +337,8 @@ public final class SimulatedDisk implements Disk {
 
     /** Returns the free space in bytes, or 0 while a disk-full fault is active. */
     long free() {
-        return faults.isFullAt(operations) ? 0 : Math.max(settings.capacity() - names.allocated(), 0);
+        return faults.isFullAt(operations)
+                ? 0
+                : Math.max(settings.capacity() - names.allocated() - occupied.getAsLong(), 0);
     }
 }

@@ -2,11 +2,12 @@ package io.ringsim.storage.sized;
 
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import io.ringsim.runtime.BusyTime;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.DiskFaults;
 import io.ringsim.storage.ReceiveId;
+import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.sized.SizedIncomingFiles.Temporary;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The persistent state of a size-only store, which outlives the node's process. A restarted node finds its SSTables and
@@ -22,9 +24,11 @@ import java.util.function.Consumer;
 public final class SizedDisk {
     private final DiskFaults faults = new DiskFaults();
     private final SizedIncomingFiles temporaries = new SizedIncomingFiles();
-    private final BusyTime busy = new BusyTime();
+    private final DiskQueue queue;
     private final SortedMap<TableId, SortedMap<String, Long>> obsolete = new TreeMap<>();
     private final SortedMap<TableId, Integer> generations = new TreeMap<>();
+    private final SortedMap<TableId, Long> rewritten = new TreeMap<>();
+    private LongSupplier occupied = () -> 0;
     private SizedStore store;
     private NodeRecord record;
     private long storedBytes;
@@ -37,6 +41,12 @@ public final class SizedDisk {
 
     /** Creates the disk of a node that has run before. */
     public SizedDisk(SizedStore store, NodeRecord record) {
+        this(store, record, new DiskQueue(StorageSettings.defaults().readBytesPerSecond(), Randomness.of(0)));
+    }
+
+    /** Creates a disk with the given queue, which tables with rows may share. */
+    public SizedDisk(SizedStore store, NodeRecord record, DiskQueue queue) {
+        this.queue = queue;
         this.store = store;
         this.storedBytes = store.bytes();
         this.record = record;
@@ -64,9 +74,37 @@ public final class SizedDisk {
         return faults;
     }
 
-    /** Returns the time during which the disk had pending work, including stalls. */
-    public BusyTime busy() {
-        return busy;
+    public DiskQueue queue() {
+        return queue;
+    }
+
+    /** Shares the capacity with other data, whose size in bytes the supplier returns. */
+    public void shareWith(LongSupplier other) {
+        occupied = other;
+    }
+
+    /** Returns the free space in bytes, given the capacity. */
+    public long free(long capacity) {
+        return faults.isFull() ? 0 : Math.max(0, capacity - used() - occupied.getAsLong());
+    }
+
+    /** Returns the total bytes that streams and cleanups have written to a table. */
+    public long rewritten(TableId table) {
+        return rewritten.getOrDefault(table, 0L);
+    }
+
+    /** Adds flushed data to a table. Data of equal coverage is kept in one SSTable, as if it had been compacted. */
+    public void grow(TableId table, Coverage coverage, long bytes) {
+        var sstables = new ArrayList<>(store.table(table).sstables());
+        var same =
+                sstables.stream().filter(any -> any.coverage().equals(coverage)).findFirst();
+        same.ifPresent(sstables::remove);
+        sstables.add(new SizedSSTable(
+                table,
+                same.map(SizedSSTable::name).orElseGet(() -> freshName(table)),
+                bytes + same.map(SizedSSTable::bytes).orElse(0L),
+                coverage));
+        replace(table, sstables);
     }
 
     /** Returns the number of incoming files that are not committed yet. */
@@ -124,6 +162,7 @@ public final class SizedDisk {
         var sstables = new ArrayList<>(store.table(id.table()).sstables());
         for (var file : files) {
             sstables.add(sstableOf(file, id.table()));
+            rewritten.merge(id.table(), file.bytes(), Long::sum);
         }
         replace(id.table(), sstables);
         observer.accept(Optional.of(id));
@@ -145,6 +184,7 @@ public final class SizedDisk {
         if (left > 0) {
             var rest = new Temporary(left, true, old.coverage().intersect(remaining));
             sstables.add(sstableOf(rest, old.table()));
+            rewritten.merge(old.table(), left, Long::sum);
         }
         replace(old.table(), sstables);
         observer.accept(Optional.empty());

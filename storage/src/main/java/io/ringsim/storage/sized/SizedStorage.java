@@ -15,6 +15,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.StreamStore;
+import io.ringsim.storage.disk.DiskQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +26,9 @@ import java.util.TreeMap;
  * The actor of a store that models only data sizes. It implements {@link LocalStore} and {@link StreamStore}.
  *
  * <p>All state that survives a crash is in the {@link SizedDisk}. The references to SSTables that are being streamed
- * and the disk queue are lost with the process. The disk serves one request at a time, in FIFO order.
+ * and the disk queue are lost with the process.
  */
 public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
-    private static final double NANOS_PER_SECOND = 1e9;
 
     private record Reference(TableId table, String sstable) implements Comparable<Reference> {
         @Override
@@ -43,14 +43,14 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private final Clock clock;
     private final SortedMap<String, List<Reference>> selections = new TreeMap<>();
     private final SortedMap<Reference, Integer> references = new TreeMap<>();
-    private long diskFreeAt;
 
-    private SizedStorage(ActorContext<LocalStore.Command> context, SizedDisk disk, StorageSettings settings) {
+    SizedStorage(ActorContext<LocalStore.Command> context, SizedDisk disk, StorageSettings settings) {
         super(context);
         this.disk = disk;
         this.settings = settings;
         this.clock = Clock.of(context.getSystem());
         disk.mount();
+        disk.queue().clear(clock.nanos());
     }
 
     /** Returns the behavior of a store on the disk. Only one store may use a disk at a time. */
@@ -107,7 +107,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         }
         boolean corrupt = disk.faults().corruptsRead(read.table(), read.sstable(), read.offset());
         replyAfter(
-                cost(read.length(), settings.readBytesPerSecond()),
+                DiskQueue.nanosFor(read.length(), settings.readBytesPerSecond()),
                 read.replyTo(),
                 new StreamStore.ChunkRead(corrupt, Bytes.EMPTY));
         return this;
@@ -122,7 +122,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         boolean corrupt = disk.faults().corruptsWrite(write.offset());
         disk.append(write.id(), write.sequence(), corrupt ? 0 : write.length());
         replyAfter(
-                cost(write.length(), settings.writeBytesPerSecond()),
+                DiskQueue.nanosFor(write.length(), settings.writeBytesPerSecond()),
                 write.replyTo(),
                 corrupt
                         ? new StreamStore.Corrupt(write.sequence(), "the data was corrupted while being written")
@@ -149,9 +149,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (disk.faults().isReadOnly()) {
             return "Read-only file system";
         }
-        boolean exceedsCapacity =
-                settings.capacity() != Long.MAX_VALUE && disk.used() > settings.capacity() - write.length();
-        return exceedsCapacity || disk.faults().isFull() ? "No space left on device" : "";
+        return disk.free(settings.capacity()) < write.length() ? "No space left on device" : "";
     }
 
     private Behavior<LocalStore.Command> onSelect(StreamStore.Select select) {
@@ -279,7 +277,10 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             bytes += table.bytesIn(requested);
             trees.put(table.id(), table.trees(validate.ranges().ranges()));
         }
-        replyAfter(cost(bytes, settings.readBytesPerSecond()), validate.replyTo(), new Maintenance.Validated(trees));
+        replyAfter(
+                DiskQueue.nanosFor(bytes, settings.readBytesPerSecond()),
+                validate.replyTo(),
+                new Maintenance.Validated(trees));
         return this;
     }
 
@@ -309,27 +310,16 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private long sync() {
-        return (long) (settings.syncTime().toNanos() * disk.faults().slowdown());
+        return settings.syncTime().toNanos();
     }
 
-    private long cost(long bytes, long bytesPerSecond) {
-        return bytesPerSecond == 0
-                ? 0
-                : (long) (bytes
-                        * NANOS_PER_SECOND
-                        / bytesPerSecond
-                        * disk.faults().slowdown());
-    }
-
-    /** Queues {@code nanos} of disk work behind the earlier requests, and sends the reply when that work completes. */
+    /** Queues {@code nanos} of disk work, and sends the reply when that work completes. */
     private <T> void replyAfter(long nanos, ActorRef<? super T> replyTo, T answer) {
-        long now = clock.nanos();
-        diskFreeAt = Math.max(Math.max(now, diskFreeAt), disk.faults().stuckUntil()) + nanos;
-        disk.busy().add(now, diskFreeAt);
-        if (diskFreeAt <= now) {
+        long delay = disk.queue().transfer(clock.nanos(), nanos);
+        if (delay == 0) {
             replyTo.tell(answer);
         } else {
-            getContext().scheduleOnce(Duration.ofNanos(diskFreeAt - now), replyTo, answer);
+            getContext().scheduleOnce(Duration.ofNanos(delay), replyTo, answer);
         }
     }
 }

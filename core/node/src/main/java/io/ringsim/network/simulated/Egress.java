@@ -1,28 +1,16 @@
 package io.ringsim.network.simulated;
 
-import io.ringsim.runtime.BusyTime;
-
 /** The transmit side of a node's network interface. */
 final class Egress implements Runnable {
     private final Wire wire;
     private final FairQueue queue = new FairQueue();
-    private final BusyTime busy = new BusyTime();
-    private Bandwidth bandwidth;
+    final InterfaceLoad load;
     private long busyUntil;
     private boolean waking;
 
-    Egress(Wire wire, Bandwidth bandwidth) {
+    Egress(Wire wire, InterfaceLoad load) {
         this.wire = wire;
-        this.bandwidth = bandwidth;
-    }
-
-    void limit(Bandwidth changed) {
-        bandwidth = changed;
-    }
-
-    /** Returns the total time spent transmitting, in nanoseconds. */
-    long busyTime() {
-        return busy.totalAt(wire.now());
+        this.load = load;
     }
 
     long busyFor() {
@@ -30,6 +18,15 @@ final class Egress implements Runnable {
     }
 
     void offer(FlowQueue flow, Packet packet) {
+        long end =
+                flow.isEmpty() && !flow.blocked ? load.interleave(wire.now(), packet, busyUntil) : InterfaceLoad.NEVER;
+        if (end != InterfaceLoad.NEVER) {
+            packet.transmissionNanos = load.nanosFor(packet);
+            packet.sentAt = end;
+            busyUntil += packet.transmissionNanos;
+            wire.transmit(packet);
+            return;
+        }
         if (queue.isEmpty() && !waking && busyUntil <= wire.now()) {
             queue.idle();
         }
@@ -53,7 +50,7 @@ final class Egress implements Runnable {
     @Override
     public void run() {
         waking = false;
-        serve();
+        wake();
     }
 
     private void wake() {
@@ -77,9 +74,9 @@ final class Egress implements Runnable {
         if (packet == null) {
             return;
         }
-        packet.transmissionNanos = bandwidth.nanosFor(packet.bytes);
+        packet.transmissionNanos = load.nanosFor(packet);
         busyUntil = wire.now() + packet.transmissionNanos;
-        busy.add(wire.now(), busyUntil);
+        load.serve(packet, wire.now(), busyUntil);
         packet.sentAt = busyUntil;
         if (!queue.isEmpty()) {
             wakeLater();

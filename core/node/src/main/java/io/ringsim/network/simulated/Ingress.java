@@ -1,6 +1,5 @@
 package io.ringsim.network.simulated;
 
-import io.ringsim.runtime.BusyTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,23 +9,13 @@ import org.jspecify.annotations.Nullable;
 final class Ingress implements Runnable {
     private final Wire wire;
     private final FairQueue queue = new FairQueue();
-    private final BusyTime busy = new BusyTime();
-    private Bandwidth bandwidth;
+    final InterfaceLoad load;
     private long busyUntil;
     private @Nullable Packet inService;
 
-    Ingress(Wire wire, Bandwidth bandwidth) {
+    Ingress(Wire wire, InterfaceLoad load) {
         this.wire = wire;
-        this.bandwidth = bandwidth;
-    }
-
-    void limit(Bandwidth changed) {
-        bandwidth = changed;
-    }
-
-    /** Returns the total time spent receiving, in nanoseconds. */
-    long busyTime() {
-        return busy.totalAt(wire.now());
+        this.load = load;
     }
 
     long busyFor() {
@@ -35,13 +24,19 @@ final class Ingress implements Runnable {
 
     void offer(FlowQueue flow, Packet packet) {
         if (inService != null) {
-            queue.add(flow, packet);
+            long end = flow.isEmpty() ? load.interleave(wire.now(), packet, busyUntil) : InterfaceLoad.NEVER;
+            if (end == InterfaceLoad.NEVER) {
+                queue.add(flow, packet);
+            } else {
+                busyUntil += load.nanosFor(packet);
+                wire.schedule(end, () -> wire.receive(packet));
+            }
             return;
         }
         queue.pass(flow, packet.bytes);
         long began = Math.max(busyUntil, wire.now() - packet.transmissionNanos);
-        busyUntil = Math.max(wire.now(), began + bandwidth.nanosFor(packet.bytes));
-        busy.add(began, busyUntil);
+        busyUntil = Math.max(wire.now(), began + load.nanosFor(packet));
+        load.serve(packet, began, busyUntil);
         if (busyUntil > wire.now()) {
             inService = packet;
             wire.schedule(busyUntil, this);
@@ -52,13 +47,17 @@ final class Ingress implements Runnable {
 
     @Override
     public void run() {
+        if (busyUntil > wire.now()) {
+            wire.schedule(busyUntil, this); // small packets were interleaved
+            return;
+        }
         var received = inService;
         inService = queue.poll();
         if (inService == null) {
             queue.idle();
         } else {
-            busyUntil = wire.now() + bandwidth.nanosFor(inService.bytes);
-            busy.add(wire.now(), busyUntil);
+            busyUntil = wire.now() + load.nanosFor(inService);
+            load.serve(inService, wire.now(), busyUntil);
             wire.schedule(busyUntil, this);
         }
         if (received != null) {

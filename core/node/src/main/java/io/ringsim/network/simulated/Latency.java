@@ -99,6 +99,33 @@ public sealed interface Latency {
         }
     }
 
+    /**
+     * An exponentially distributed time.
+     *
+     * @param mean the mean; not negative
+     */
+    record Exponential(Duration mean) implements Latency {
+        /**
+         * Validates the mean.
+         *
+         * @param mean the mean
+         * @throws IllegalArgumentException if the mean is negative
+         */
+        public Exponential {
+            requireAtLeast(Duration.ZERO, mean, "mean");
+        }
+
+        @Override
+        public Duration median() {
+            return Duration.ofNanos(Math.round(mean.toNanos() * StrictMath.log(2)));
+        }
+
+        @Override
+        public String toString() {
+            return "exponential(mean=" + LatencyText.format(mean) + ")";
+        }
+    }
+
     private static void requireAtLeast(Duration least, Duration value, String name) {
         if (value.compareTo(least) < 0) {
             throw new IllegalArgumentException(

@@ -1,10 +1,13 @@
 package io.ringsim.network.simulated;
 
+import org.apiguardian.api.API;
+
 /**
  * Samples latencies from precomputed quantile tables. A sample costs two table lookups. The tables are computed with
  * {@link StrictMath}, so results are identical on every machine.
  */
-final class LatencySampler {
+@API(status = API.Status.INTERNAL)
+public final class LatencySampler {
     private static final int BINS = 1024;
     private static final double Z99 = 2.3263478740408408;
 
@@ -21,7 +24,7 @@ final class LatencySampler {
         }
     }
 
-    static LatencySampler of(Latency latency) {
+    public static LatencySampler of(Latency latency) {
         if (latency instanceof Latency.Constant constant) {
             double nanos = constant.value().toNanos();
             return new LatencySampler(p -> nanos);
@@ -31,6 +34,10 @@ final class LatencySampler {
             double width = uniform.max().toNanos() - min;
             return new LatencySampler(p -> min + p * width);
         }
+        if (latency instanceof Latency.Exponential exponential) {
+            double mean = (double) exponential.mean().toNanos();
+            return new LatencySampler(p -> -mean * StrictMath.log(1 - p));
+        }
         var lognormal = (Latency.LogNormal) latency;
         double mu = StrictMath.log((double) lognormal.p50().toNanos());
         double sigma = (StrictMath.log((double) lognormal.p99().toNanos()) - mu) / Z99;
@@ -38,7 +45,7 @@ final class LatencySampler {
     }
 
     /** Maps 64 random bits to a latency in nanoseconds. */
-    long sample(long bits) {
+    public long sample(long bits) {
         int bin = (int) (bits >>> 54);
         if (bin < BINS - 1) {
             return between(body, bin, (bits >>> 22) & 0xFFFF_FFFFL);
@@ -49,6 +56,15 @@ final class LatencySampler {
     /** Returns the largest possible sample, in nanoseconds. */
     long max() {
         return (long) tail[BINS];
+    }
+
+    /** Returns the mean of the samples, in nanoseconds. */
+    public double mean() {
+        double sum = 0;
+        for (int i = 0; i < BINS; i++) {
+            sum += (i < BINS - 1 ? body[i] + body[i + 1] : 0) + (tail[i] + tail[i + 1]) / BINS;
+        }
+        return sum / (2 * BINS);
     }
 
     private static long between(double[] quantiles, int bin, long part) {

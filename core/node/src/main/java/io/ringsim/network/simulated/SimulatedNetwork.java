@@ -63,8 +63,8 @@ public final class SimulatedNetwork implements Network {
     /** Overrides the bandwidth limits of one node, in bytes per second. */
     public void limit(NodeId node, long egressLimit, long ingressLimit) {
         limited = true;
-        networkNode(node).egress.limit(Bandwidth.of(egressLimit));
-        networkNode(node).ingress.limit(Bandwidth.of(ingressLimit));
+        networkNode(node).egress.load.limit(Bandwidth.of(egressLimit));
+        networkNode(node).ingress.load.limit(Bandwidth.of(ingressLimit));
     }
 
     /** Overrides the quality of one link in one direction. */
@@ -194,9 +194,18 @@ public final class SimulatedNetwork implements Network {
      *
      * @param sending true for the transmit side, false for the receive side
      */
-    public long busyNanos(NodeId node, boolean sending) {
+    public long demandNanos(NodeId node, boolean sending) {
         var networkNode = networkNode(node);
-        return sending ? networkNode.egress.busyTime() : networkNode.ingress.busyTime();
+        return (sending ? networkNode.egress.load : networkNode.ingress.load).demandNanos(wire.now());
+    }
+
+    /** Background messages of one size, in bytes. */
+    public record MessageRate(double perSecond, long bytes) {}
+
+    /** Replaces the background traffic of a node. It takes bandwidth from all channels, and delays the given channel's messages. */
+    public void setBackground(NodeId node, Channel<?> channel, List<MessageRate> sent, List<MessageRate> received) {
+        networkNode(node).egress.load.setBackground(wire.now(), open(channel), sent);
+        networkNode(node).ingress.load.setBackground(wire.now(), open(channel), received);
     }
 
     public void observe(NetworkObserver observer) {
@@ -249,9 +258,15 @@ public final class SimulatedNetwork implements Network {
     }
 
     private NetworkNode register(NodeId node) {
-        long salt = randomness.fork("node " + node).nextLong();
+        var random = randomness.fork("node " + node);
+        long salt = random.nextLong();
         var networkNode = new NetworkNode(
-                nodes.size(), node, salt, DEFAULT_LOCATION, new Egress(wire, egress), new Ingress(wire, ingress));
+                nodes.size(),
+                node,
+                salt,
+                DEFAULT_LOCATION,
+                new Egress(wire, new InterfaceLoad(egress, random)),
+                new Ingress(wire, new InterfaceLoad(ingress, random)));
         byNode.put(node, networkNode);
         nodes.add(networkNode);
         traffic.register(node);

@@ -117,7 +117,10 @@ final class Wire {
 
     /** Schedules the packet's arrival. Preserves the order of the flow unless {@code overtakable} is set. */
     private void arriveAfter(Packet packet, long latency, boolean overtakable) {
-        long arrival = packet.sentAt + latency;
+        long arrival = packet.sentAt
+                + latency
+                + packet.flow.from.egress.load.backgroundWait(now(), packet)
+                + packet.flow.to.ingress.load.backgroundWait(now(), packet);
         if (!overtakable) {
             arrival = Math.max(arrival, packet.flow.lastArrival);
             packet.flow.lastArrival = arrival;

@@ -150,7 +150,12 @@ class FairQueueTest {
         var unlimited = new Bandwidth(0);
         var place = new Location("dc", "rack");
         var host = new NetworkNode(
-                0, NetworkWorld.N1, 1, place, new Egress(wire, unlimited), new Ingress(wire, unlimited));
+                0,
+                NetworkWorld.N1,
+                1,
+                place,
+                new Egress(wire, new InterfaceLoad(unlimited, Randomness.of(1))),
+                new Ingress(wire, new InterfaceLoad(unlimited, Randomness.of(2))));
         return new Flow(wire, host, host, new OpenChannel(Letter.RADIO, 0));
     }
 

@@ -9,13 +9,21 @@ import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.explain.Offender;
 import io.ringsim.scenario.fault.VerbFault;
+import io.ringsim.scenario.log.ResourceUse;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Prints the result of a single run. */
 final class RunPrinter {
+    /** The mean utilization from which resources are listed without {@code --verbose}. */
+    private static final double BUSY = 0.1;
+
+    /** The utilization that a stream at full speed does not reach by itself. */
+    private static final double OVERLOADED = 1.05;
+
     private final Shell shell;
     private final Format format;
     private final boolean isVerbose;
@@ -63,6 +71,7 @@ final class RunPrinter {
                 .filter(fault -> fault.detail().endsWith(VerbFault.UNMATCHED))
                 .forEach(fault -> text.append("Warning: " + fault.fault() + " " + fault.detail() + "\n\n"));
         result.clients().ifPresent(clients -> text.append(ClientTable.of(clients, result.invariants())));
+        resources(result.resources(), text);
         text.append(CheckTables.ofRun(result, isVerbose));
         text.append("Virtual time ").append(Amounts.duration(result.virtualTime()));
         text.append(", wall time ").append(Amounts.duration(result.wallTime()));
@@ -110,6 +119,27 @@ final class RunPrinter {
             text.append(table);
         }
         text.append('\n');
+    }
+
+    private void resources(List<ResourceUse> resources, StringBuilder text) {
+        if (resources.stream()
+                .noneMatch(use ->
+                        isVerbose || use.mean() >= BUSY || !use.saturated().isZero())) {
+            return;
+        }
+        var table = new TextTable("Utilization", ">Mean", ">Peak", "On", ">Saturated");
+        resources.forEach(use -> table.row(
+                use.resource().label(),
+                Amounts.percentage(use.mean()),
+                Amounts.percentage(use.peak()),
+                use.node().value(),
+                use.saturated().isZero() ? "-" : Amounts.duration(use.saturated())));
+        text.append(table).append('\n');
+        resources.stream()
+                .filter(use -> use.peak() > OVERLOADED)
+                .forEach(use -> text.append("Warning: " + use.node() + " was overloaded: the demand for its "
+                        + use.resource().label() + " reached " + Amounts.percentage(use.peak())
+                        + " of the capacity\n\n"));
     }
 
     private static boolean isAsExpected(RunResult.OperationRun operation) {

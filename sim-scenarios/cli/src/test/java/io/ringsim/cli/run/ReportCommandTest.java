@@ -51,7 +51,8 @@ class ReportCommandTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         try (var folder = RunFolder.open(directory.resolve("out"), "quiet", 7, "")) {
             folder.finish(result);
         }

@@ -52,7 +52,12 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
         String text = offender.map(DataLocation::subject).orElse(keyText);
         var candidates = offender.map(location -> tables(ring.design(), location.table()))
                 .orElse(tables);
-        return ring.design().hasRows() ? ofKey(ring, candidates, text) : ofRange(ring, candidates, text);
+        var withRows = candidates.stream().filter(ring.design()::hasRows).toList();
+        var sized =
+                candidates.stream().filter(table -> !withRows.contains(table)).toList();
+        return withRows.isEmpty() || (!sized.isEmpty() && RANGE.matcher(text).matches())
+                ? ofRange(ring, sized, text)
+                : ofKey(ring, withRows, text);
     }
 
     Token token() {

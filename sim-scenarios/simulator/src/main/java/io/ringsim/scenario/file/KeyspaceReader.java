@@ -1,6 +1,8 @@
 package io.ringsim.scenario.file;
 
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.plugin.InvalidPluginOptions;
 import io.ringsim.ring.NodeId;
@@ -9,6 +11,7 @@ import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.sim.TableTraffic;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
@@ -17,7 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads {@code keyspaces:}. */
 final class KeyspaceReader {
@@ -25,16 +29,13 @@ final class KeyspaceReader {
     private static final int MAX_ROWS = 1_000_000;
     private static final int MAX_ROW_BYTES = 256 << 10;
     private static final long MAX_TABLE_BYTES = 1L << 30;
+    private static final Pattern REQUEST_RATE = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([kM]?)/s");
     private static final String OTHERS = "others";
     private static final String IMPORTED = "imported";
 
     private final ScenarioSymbols known;
     private final Map<NodeId, Long> loads;
     private boolean loadsUsed;
-    /** The first table with rows and the first size-only table. All tables of a scenario must be of the same kind. */
-    private @Nullable String firstWithRows;
-
-    private @Nullable String firstSized;
 
     /**
      * Creates a reader for the keyspaces of a ring that has already been read.
@@ -65,7 +66,7 @@ final class KeyspaceReader {
                 .ifPresent(map ->
                         map.forEach((table, value) -> Keys.of(value, map.path() + "." + table, known.problems())
                                 .ifPresent(spec -> {
-                                    if (hasRows(table, spec)) {
+                                    if (hasRows(spec)) {
                                         rows(table, spec).ifPresent(rowTables::add);
                                     } else {
                                         table(table, spec).ifPresent(tables::add);
@@ -132,37 +133,60 @@ final class KeyspaceReader {
                 "lower the replication factor or add nodes");
     }
 
-    /**
-     * Returns whether a table has rows rather than only a size. Reports an error if earlier tables are of the other
-     * kind.
-     */
-    private boolean hasRows(String name, Keys keys) {
-        var rows = keys.has("rows") ? "rows" : "row";
-        if (!keys.has(rows)) {
-            if (firstWithRows != null && keys.has("data_per_node")) {
-                mixed(keys, "data_per_node", "only a size", firstWithRows + " has rows");
-            }
-            firstSized = firstSized == null && firstWithRows == null ? name : firstSized;
+    /** Returns whether a table has rows rather than only a size. Reports the keys that do not fit a table with rows. */
+    private static boolean hasRows(Keys keys) {
+        if (!keys.has("rows") && (keys.has("data_per_node") || !keys.has("row"))) {
             return false;
         }
-        for (var size : keys.present(List.of("data_per_node", "sstables"))) {
+        for (var size : keys.present(List.of("data_per_node", "sstables", "reads", "writes", "consistency"))) {
             keys.error(
                     size,
                     size + " applies only to size-only tables, but this table has rows",
-                    "remove one of the two settings");
+                    "move it to a second table that has data_per_node, or remove it");
         }
-        if (firstSized != null) {
-            mixed(keys, rows, "rows", firstSized + " has only a size");
-        }
-        firstWithRows = firstSized == null && firstWithRows == null ? name : firstWithRows;
         return true;
     }
 
-    private static void mixed(Keys keys, String key, String what, String other) {
-        keys.error(
-                key,
-                "this table has " + what + " but " + other,
-                "use rows in all tables, or data_per_node in all tables");
+    private static TableTraffic traffic(Keys keys) {
+        var none = TableTraffic.NONE;
+        if (!keys.has("reads") && !keys.has("writes")) {
+            for (var key : keys.present(List.of("row", "consistency"))) {
+                keys.error(
+                        key,
+                        key + " has no effect on a size-only table without traffic",
+                        "add reads: or writes:, or remove the key");
+            }
+        }
+        return new TableTraffic(
+                keys.read("reads", KeyspaceReader::requestRate).orElse(0.0),
+                keys.read("writes", KeyspaceReader::requestRate).orElse(0.0),
+                keys.read("row", KeyspaceReader::rowBytes).orElse(none.rowBytes()),
+                keys.read("consistency", KeyspaceReader::level).orElse(none.level()));
+    }
+
+    private static double requestRate(String text) {
+        var rate = REQUEST_RATE.matcher(text.strip());
+        if (!rate.matches()) {
+            throw new MalformedText("'" + text + "' is not a request rate", "use 500/s, 20k/s or 1.5M/s");
+        }
+        double perSecond = Double.parseDouble(
+                rate.group(1) + rate.group(2).replace("k", "e3").replace("M", "e6"));
+        if (perSecond > 1e9) {
+            throw new MalformedText("'" + text + "' is out of range", "use at most 1000M/s");
+        }
+        return perSecond;
+    }
+
+    private static ConsistencyLevel level(String text) {
+        var names = Stream.of(ConsistencyLevel.values())
+                .filter(level -> !level.isSerial() && level != ConsistencyLevel.ANY)
+                .map(Enum::name)
+                .toList();
+        if (!names.contains(text.strip())) {
+            throw new MalformedText(
+                    "'" + text + "' is not a consistency level for reads and writes", Suggestion.remedy(text, names));
+        }
+        return ConsistencyLevel.valueOf(text.strip());
     }
 
     private Optional<KeyspaceSpec.RowTable> rows(String name, Keys keys) {
@@ -181,7 +205,8 @@ final class KeyspaceReader {
             keys.error(
                     "rows",
                     Units.formatSize(all) + " of rows is too much for a simulation, which keeps rows in memory",
-                    "use at most " + Units.formatSize(MAX_TABLE_BYTES) + ", or write data_per_node: instead of rows");
+                    "use at most " + Units.formatSize(MAX_TABLE_BYTES)
+                            + ", and put the rest into a second table with data_per_node:");
             return Optional.empty();
         }
         return Optional.of(new KeyspaceSpec.RowTable(name, rows.get(), bytes.get()));
@@ -216,8 +241,9 @@ final class KeyspaceReader {
         if (data.isEmpty()) {
             keys.require("data_per_node", "use data_per_node: 420GiB, or rows: 20k and row: 1KiB");
         }
+        var traffic = traffic(keys);
         keys.finish();
-        return data.flatMap(value -> sized(name, value, sstables));
+        return data.flatMap(value -> sized(name, value, sstables)).map(table -> table.with(traffic));
     }
 
     private Optional<KeyspaceSpec.Table> sized(String name, Yaml value, int sstables) {

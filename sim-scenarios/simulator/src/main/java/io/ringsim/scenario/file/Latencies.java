@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 record Latencies(Problems problems) {
     private static final Pattern CALL =
             Pattern.compile("(\\w+)\\s*\\(\\s*(\\w+)\\s*=\\s*([^,\\s]+)\\s*,\\s*(\\w+)\\s*=\\s*([^)\\s]+)\\s*\\)");
-    private static final String LATENCIES = "use 300us, lognormal(p50=300us, p99=4ms) or uniform(min=1ms, max=2ms)";
+    private static final Pattern EXPONENTIAL = Pattern.compile("exponential\\s*\\(\\s*mean\\s*=\\s*([^)\\s]+)\\s*\\)");
+    private static final String LATENCIES =
+            "use 300us, lognormal(p50=300us, p99=4ms), uniform(min=1ms, max=2ms) or exponential(mean=1ms)";
 
     Latency read(Keys keys, String key, Latency fallback) {
         Optional<Yaml> value = keys.value(key);
@@ -50,6 +52,10 @@ record Latencies(Problems problems) {
         if (!text.contains("(")) {
             return new Latency.Constant(Units.time(text));
         }
+        Matcher exponential = EXPONENTIAL.matcher(text.strip());
+        if (exponential.matches()) {
+            return new Latency.Exponential(Units.time(exponential.group(1)));
+        }
         if (call.matches()) {
             String names = call.group(1) + " " + call.group(2) + " " + call.group(4);
             Duration first = Units.time(call.group(3));
@@ -83,6 +89,9 @@ record Latencies(Problems problems) {
         if (latency instanceof Latency.LogNormal distribution) {
             return "lognormal(p50=" + Units.formatDuration(distribution.p50()) + ", p99="
                     + Units.formatDuration(distribution.p99()) + ")";
+        }
+        if (latency instanceof Latency.Exponential distribution) {
+            return "exponential(mean=" + Units.formatDuration(distribution.mean()) + ")";
         }
         if (latency instanceof Latency.Uniform distribution) {
             return "uniform(min=" + Units.formatDuration(distribution.min()) + ", max="

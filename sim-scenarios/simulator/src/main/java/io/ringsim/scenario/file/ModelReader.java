@@ -12,6 +12,7 @@ import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.Rate;
 import io.ringsim.sim.MembershipKind;
+import io.ringsim.sim.ServiceCosts;
 import io.ringsim.sim.TokenAllocation;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
@@ -24,6 +25,8 @@ import java.util.Optional;
 final class ModelReader {
     /** The smallest commit log segment, in bytes. A mutation may take up to half of a segment. */
     private static final long SEGMENT_MIN = 4 << 10;
+
+    private static final int CORES_MAX = 1024;
 
     private static final MappingSchema STORAGE = MappingSchema.EMPTY
             .optionalKey("memtable", "size")
@@ -64,7 +67,17 @@ final class ModelReader {
                             .optionalKey("read", "finite_rate")
                             .optionalKey("write", "finite_rate")
                             .optionalKey("capacity", "size")
+                            .optionalKey("iops", "count")
+                            .optionalKey("read_size", "size")
                             .json())
+            .optionalKey(
+                    "cpu",
+                    MappingSchema.EMPTY
+                            .optionalKey("cores", integer(1, CORES_MAX))
+                            .optionalKey("per_request", "latency")
+                            .optionalKey("per_streamed_mib", "time")
+                            .json())
+            .optionalKey("compaction_throughput", "rate")
             .optionalKey("storage", "{ \"anyOf\": [ { \"const\": \"drawn\" }, " + STORAGE.json() + " ] }");
 
     private final Latencies latencies;
@@ -84,6 +97,7 @@ final class ModelReader {
         var model = Model.defaults(profile);
         Optional<Keys> network = keys.map("network");
         Optional<Keys> disk = keys.map("disk");
+        var costs = costs(keys.map("cpu"), disk, model.costs());
         var read = new Model(
                 streaming(keys, model.streaming()),
                 keys.read("ring_delay", Units::time).orElse(model.ringDelay()),
@@ -95,6 +109,8 @@ final class ModelReader {
                 keys.read("commitlog_sync", CommitLogSync::read).orElse(model.commitLogSync()),
                 network.map(map -> network(map, model.network())).orElse(model.network()),
                 disk.map(map -> disk(map, model.disk())).orElse(model.disk()),
+                costs,
+                rate(keys, "compaction_throughput", model.compactionThroughput()),
                 storage(keys, model.storage()),
                 new ModelPlugins(
                         PluginSyntax.read(ModelPlugins.DETECTORS, keys, "failure_detector", problems),
@@ -154,6 +170,21 @@ final class ModelReader {
                 rate(keys, "bandwidth", network.bandwidth()),
                 keys.read("loss", Units::fraction).orElse(network.loss()));
         keys.finish();
+        return read;
+    }
+
+    private ServiceCosts costs(Optional<Keys> cpu, Optional<Keys> disk, ServiceCosts costs) {
+        var read = new ServiceCosts(
+                cpu.flatMap(keys -> keys.read("cores", text -> number(text, 1, CORES_MAX)))
+                        .orElse(costs.cores()),
+                cpu.map(keys -> latencies.read(keys, "per_request", costs.request()))
+                        .orElse(costs.request()),
+                cpu.flatMap(keys -> keys.read("per_streamed_mib", Units::time)).orElse(costs.perMebibyte()),
+                disk.flatMap(keys -> keys.read("iops", text -> (long) number(text, 1, 1_000_000_000)))
+                        .orElse(costs.iops()),
+                disk.flatMap(keys -> keys.read("read_size", text -> size(text, 0, 1L << 30)))
+                        .orElse(costs.readBytes()));
+        cpu.ifPresent(Keys::finish);
         return read;
     }
 
@@ -250,6 +281,14 @@ final class ModelReader {
         yaml.line(2, "read", rate(model.disk().read()));
         yaml.line(2, "write", rate(model.disk().write()));
         yaml.line(2, "capacity", Units.formatSize(model.disk().capacity()));
+        var costs = model.costs();
+        yaml.line(2, "iops", Long.toString(costs.iops()));
+        yaml.line(2, "read_size", Units.formatSize(costs.readBytes()));
+        yaml.line(1, "cpu", "");
+        yaml.line(2, "cores", Integer.toString(costs.cores()));
+        yaml.line(2, "per_request", Latencies.write(costs.request()));
+        yaml.line(2, "per_streamed_mib", Units.formatDuration(costs.perMebibyte()));
+        yaml.line(1, "compaction_throughput", rate(model.compactionThroughput()));
         write(model.storage(), yaml);
         model.plugins().failureDetector().ifPresent(plugin -> write("failure_detector", plugin, yaml));
         model.plugins().tokenAllocator().ifPresent(plugin -> write("token_allocator", plugin, yaml));

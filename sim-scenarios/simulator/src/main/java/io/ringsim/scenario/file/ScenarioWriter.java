@@ -8,8 +8,10 @@ import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.sim.TableTraffic;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.YamlText;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +181,8 @@ public final class ScenarioWriter {
 
     private void table(KeyspaceSpec.Table table) {
         String name = YamlText.quoted(table.name());
-        if (table.exceptions().isEmpty()) {
+        var traffic = table.traffic();
+        if (table.exceptions().isEmpty() && traffic.equals(TableTraffic.NONE)) {
             yaml.line(
                     3,
                     name,
@@ -189,6 +192,22 @@ public final class ScenarioWriter {
         }
         yaml.line(3, name, "");
         yaml.line(4, "sstables", Integer.toString(table.sstables()));
+        if (!traffic.equals(TableTraffic.NONE)) {
+            yaml.line(
+                    4,
+                    "reads",
+                    BigDecimal.valueOf(traffic.reads()).stripTrailingZeros().toPlainString() + "/s");
+            yaml.line(
+                    4,
+                    "writes",
+                    BigDecimal.valueOf(traffic.writes()).stripTrailingZeros().toPlainString() + "/s");
+            yaml.line(4, "row", Units.formatSize(traffic.rowBytes()));
+            yaml.line(4, "consistency", traffic.level().name());
+        }
+        if (table.exceptions().isEmpty()) {
+            yaml.line(4, "data_per_node", Units.formatSize(table.dataPerNode()));
+            return;
+        }
         yaml.line(4, "data_per_node", "");
         yaml.line(5, "others", Units.formatSize(table.dataPerNode()));
         for (Map.Entry<NodeId, Long> exception : table.exceptions().entrySet()) {

@@ -102,7 +102,8 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
             for (var table : keyspace.tables()) {
                 var bytes = new TreeMap<NodeId, Long>();
                 members.forEach(member -> bytes.put(member.node(), table.dataOn(member.node())));
-                tables.add(new RingDesign.Table(new TableId(keyspace.name(), table.name()), bytes, table.sstables()));
+                tables.add(new RingDesign.Table(
+                        new TableId(keyspace.name(), table.name()), bytes, table.sstables(), table.traffic()));
             }
         }
         return tables;
@@ -149,6 +150,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                         .withInterval(model.gossipInterval())
                         .withThreshold(model.phiConvictThreshold()))
                 .with(streaming)
+                .with(model.costs())
                 .with(storage(defaults.storage(), model.disk()))
                 .with(engine(defaults.engine(), model))
                 .with(network(defaults.network(), model.network()));
@@ -199,7 +201,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 .with(memtables)
                 .with(usual.commitLog().withSegmentSize(storage.segment()))
                 .with(new CompactionSettings(
-                        compaction, true, usual.compaction().throughput()));
+                        compaction, true, model.compactionThroughput().bytesPerSecond()));
     }
 
     private static StorageSettings storage(StorageSettings defaults, Model.Disk disk) {

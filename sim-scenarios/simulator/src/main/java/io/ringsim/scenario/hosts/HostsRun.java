@@ -404,7 +404,8 @@ public final class HostsRun {
                 List.of(),
                 log.nodes(fleet),
                 Optional.of(new RunResult.ClientsRun(
-                        stats(Kind::changesRows), stats(Kind.READ::equals), counts(), latencies())));
+                        stats(Kind::changesRows), stats(Kind.READ::equals), counts(), latencies())),
+                List.of());
     }
 
     private List<RunResult.ExpectationRun> expectations(List<RunResult.InvariantRun> checks, boolean isCutShort) {

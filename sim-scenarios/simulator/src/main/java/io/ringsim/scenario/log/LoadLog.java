@@ -1,91 +1,117 @@
 package io.ringsim.scenario.log;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.BusyTime;
 import io.ringsim.runtime.VirtualClock;
+import io.ringsim.sim.NodeResource;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Samples disk and network utilization.
- */
+/** Samples the utilization of each node's CPU, disk and network interface. */
 final class LoadLog {
     private static final long FIRST_PERIOD = TimeUnit.SECONDS.toNanos(1);
 
     /** The sampling period doubles after this many samples, since a chart of a long run needs no finer resolution. */
     private static final int SAMPLES_PER_PERIOD = 128;
 
-    private static final long ALL = 100;
+    private static final double SATURATED = 0.98;
+    private static final List<Long> IDLE = List.of(0L, 0L, 0L, 0L);
+
+    /** The samples of one kind of resource. */
+    private static final class Meter {
+        private final NodeResource resource;
+        private final Map<NodeId, Long> demand = new HashMap<>();
+        private double used;
+        private double offered;
+        private double peak;
+        private @Nullable NodeId busiest;
+        private final BusyTime saturated = new BusyTime();
+
+        Meter(NodeResource resource) {
+            this.resource = resource;
+        }
+
+        /** Returns the utilization of a node in an interval, in percent. */
+        long sample(SimulatedNode node, long from, long to) {
+            long total = node.demandNanos(resource);
+            long nanos = Math.max(0, total - demand.getOrDefault(node.id(), 0L)); // a new disk counts from 0
+            demand.put(node.id(), total);
+            double share = (double) nanos / (to - from);
+            used += (double) nanos;
+            offered += (double) (to - from);
+            if (busiest == null || share > peak) {
+                peak = share;
+                busiest = node.id();
+            }
+            if (share >= SATURATED) {
+                saturated.add(from, to);
+            }
+            return Math.round(100 * Math.min(1, share));
+        }
+    }
 
     private final Consumer<RunEvent> events;
     private final SimulatedRing ring;
     private final VirtualClock clock;
-    private final Map<NodeId, Busy> known = new HashMap<>();
+    private final List<Meter> meters =
+            Stream.of(NodeResource.values()).map(Meter::new).toList();
+    private final Map<NodeId, List<Long>> reported = new HashMap<>();
     private long period = FIRST_PERIOD;
     private int samples;
     private long sampledAt;
-    private long next = FIRST_PERIOD;
-    private final Map<NodeId, Busy> reported = new HashMap<>();
-
-    /** The cumulative busy time of a node's disk and of both directions of its network interface, in nanoseconds. */
-    private record Busy(long disk, long sending, long receiving) {
-        static final Busy NEVER = new Busy(0, 0, 0);
-
-        static Busy of(SimulatedNode node, SimulatedRing ring) {
-            return new Busy(
-                    node.disk().busyNanos(),
-                    ring.network().busyNanos(node.id(), true),
-                    ring.network().busyNanos(node.id(), false));
-        }
-    }
 
     LoadLog(Consumer<RunEvent> events, SimulatedRing ring) {
         this.events = events;
         this.ring = ring;
         this.clock = ring.simulation().clock();
+        this.sampledAt = clock.nanos();
     }
 
-    /** Takes a sample if one is due. Sampling after actor turns is enough, because there is no load without them. */
+    /** Takes a sample if one is due. */
     void afterTurn() {
         long now = clock.nanos();
-        if (now >= next) {
-            sample(now);
-            samples++;
-            if (samples % SAMPLES_PER_PERIOD == 0) {
+        if (now >= sampledAt + period) {
+            ring.nodes().forEach(node -> sample(node, now));
+            sampledAt = now;
+            if (++samples % SAMPLES_PER_PERIOD == 0) {
                 period *= 2;
             }
-            sampledAt = now;
-            next = now + period;
         }
     }
 
-    private void sample(long now) {
-        for (var node : ring.nodes()) {
-            var busy = Busy.of(node, ring);
-            var before = known.put(node.id(), busy);
-            var last = before == null ? Busy.NEVER : before;
-            var shares = new Busy(
-                    share(busy.disk() - last.disk(), now),
-                    share(busy.sending() - last.sending(), now),
-                    share(busy.receiving() - last.receiving(), now));
-            if (!shares.equals(reported.getOrDefault(node.id(), Busy.NEVER))) {
-                reported.put(node.id(), shares);
-                events.accept(new RunEvent.Utilization(
-                        ring.now(),
-                        node.id(),
-                        TimeUnit.NANOSECONDS.toMillis(now - sampledAt),
-                        0,
-                        shares.disk(),
-                        shares.receiving(),
-                        shares.sending()));
-            }
+    private void sample(SimulatedNode node, long now) {
+        var shares =
+                meters.stream().map(meter -> meter.sample(node, sampledAt, now)).toList();
+        if (!shares.equals(reported.getOrDefault(node.id(), IDLE))) {
+            reported.put(node.id(), shares);
+            long millis = TimeUnit.NANOSECONDS.toMillis(now - sampledAt);
+            events.accept(new RunEvent.Utilization(
+                    ring.now(), node.id(), millis, shares.get(0), shares.get(1), shares.get(2), shares.get(3)));
         }
     }
 
-    private long share(long busy, long now) {
-        return Math.max(0, Math.min(ALL, Math.round((double) busy * ALL / (now - sampledAt))));
+    /** Returns one entry for each kind of resource, or none if the run was too short for a sample. */
+    List<ResourceUse> summary() {
+        return meters.stream()
+                .flatMap(meter -> Stream.ofNullable(meter.busiest)
+                        .map(node -> new ResourceUse(
+                                meter.resource,
+                                rounded(meter.used / meter.offered),
+                                rounded(meter.peak),
+                                node,
+                                Duration.ofNanos(meter.saturated.totalAt(sampledAt)))))
+                .toList();
+    }
+
+    private static double rounded(double share) {
+        return Math.round(share * 1e4) / 1e4;
     }
 }

@@ -206,6 +206,10 @@ public final class RunLog implements RingListener {
         return Collections.unmodifiableList(requested);
     }
 
+    public List<ResourceUse> resources() {
+        return load.summary();
+    }
+
     public List<RunResult.FaultRun> faults() {
         return List.copyOf(faults);
     }

@@ -2,6 +2,8 @@ package io.ringsim.scenario.log;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.ring.Location;
@@ -65,7 +67,8 @@ public record RunResult(
         @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
         List<NodeRun> nodes,
 
-        Optional<ClientsRun> clients) {
+        Optional<ClientsRun> clients,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources) {
     /** The start of the {@link #reason} of a run that ended because its Java test threw an exception. */
     public static final String TEST_FAILED = "the test failed: ";
 
@@ -77,6 +80,7 @@ public record RunResult(
         faults = List.copyOf(faults);
         steps = steps == null ? List.of() : List.copyOf(steps); // absent in the files of earlier versions
         nodes = List.copyOf(nodes);
+        resources = List.copyOf(resources);
     }
 
     /**
@@ -104,7 +108,8 @@ public record RunResult(
                 List.of(),
                 List.of(),
                 nodes,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns a copy with the given wall-clock time. */
@@ -127,7 +132,8 @@ public record RunResult(
                 faults,
                 steps,
                 nodes,
-                clients);
+                clients,
+                resources);
     }
 
     /** A run's verdict. */

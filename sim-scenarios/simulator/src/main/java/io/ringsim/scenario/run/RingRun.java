@@ -261,6 +261,7 @@ final class RingRun implements AutoCloseable {
     /** Like {@link #finishSteps}, and then ends the workload. */
     Optional<String> finishWorkload() {
         var limit = finishSteps();
+        ring.stopBackgroundTraffic();
         return limit.isEmpty() && !invariants.hasFatalViolation() ? finishClients() : limit;
     }
 
@@ -717,7 +718,8 @@ final class RingRun implements AutoCloseable {
                 log.faults(),
                 timeline.steps(),
                 nodes,
-                clients);
+                clients,
+                log.resources());
     }
 
     /**

@@ -50,6 +50,8 @@ import io.ringsim.scenario.fault.StuckDisk;
 import io.ringsim.scenario.fault.Verb;
 import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.sim.MembershipKind;
+import io.ringsim.sim.ServiceCosts;
+import io.ringsim.sim.TableTraffic;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.Workload;
@@ -164,7 +166,15 @@ final class AnyScenario {
                     exceptions.put(node.node(), random.nextLong(1L << 38));
                 }
             }
-            tables.add(new KeyspaceSpec.Table("t" + i, random.nextLong(1L << 38), exceptions, 1 + random.nextInt(99)));
+            tables.add(new KeyspaceSpec.Table("t" + i, random.nextLong(1L << 38), exceptions, 1 + random.nextInt(99))
+                    .with(
+                            random.nextBoolean()
+                                    ? TableTraffic.NONE
+                                    : new TableTraffic(
+                                            random.nextInt(50_000) / 4.0,
+                                            1 + random.nextInt(9000),
+                                            1 + random.nextInt(4096),
+                                            ConsistencyLevel.ONE)));
         }
         return List.of(new KeyspaceSpec(
                 "k s",
@@ -195,6 +205,13 @@ final class AnyScenario {
                 random.pick(List.of(SyncMode.batch(), SyncMode.periodic(), new SyncMode.Group(time()))),
                 new Model.Network(random.pick(latencies), random.pick(latencies), rate(), random.nextDouble()),
                 new Model.Disk(finite(), finite(), 1L << 50),
+                new ServiceCosts(
+                        1 + random.nextInt(64),
+                        new Latency.Exponential(Duration.ofNanos(1000L * random.nextInt(5000))),
+                        Duration.ofMillis(random.nextInt(50)),
+                        1 + random.nextInt(100_000),
+                        random.nextInt(1 << 16)),
+                finite(),
                 random.withProbability(0.3)
                         ? Model.Storage.RANDOM
                         : new Model.Storage(

@@ -44,7 +44,7 @@ public final class Availability implements RequestObserver {
         TOO_FEW("too few replicas were healthy"),
         FALSE_CONVICTION("a fault on other links made the coordinator mark a healthy replica down"),
         FAULTY_REPLICA("the coordinator may have waited for a replica that was faulty but not marked down"),
-        OVERLOAD("modelled overload: a disk or link was too slow for the timeout"),
+        OVERLOAD("modelled overload: a CPU, disk or link was too slow for the timeout"),
         CONTENTION("Paxos contention: another request competed for the partition");
 
         private final String reason;
@@ -119,7 +119,7 @@ public final class Availability implements RequestObserver {
     public Pending onRequest(NodeId coordinator, Node.Command command, boolean isFinalRead) {
         var call = ObservedRequest.of(command);
         var diskTimes = new HashMap<NodeId, Long>();
-        ring.nodes().forEach(node -> diskTimes.put(node.id(), node.disk().busyNanos()));
+        ring.nodes().forEach(node -> diskTimes.put(node.id(), node.busyNanos()));
         var round = call.kind().usesPaxos()
                 ? Optional.of(contention(call).began(ring.now()))
                 : Optional.<Contention.Round>empty();
@@ -233,7 +233,7 @@ public final class Availability implements RequestObserver {
         var call = sent.call();
         double hops = (double) call.kind().hops() * assessor.steps(call, sent.coordinator(), sent.began());
         long link = delays.longest(coordinator, replica, sent.began().toNanos());
-        long disk = ring.node(replica).disk().busyNanos() - sent.diskTimes().getOrDefault(replica, 0L);
+        long disk = ring.node(replica).busyNanos() - sent.diskTimes().getOrDefault(replica, 0L);
         return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk
                 >= ring.now().minus(sent.began()).toNanos();
     }

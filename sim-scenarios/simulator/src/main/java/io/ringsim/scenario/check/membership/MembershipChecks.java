@@ -91,6 +91,9 @@ public final class MembershipChecks implements RingListener {
     }
 
     private static Duration high(Latency latency) {
+        if (latency instanceof Latency.Exponential exponential) {
+            return exponential.mean().multipliedBy(5); // about its p99
+        }
         return latency instanceof Latency.LogNormal skewed
                 ? skewed.p99()
                 : latency instanceof Latency.Uniform uniform ? uniform.max() : latency.median();

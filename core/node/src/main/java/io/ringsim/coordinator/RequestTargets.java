@@ -1,0 +1,35 @@
+package io.ringsim.coordinator;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Proximity;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.Token;
+import java.util.List;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+
+/**
+ * The replicas to which a coordinator sends a read and a write of one token. A request that is unavailable has none.
+ *
+ * @param hinted the replicas for which the coordinator stores a hint of the write
+ */
+@API(status = API.Status.INTERNAL)
+public record RequestTargets(List<NodeId> read, List<NodeId> written, List<NodeId> hinted) {
+    /** Plans both requests as a coordinator does. */
+    public static RequestTargets of(
+            RingView view,
+            Keyspace keyspace,
+            Token token,
+            ConsistencyLevel level,
+            NodeId coordinator,
+            Predicate<NodeId> isAlive) {
+        var read = ReadPlan.of(view, keyspace, token, level, coordinator, Proximity.BY_LOCATION, isAlive);
+        var write = WritePlan.of(view, keyspace, token, level, view.location(coordinator), isAlive);
+        var contacts = read.unavailable().isEmpty() ? read.contacts() : List.<NodeId>of();
+        return write.unavailable().isEmpty()
+                ? new RequestTargets(contacts, write.alive(), write.down())
+                : new RequestTargets(contacts, List.of(), List.of());
+    }
+}

@@ -1,0 +1,292 @@
+package io.ringsim.resource;
+
+import io.ringsim.runtime.Randomness;
+import java.util.Arrays;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * The queue of a simulated resource with one or more servers. It computes completion times and schedules no events.
+ * All times are virtual nanoseconds, and {@code now} must never decrease. Not thread-safe.
+ *
+ * <p><em>Requests</em> are served in FIFO order. <em>Bulk</em> work, such as a stream, gets the capacity that requests
+ * leave. It enters the queue in slices, so a request waits for a few slices but never for a whole transfer.
+ *
+ * <p>Background load is a rate. When a request arrives, the queue draws the background arrivals of the recent past and
+ * applies Lindley's recursion to them. Earlier arrivals count only by their mean, so the cost of a call does not grow
+ * with the rate or with the time since the previous call.
+ */
+public final class ResourceQueue {
+    /** The size of a slice of bulk work: Linux's default {@code read_ahead_kb}. */
+    public static final int SLICE_BYTES = 128 << 10;
+
+    /** The number of slices per server that bulk work keeps queued at most. */
+    private static final int SLICES_QUEUED = 4;
+
+    /** The wait after which a request is shed, as Cassandra drops expired messages: its longest request timeout. */
+    private static final long WAIT_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    /** The share that bulk work keeps when requests saturate the resource. */
+    private static final double BULK_SHARE_MIN = 0.05;
+
+    private static final long SMOOTHING_MIN = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int ARRIVALS_MAX = 4_000;
+    private static final double NEGLIGIBLE = 1e-4;
+    private static final double SECOND = 1e9;
+
+    /** Quantiles of the exponential distribution with mean 1. A lookup is much faster than {@code StrictMath.log}. */
+    private static final double[] GAPS = IntStream.range(0, 4096)
+            .mapToDouble(i -> -StrictMath.log((i + 0.5) / 4096))
+            .toArray();
+
+    private final Randomness random;
+    private final long slice;
+    private final double smoothing;
+    private final long[] freeAt;
+    private final long[] sliceEnds;
+    private final PriorityQueue<Long> bulkEnds = new PriorityQueue<>();
+    private int oldestSlice;
+    private long drawnUntil;
+    private long bulkFreeAt;
+    private long bulkUntil;
+
+    private List<Arrivals> background = List.of();
+    private double backgroundRate;
+    private double backgroundRequests;
+    private double backgroundBulk;
+
+    /** The recent utilization by explicit requests and by explicit bulk work, as moving averages. */
+    private double recentRequests;
+
+    private double recentBulk;
+    private double currentBulk;
+    private long averagedAt;
+    private double demand;
+
+    private double slowdown = 1;
+    private long slowUntil;
+    private long stalledUntil;
+
+    /**
+     * Creates an idle queue.
+     *
+     * @param slice the service time of {@link #SLICE_BYTES} of bulk work
+     */
+    public ResourceQueue(int servers, long slice, Randomness random) {
+        this.random = random;
+        this.slice = Math.max(1, slice);
+        this.smoothing = (double) Math.max(SMOOTHING_MIN, 2 * SLICES_QUEUED * slice);
+        this.freeAt = new long[servers];
+        this.sliceEnds = new long[SLICES_QUEUED * servers];
+    }
+
+    /** Queues a request, and returns the time at which it completes. */
+    public long request(long now, long cost) {
+        return request(now, cost, Long.MAX_VALUE);
+    }
+
+    /** Queues a request like {@link #request}, but adds no work to the queue if the request has to wait over 10 s. */
+    public long requestOrShed(long now, long cost) {
+        return request(now, cost, WAIT_MAX);
+    }
+
+    private long request(long now, long cost, long waitMax) {
+        average(now);
+        drawBackground(now);
+        recentRequests += cost / smoothing / freeAt.length;
+        demand += (double) (endOf(now, cost) - now) / freeAt.length;
+        return serve(now, cost, waitMax);
+    }
+
+    /** Queues bulk work, which uses one server at a time, and returns the time at which it completes. */
+    public long bulk(long now, long cost) {
+        average(now);
+        while (!bulkEnds.isEmpty() && bulkEnds.peek() <= now) {
+            bulkEnds.remove();
+        }
+        double share = Math.max(BULK_SHARE_MIN, spare(now) - backgroundBulk * slowdownAt(now));
+        double time = cost / (share * freeAt.length);
+        long begin = Math.max(now, stalledUntil);
+        bulkFreeAt = endOf(bulkEnds.isEmpty() ? begin : Math.max(begin, bulkFreeAt), (long) time);
+        // Short work shares the resource with long work, instead of waiting for its end.
+        long shared = endOf(begin, (long) (time * (bulkEnds.size() + 1)));
+        long end = Math.max(Math.min(bulkFreeAt, shared), endOf(begin, cost));
+        bulkEnds.add(end);
+        bulkUntil = Math.min(bulkFreeAt, Math.max(bulkUntil, end));
+        currentBulk = share;
+        return end;
+    }
+
+    /**
+     * Replaces the background load.
+     *
+     * @param bulk the service time that background bulk work needs, in seconds per second
+     */
+    public void setBackground(long now, List<Arrivals> requests, double bulk) {
+        average(now);
+        skipBackground(now - memory(now));
+        background = requests;
+        backgroundRate = 0;
+        backgroundRequests = 0;
+        for (var arrivals : requests) {
+            backgroundRate += arrivals.perSecond() / SECOND;
+            backgroundRequests += arrivals.perSecond() * arrivals.meanNanos() / SECOND / freeAt.length;
+        }
+        backgroundBulk = bulk / freeAt.length;
+    }
+
+    /** Returns the share of the capacity that requests leave to bulk work, from 0.05 to 1. */
+    public double spare(long now) {
+        average(now);
+        return Math.max(BULK_SHARE_MIN, 1 - (backgroundRequests + recentRequests) * slowdownAt(now));
+    }
+
+    /**
+     * Returns the service time, in seconds per second, that background bulk work can get: all that is unused, or else
+     * as much as explicit bulk work gets.
+     */
+    public double availableToBackground(long now) {
+        double spare = spare(now);
+        return Math.max(spare - recentBulk, spare / 2) * freeAt.length / slowdownAt(now);
+    }
+
+    /**
+     * Returns the cumulative service time per server that was asked for. It grows faster than the clock while the
+     * resource is overloaded.
+     */
+    public long demandNanos(long now) {
+        average(now);
+        return (long) demand;
+    }
+
+    /** Makes work take {@code factor} times as long until the given time. */
+    public void slowDown(double factor, long until) {
+        slowdown = factor;
+        slowUntil = until;
+    }
+
+    /** Makes new work wait until the given time. */
+    public void stall(long until) {
+        stalledUntil = until;
+    }
+
+    /** Discards all queued work and the background load, as the end of a process does. Faults remain. */
+    public void clear(long now) {
+        setBackground(now, List.of(), 0);
+        Arrays.fill(freeAt, 0);
+        Arrays.fill(sliceEnds, 0);
+        bulkEnds.clear();
+        bulkUntil = 0;
+        recentRequests = 0;
+        recentBulk = 0;
+    }
+
+    /** Returns the end of work that begins at the given time. Work that outlasts a slowdown ends at normal speed. */
+    public long endOf(long begin, long cost) {
+        if (slowUntil <= begin) {
+            return begin + cost;
+        }
+        double doneSlowly = Math.min((double) cost, (double) (slowUntil - begin) / slowdown);
+        return begin + cost + (long) (doneSlowly * (slowdown - 1));
+    }
+
+    private double slowdownAt(long time) {
+        return time < slowUntil ? slowdown : 1;
+    }
+
+    private long serve(long arrival, long cost, long waitMax) {
+        int first = 0;
+        for (int i = 1; i < freeAt.length && freeAt[first] > arrival; i++) {
+            first = freeAt[i] < freeAt[first] ? i : first;
+        }
+        long begin = Math.max(Math.max(arrival, stalledUntil), freeAt[first]);
+        if (begin - arrival > waitMax) {
+            return begin;
+        }
+        freeAt[first] = endOf(begin, cost);
+        return freeAt[first];
+    }
+
+    private void average(long now) {
+        long elapsed = now - averagedAt;
+        if (elapsed <= 0) {
+            return;
+        }
+        long inBulk = Math.max(0, Math.min(now, bulkUntil) - averagedAt);
+        demand += elapsed * (backgroundRequests + backgroundBulk) * slowdownAt(averagedAt) + inBulk * currentBulk;
+        recentBulk = decay(currentBulk + decay(recentBulk - currentBulk, inBulk), elapsed - inBulk);
+        recentRequests = decay(recentRequests, elapsed);
+        averagedAt = now;
+    }
+
+    private double decay(double level, long elapsed) {
+        return level * Math.max(0, 1 - elapsed / smoothing);
+    }
+
+    private double sliceRate() {
+        double share = recentBulk + backgroundBulk;
+        return share < NEGLIGIBLE ? 0 : share * freeAt.length / slice;
+    }
+
+    /** Returns the time after which the queue's state no longer depends on single arrivals: several relaxation times. */
+    private long memory(long now) {
+        double rate = backgroundRate + sliceRate();
+        if (rate == 0) {
+            return 0;
+        }
+        double idle = Math.max(0.01, 1 - backgroundRequests * slowdownAt(now));
+        double longest = 0;
+        for (var arrivals : background) {
+            longest = Math.max(longest, arrivals.meanNanos());
+        }
+        double ofRequests = longest * (6 + 12 / (freeAt.length * idle * idle));
+        double ofSlices = sliceRate() == 0 ? 0 : SLICES_QUEUED * SLICES_QUEUED * slice / idle;
+        return (long) Math.min((ofRequests + ofSlices) * slowdownAt(now), ARRIVALS_MAX / rate);
+    }
+
+    /** Applies the mean of the background requests up to the given time. A backlog drains, or grows under overload. */
+    private void skipBackground(long until) {
+        if (until <= drawnUntil) {
+            return;
+        }
+        long work = (long) ((until - drawnUntil) * backgroundRequests * slowdownAt(until));
+        for (int i = 0; work > 0 && i < freeAt.length; i++) {
+            long begin = Math.max(freeAt[i], Math.max(drawnUntil, stalledUntil));
+            freeAt[i] = Math.max(begin, Math.min(begin + work, until + WAIT_MAX));
+        }
+        drawnUntil = until;
+    }
+
+    private void drawBackground(long now) {
+        skipBackground(now - memory(now));
+        double rate = backgroundRate + sliceRate();
+        for (double offset = 0; rate > 0; ) {
+            long bits = random.nextLong();
+            offset += GAPS[(int) bits & (GAPS.length - 1)] / rate;
+            if (offset >= (double) (now - drawnUntil)) {
+                break;
+            }
+            arrive(drawnUntil + (long) offset, (double) (bits >>> 12) * 0x1p-52 * rate * SECOND);
+        }
+        drawnUntil = now;
+    }
+
+    /** Serves one background arrival. The position, a random part of the total rate, selects its kind. */
+    private void arrive(long time, double position) {
+        double covered = 0;
+        for (int i = 0; i < background.size(); i++) {
+            var arrivals = background.get(i);
+            covered += arrivals.perSecond();
+            if (position < covered) {
+                serve(time, arrivals.serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+                return;
+            }
+        }
+        if (sliceEnds[oldestSlice] <= time) {
+            sliceEnds[oldestSlice] = serve(time, slice, WAIT_MAX);
+            oldestSlice = (oldestSlice + 1) % sliceEnds.length;
+        }
+    }
+}

@@ -1,0 +1,20 @@
+# How do bootstrap time and client p99 change with stream throughput and token count?
+#   ringsim run examples/experiments/bootstrap-throughput.yaml
+ringsim: 1
+name: bootstrap-throughput
+profile: "4.1"
+ring:
+  datacenters:
+    dc1: { racks: [r1, r2, r3], nodes: 12, num_tokens: 16 }
+keyspaces:
+  shop:
+    replication: { class: NetworkTopologyStrategy, dc1: 3 }
+    tables:
+      orders: { data_per_node: 500GiB, reads: 20k/s, writes: 5k/s, row: 1KiB }
+      probe: { rows: 500, row: 1KiB } # the workload's requests measure the latency
+model:
+  disk: { read: 250MiB/s, write: 250MiB/s, iops: 16k } # a cloud volume
+  network: { latency: "lognormal(p50=150us, p99=500us)" }
+workload: { rate: 2/s, for: 15m }
+timeline:
+  - { at: 10m, do: bootstrap, node: n13 }

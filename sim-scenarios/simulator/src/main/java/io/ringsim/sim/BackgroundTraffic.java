@@ -1,0 +1,315 @@
+package io.ringsim.sim;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.data.TableId;
+import io.ringsim.network.simulated.CutLinks;
+import io.ringsim.network.simulated.LatencySampler;
+import io.ringsim.network.simulated.NetworkObserver;
+import io.ringsim.network.simulated.SimulatedNetwork.MessageRate;
+import io.ringsim.node.Node;
+import io.ringsim.resource.Arrivals;
+import io.ringsim.resource.ResourceQueue;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.schema.Schema;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.disk.DiskQueue;
+import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.storage.sized.SizedDisk;
+import io.ringsim.workload.NodeTimelines.Role;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Applies the {@link TableTraffic} of size-only tables to the nodes. Once per virtual second it routes the traffic,
+ * advances hints, table growth and compaction, and sets the background load of each CPU, disk and network interface.
+ */
+final class BackgroundTraffic implements NetworkObserver {
+    private static final long SECOND = 1_000_000_000;
+    private static final long MEBIBYTE = 1 << 20;
+
+    /** The size of a read request or an acknowledgement, and the overhead of a message or log entry with a row. */
+    private static final int HEADER_BYTES = 100;
+
+    private static final int SECONDS_PER_FLUSH = 10;
+
+    /** The inputs of the routing. */
+    private record Topology(
+            RingView view, Schema schema, List<NodeId> serving, SortedSet<NodeId> responding, int partitions) {}
+
+    /** The state of one table on one node. */
+    private static final class Replica {
+        private double hints;
+        private int secondsDown;
+        private double unflushed;
+        private long rewritten;
+    }
+
+    /** The work of one node in the coming second. */
+    private static final class Work {
+        private final List<Arrivals> disk = new ArrayList<>();
+        private final List<MessageRate> sent = new ArrayList<>();
+        private final List<MessageRate> received = new ArrayList<>();
+        private double requests;
+        private double writes;
+        private double bytesRead;
+        private double bytesWritten;
+        private double toCompact;
+    }
+
+    private final SimulatedRing ring;
+    private final RingSettings settings;
+    private final LatencySampler requestTime;
+    private final double meanRequestTime;
+    private final List<RingDesign.Table> tables;
+    private final Map<NodeId, Node.State> states = new HashMap<>();
+    private final Map<TableId, TrafficShares> shares = new HashMap<>();
+    private final Map<TableId, Map<NodeId, Replica>> replicas = new HashMap<>();
+    private final Map<NodeId, Double> pendingCompaction = new HashMap<>();
+    private Optional<Topology> routed = Optional.empty();
+    private int partitions;
+    private long seconds;
+    private boolean isStopped;
+
+    BackgroundTraffic(SimulatedRing ring, LatencySampler requestTime) {
+        this.ring = ring;
+        this.settings = ring.settings();
+        this.requestTime = requestTime;
+        this.meanRequestTime = requestTime.mean();
+        this.tables = ring.design().tables().stream()
+                .filter(table -> !table.traffic().isIdle())
+                .toList();
+        this.isStopped = tables.isEmpty();
+    }
+
+    /** Returns the table for the rows that traffic adds. They are kept apart, so that checks of the initial data stay exact. */
+    static TableId newRowsOf(TableId table) {
+        return new TableId(table.keyspace(), table.table() + "+new");
+    }
+
+    boolean isActive() {
+        return !isStopped;
+    }
+
+    void start() {
+        if (isActive()) {
+            ring.network().observe(this);
+            ring.simulation().events().schedule(1, this::tick);
+        }
+    }
+
+    void stop() {
+        if (isActive()) {
+            isStopped = true;
+            pendingCompaction.clear();
+            ring.nodes().forEach(node -> apply(node, new Work()));
+        }
+    }
+
+    void onState(Node.State state) {
+        states.put(state.node(), state);
+    }
+
+    @Override
+    public void partitioned(CutLinks partition) {
+        partitions++;
+    }
+
+    @Override
+    public void healed(CutLinks partition) {
+        partitions++;
+    }
+
+    private void tick() {
+        if (isStopped) {
+            return;
+        }
+        seconds++;
+        var topology = topology();
+        if (!topology.equals(routed)) {
+            topology.ifPresent(this::route);
+        }
+        routed = topology;
+        var work = new LinkedHashMap<SimulatedNode, Work>();
+        ring.nodes().forEach(node -> work.put(node, new Work()));
+        topology.ifPresent(current -> tables.forEach(table -> advance(table, current, work)));
+        work.forEach(this::apply);
+        ring.simulation().events().schedule(SECOND, this::tick);
+    }
+
+    private static Role roleOf(SimulatedNode node) {
+        return node.isRunning() && !node.isPaused() ? Role.of(node.mode()) : Role.STOPPED;
+    }
+
+    /** Returns the ring as the best connected member knows it, or empty if no member is running. */
+    private Optional<Topology> topology() {
+        var serving = new ArrayList<NodeId>();
+        var responding = new TreeSet<NodeId>();
+        for (var node : ring.nodes()) {
+            var role = roleOf(node);
+            if (role == Role.SERVING) {
+                serving.add(node.id());
+            }
+            if (role == Role.SERVING || role == Role.JOINING) {
+                responding.add(node.id());
+            }
+        }
+        return serving.stream()
+                .flatMap(node -> Stream.ofNullable(states.get(node)))
+                .filter(state -> state.knowledge().view().ring().isMember(state.node()))
+                .max(Comparator.comparingInt(state -> state.knowledge().up().size()))
+                .map(state -> new Topology(state.knowledge().view(), state.schema(), serving, responding, partitions));
+    }
+
+    private void route(Topology topology) {
+        var nodes = ring.nodes().stream().map(SimulatedNode::id).toList();
+        for (var table : tables) {
+            var keyspace = topology.schema()
+                    .keyspace(table.id().keyspace())
+                    .orElseThrow()
+                    .keyspace();
+            shares.put(
+                    table.id(),
+                    new TrafficShares(
+                            table.traffic(),
+                            topology.view(),
+                            keyspace,
+                            topology.serving(),
+                            nodes,
+                            (from, to) -> topology.responding().contains(to)
+                                    && !ring.network().isCut(from, to)
+                                    && !ring.network().isCut(to, from)));
+        }
+    }
+
+    private void advance(RingDesign.Table table, Topology topology, Map<SimulatedNode, Work> all) {
+        int rowBytes = table.traffic().rowBytes();
+        int entryBytes = rowBytes + HEADER_BYTES;
+        var hints = settings.requests().hints();
+        var ofTable = requireNonNull(shares.get(table.id()));
+        var known = replicas.computeIfAbsent(table.id(), any -> new HashMap<>());
+        double stored = 0;
+        double delivered = 0;
+        for (var entry : all.entrySet()) {
+            var node = entry.getKey();
+            var share = ofTable.of(node.id());
+            var replica = known.computeIfAbsent(node.id(), any -> new Replica());
+            replica.secondsDown = share.missed > 0 ? replica.secondsDown + 1 : 0;
+            double hinted = replica.secondsDown <= hints.window().toSeconds() ? share.missed : 0;
+            // Cassandra divides the throttle among the senders (HintsDispatchExecutor), so it limits each receiver.
+            double replayed = share.missed == 0 && share.writes > 0
+                    ? Math.min(replica.hints, orUnlimited(hints.bytesPerSecond()) / entryBytes / tables.size())
+                    : 0;
+            replica.hints += hinted - replayed;
+            stored += hinted;
+            delivered += replayed;
+
+            var work = entry.getValue();
+            double writes = share.writes + replayed;
+            work.requests += share.reads + writes;
+            work.writes += writes;
+            work.disk.add(Arrivals.of(share.reads, settings.costs().readNanos(rowBytes, settings.storage())));
+            work.bytesWritten += writes * (entryBytes + rowBytes); // the commit log, and the flush
+            exchange(work.sent, work.received, share.rowsSent, entryBytes);
+            exchange(work.received, work.sent, share.rowsReceived + replayed, entryBytes);
+            replica.unflushed += writes * rowBytes;
+            work.toCompact += writes * rowBytes * tiers(node.sizedDisk(), table.id());
+            if (seconds % SECONDS_PER_FLUSH == 0) {
+                work.toCompact += (double) flush(node.sizedDisk(), table.id(), share.ranges, replica);
+            }
+        }
+        for (int i = 0; stored + delivered > 0 && i < topology.serving().size(); i++) {
+            var work = requireNonNull(all.get(ring.node(topology.serving().get(i))));
+            double part = 1.0 / topology.serving().size();
+            work.bytesWritten += stored * part * entryBytes;
+            work.bytesRead += delivered * part * entryBytes;
+            exchange(work.sent, work.received, delivered * part, entryBytes);
+        }
+    }
+
+    private static void exchange(List<MessageRate> rows, List<MessageRate> headers, double perSecond, int bytes) {
+        if (perSecond > 0) {
+            rows.add(new MessageRate(perSecond, bytes));
+            headers.add(new MessageRate(perSecond, HEADER_BYTES));
+        }
+    }
+
+    /** Returns how often size-tiered compaction rewrites a flushed byte: once for each tier up to the table's size. */
+    private int tiers(SizedDisk disk, TableId table) {
+        long bytes = disk.store().table(table).bytes()
+                + disk.store().table(newRowsOf(table)).bytes();
+        int fanOut = settings.engine().compaction().strategy().minThreshold();
+        int tiers = 0;
+        for (long flushes = bytes / settings.engine().memtables().bytes(); flushes >= fanOut; flushes /= fanOut) {
+            tiers++;
+        }
+        return tiers;
+    }
+
+    /** Grows the table, and returns the bytes that streams and cleanups have written since the previous flush. */
+    private long flush(SizedDisk disk, TableId table, Coverage ranges, Replica replica) {
+        long bytes =
+                Math.min((long) replica.unflushed, disk.free(settings.storage().capacity()));
+        if (bytes > 0 && !ranges.isEmpty() && !disk.faults().isReadOnly()) {
+            disk.grow(newRowsOf(table), ranges, bytes);
+        }
+        replica.unflushed %= 1;
+        long before = replica.rewritten;
+        replica.rewritten = disk.rewritten(table) + disk.rewritten(newRowsOf(table));
+        return Math.max(0, replica.rewritten - before);
+    }
+
+    private void apply(SimulatedNode node, Work work) {
+        long now = ring.simulation().clock().nanos();
+        var disk = node.sizedDisk().queue().resource();
+        var cpu = node.cpu().queue();
+        double perRead = 1 / orUnlimited(settings.storage().readBytesPerSecond());
+        double perWritten = 1 / orUnlimited(settings.storage().writeBytesPerSecond());
+        double cpuPerByte = (double) settings.costs().cpuNanos(MEBIBYTE) / MEBIBYTE / SECOND;
+        double sequential = work.bytesRead * perRead
+                + work.bytesWritten * perWritten
+                + work.writes * NodeDisks.NANOS_PER_OPERATION / SECOND;
+
+        double pending = pendingCompaction.getOrDefault(node.id(), 0.0) + work.toCompact;
+        double possible = Math.min(
+                disk.availableToBackground(now) / (perRead + perWritten), cpu.availableToBackground(now) / cpuPerByte);
+        double compacted = roleOf(node) == Role.STOPPED
+                ? 0
+                : Math.min(
+                        pending,
+                        Math.min(
+                                possible,
+                                orUnlimited(settings.engine().compaction().throughput())));
+        pendingCompaction.put(node.id(), pending - compacted);
+
+        // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
+        long slice =
+                DiskQueue.nanosFor(ResourceQueue.SLICE_BYTES, settings.storage().readBytesPerSecond());
+        if (sequential > 0 && slice > 0) {
+            work.disk.add(Arrivals.of(sequential * SECOND / slice, slice));
+        }
+        disk.setBackground(now, work.disk, compacted * (perRead + perWritten));
+        cpu.setBackground(
+                now,
+                List.of(new Arrivals(work.requests, meanRequestTime, requestTime::sample)),
+                compacted * cpuPerByte);
+        if (settings.engine().sync() instanceof SyncMode.Batch) {
+            node.cpu().awaitSyncsOf(work.writes, settings.storage().syncTime());
+        }
+        ring.network().setBackground(node.id(), StorageMessage.CHANNEL, work.sent, work.received);
+    }
+
+    private static double orUnlimited(long bytesPerSecond) {
+        return (double) NodeDisks.orUnlimited(bytesPerSecond);
+    }
+}

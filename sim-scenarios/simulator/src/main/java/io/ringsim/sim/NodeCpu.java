@@ -1,0 +1,123 @@
+package io.ringsim.sim;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.BehaviorInterceptor;
+import akka.actor.typed.TypedActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.network.simulated.LatencySampler;
+import io.ringsim.resource.ResourceQueue;
+import io.ringsim.runtime.BusyTime;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.LocalStore.Command;
+import io.ringsim.storage.StreamStore;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The CPU of a simulated node. Reads, writes and stream chunks wait for it before they reach the node's store. */
+final class NodeCpu {
+    private record Ready(Command command) implements LocalStore.Extension {}
+
+    private final ServiceCosts costs;
+    private final LatencySampler requestTime;
+    private final Clock clock;
+    private final Randomness random;
+    private final ResourceQueue queue;
+    private BusyTime busy = new BusyTime();
+    private double syncProbability;
+    private long syncNanos;
+
+    NodeCpu(ServiceCosts costs, LatencySampler requestTime, Clock clock, Randomness random) {
+        this.costs = costs;
+        this.requestTime = requestTime;
+        this.clock = clock;
+        this.random = random;
+        this.queue = new ResourceQueue(costs.cores(), costs.cpuNanos(ResourceQueue.SLICE_BYTES), random);
+    }
+
+    ResourceQueue queue() {
+        return queue;
+    }
+
+    /** Returns the time since the process started during which a command was waiting for the CPU or using it. */
+    long busyNanos() {
+        return busy.totalAt(clock.nanos());
+    }
+
+    /** Makes writes wait for the running fsync of background writes, as under batch commit log sync. */
+    void awaitSyncsOf(double writesPerSecond, Duration syncTime) {
+        syncNanos = syncTime.toNanos();
+        // The commit log is idle only after an fsync during which no write arrived.
+        double perSync = writesPerSecond * syncNanos / 1e9;
+        syncProbability = perSync / (perSync + StrictMath.exp(-perSync));
+    }
+
+    /** Returns the store of a new process, behind this CPU. */
+    Behavior<Command> running(Behavior<Command> store) {
+        queue.clear(clock.nanos());
+        busy = new BusyTime();
+        return Behaviors.intercept(Admission::new, store);
+    }
+
+    private final class Admission extends BehaviorInterceptor<Command, Command> {
+        /** For each stream, the time at which its thread has processed the previous chunk. */
+        private final Map<Object, Long> streams = new HashMap<>();
+
+        Admission() {
+            super(Command.class);
+        }
+
+        @Override
+        public Behavior<Command> aroundReceive(
+                TypedActorContext<Command> context, Command command, ReceiveTarget<Command> store) {
+            if (command instanceof Ready ready) {
+                return store.apply(context, ready.command());
+            }
+            long now = clock.nanos();
+            long readyAt = readyAt(command, now);
+            if (readyAt <= now) {
+                return store.apply(context, command);
+            }
+            busy.add(now, readyAt);
+            context.asJava()
+                    .scheduleOnce(
+                            Duration.ofNanos(readyAt - now), context.asJava().getSelf(), new Ready(command));
+            return Behaviors.same();
+        }
+
+        private long readyAt(Command command, long now) {
+            if (command instanceof StreamStore.Read read) {
+                return chunk(read.selection(), read.length(), now);
+            } else if (command instanceof StreamStore.Write write) {
+                return chunk(write.id(), write.length(), now);
+            } else if (command instanceof LocalStore.Read read) {
+                return isLocal(read.query().table().keyspace()) ? now : request(now);
+            } else if (command instanceof LocalStore.ReadRange read) {
+                return isLocal(read.query().table().keyspace()) ? now : request(now);
+            } else if (command instanceof LocalStore.Apply apply
+                    && !isLocal(apply.mutation().keyspace())) {
+                return request(now) + (random.withProbability(syncProbability) ? random.nextLong(syncNanos) : 0);
+            }
+            return now;
+        }
+
+        /** A stream's CPU work overlaps its I/O, so a chunk waits only for the chunk before it. */
+        private long chunk(Object stream, int bytes, long now) {
+            long cost = costs.cpuNanos(bytes);
+            long begin = Math.max(now, streams.getOrDefault(stream, now));
+            streams.put(stream, Math.max(begin + cost, queue.bulk(now, cost)));
+            return begin;
+        }
+    }
+
+    /** Commands for hints, the batchlog and Paxos state must keep their order, so they are never delayed. */
+    private static boolean isLocal(String keyspace) {
+        return keyspace.equals(LocalStore.HINTS.id().keyspace());
+    }
+
+    private long request(long now) {
+        return queue.requestOrShed(now, requestTime.sample(random.nextLong()));
+    }
+}

@@ -1,0 +1,51 @@
+package io.ringsim.sim;
+
+import io.ringsim.network.simulated.Latency;
+import io.ringsim.storage.disk.DiskQueue;
+import io.ringsim.storage.sized.StorageSettings;
+import java.time.Duration;
+
+/**
+ * The CPU of a simulated node, and the CPU and disk time that its work takes. The page
+ * {@code docs/design/load-model.md} gives the source of each default. Immutable and thread-safe.
+ *
+ * @param cores the number of cores
+ * @param request the CPU time of a read or write on each replica, including its share of the coordinator's work
+ * @param perMebibyte the CPU time to send, receive or compact one MiB
+ * @param iops the random reads per second that the disk can start; the transfer of each takes additional time
+ * @param readBytes the minimum bytes that a partition read fetches from disk, or 0 if all reads hit the page cache
+ */
+public record ServiceCosts(int cores, Latency request, Duration perMebibyte, long iops, long readBytes) {
+    /** The defaults: 8 cores, 200 us per request, 500 us per MiB, 50,000 IOPS, and 16 KiB per read. */
+    public static final ServiceCosts DEFAULTS = new ServiceCosts(
+            8, new Latency.Constant(Duration.ofNanos(200_000)), Duration.ofNanos(500_000), 50_000, 16 << 10);
+
+    /**
+     * Validates the components.
+     *
+     * @param cores the number of cores
+     * @param request the CPU time of a read or write on each replica
+     * @param perMebibyte the CPU time to send, receive or compact one MiB
+     * @param iops the random reads per second that the disk can start
+     * @param readBytes the minimum bytes that a partition read fetches from disk
+     * @throws IllegalArgumentException if {@code cores} or {@code iops} is not positive, or another value is negative
+     */
+    public ServiceCosts {
+        if (cores < 1 || iops < 1 || perMebibyte.isNegative() || readBytes < 0) {
+            throw new IllegalArgumentException("cores and iops must be positive, and no cost may be negative");
+        }
+    }
+
+    /** Returns the CPU time in nanoseconds to stream or compact the bytes. */
+    long cpuNanos(long bytes) {
+        return (long) ((double) perMebibyte.toNanos() * bytes / (1 << 20));
+    }
+
+    /** Returns the disk time in nanoseconds of a partition read that returns the bytes. */
+    long readNanos(long bytes, StorageSettings disk) {
+        return readBytes == 0
+                ? 0
+                : DiskQueue.nanosFor(1, iops)
+                        + DiskQueue.nanosFor(Math.max(bytes, readBytes), disk.readBytesPerSecond());
+    }
+}

@@ -1,0 +1,43 @@
+package io.ringsim.sim;
+
+import io.ringsim.client.ConsistencyLevel;
+
+/**
+ * The background traffic of a size-only table. It occupies CPUs, disks and network interfaces, but sends no messages.
+ * Keys and coordinators are uniformly distributed. Immutable and thread-safe.
+ *
+ * @param reads the client reads per second in the whole ring
+ * @param writes the client writes per second in the whole ring; each adds a new row
+ * @param rowBytes the bytes that a request reads or writes
+ * @param level the consistency level of all requests
+ */
+public record TableTraffic(double reads, double writes, int rowBytes, ConsistencyLevel level) {
+    /** No requests, with the defaults of a scenario file: rows of 1 KiB, and LOCAL_QUORUM. */
+    public static final TableTraffic NONE = new TableTraffic(0, 0, 1 << 10, ConsistencyLevel.LOCAL_QUORUM);
+
+    /**
+     * Validates the components.
+     *
+     * @param reads the client reads per second
+     * @param writes the client writes per second
+     * @param rowBytes the bytes that a request reads or writes
+     * @param level the consistency level
+     * @throws IllegalArgumentException if a rate is negative or not finite, the row is empty, or the level is serial or ANY
+     */
+    public TableTraffic {
+        if (reads < 0
+                || writes < 0
+                || !Double.isFinite(reads + writes)
+                || rowBytes < 1
+                || level.isSerial()
+                || level == ConsistencyLevel.ANY) {
+            throw new IllegalArgumentException("invalid background traffic: " + reads + " reads/s and " + writes
+                    + " writes/s of " + rowBytes + " bytes at " + level);
+        }
+    }
+
+    /** {@return whether there are neither reads nor writes} */
+    public boolean isIdle() {
+        return reads + writes == 0;
+    }
+}

@@ -1,0 +1,157 @@
+package io.ringsim.sim;
+
+import io.ringsim.coordinator.RequestTargets;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NaiveReplicas;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.storage.Coverage;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/** The distribution of one table's background traffic over the nodes, for one state of the ring. */
+final class TrafficShares {
+    /** The rates of one node, per second. */
+    static final class Share {
+        double reads;
+        double writes;
+
+        /** The writes that this node misses, and for which coordinators store hints. */
+        double missed;
+
+        /** The messages with a row that the node sends. It receives one small message for each. */
+        double rowsSent;
+
+        /** The messages with a row that the node receives. It sends one small message for each. */
+        double rowsReceived;
+
+        /** The ranges to which writes go. */
+        Coverage ranges = Coverage.NONE;
+    }
+
+    /** Coordinators that choose the same replicas, unless they are replicas themselves. */
+    private record Group(Location location, List<NodeId> unreachable) {}
+
+    private final SortedMap<NodeId, Share> shares = new TreeMap<>();
+
+    /**
+     * Distributes the traffic.
+     *
+     * @param serving the nodes that accept clients
+     * @param nodes all nodes
+     * @param reaches whether a coordinator gets responses from a replica
+     */
+    TrafficShares(
+            TableTraffic traffic,
+            RingView view,
+            Keyspace keyspace,
+            List<NodeId> serving,
+            List<NodeId> nodes,
+            BiPredicate<NodeId, NodeId> reaches) {
+        var ranges = ranges(view);
+        var owned = new TreeMap<NodeId, List<TokenRange>>();
+        for (var range : ranges) {
+            view.writeTargets(keyspace.replication(), range.right())
+                    .forEach(node -> owned.computeIfAbsent(node, any -> new ArrayList<>())
+                            .add(range));
+        }
+        var datacenters = new TreeSet<String>();
+        owned.forEach((node, own) -> {
+            of(node).ranges = Coverage.of(own);
+            datacenters.add(view.location(node).datacenter());
+        });
+        var coordinators = serving.stream()
+                .filter(node -> view.ring().isMember(node)
+                        && datacenters.contains(view.location(node).datacenter()))
+                .toList();
+        var groups = new LinkedHashMap<Group, SortedSet<NodeId>>();
+        for (var node : coordinators) {
+            var unreachable =
+                    nodes.stream().filter(peer -> !reaches.test(node, peer)).toList();
+            groups.computeIfAbsent(new Group(view.location(node), unreachable), any -> new TreeSet<>())
+                    .add(node);
+        }
+        double whole = Coverage.of(ranges).width().doubleValue() * coordinators.size();
+        for (var group : groups.values()) {
+            var coordinating = new Share();
+            for (var range : ranges) {
+                double weight = Coverage.of(List.of(range)).width().doubleValue() / whole;
+                representatives(group, view.writeTargets(keyspace.replication(), range.right()))
+                        .forEach((node, count) -> {
+                            var targets = RequestTargets.of(
+                                    view,
+                                    keyspace,
+                                    range.right(),
+                                    traffic.level(),
+                                    node,
+                                    peer -> reaches.test(node, peer));
+                            add(
+                                    targets,
+                                    node,
+                                    coordinating,
+                                    traffic.reads() * weight * count,
+                                    traffic.writes() * weight * count);
+                        });
+            }
+            for (var node : group) {
+                of(node).rowsSent += coordinating.rowsSent / group.size();
+                of(node).rowsReceived += coordinating.rowsReceived / group.size();
+            }
+        }
+    }
+
+    Share of(NodeId node) {
+        return shares.computeIfAbsent(node, any -> new Share());
+    }
+
+    /** Returns the replicas in a group and one other node of it, each with the number of nodes that it stands for. */
+    private static Map<NodeId, Integer> representatives(SortedSet<NodeId> group, List<NodeId> replicas) {
+        var counts = new LinkedHashMap<NodeId, Integer>();
+        replicas.stream().filter(group::contains).forEach(node -> counts.put(node, 1));
+        group.stream()
+                .filter(node -> !replicas.contains(node))
+                .findFirst()
+                .ifPresent(node -> counts.put(node, group.size() - counts.size()));
+        return counts;
+    }
+
+    private void add(RequestTargets targets, NodeId coordinator, Share coordinating, double reads, double writes) {
+        for (var replica : targets.read()) {
+            of(replica).reads += reads;
+            if (!replica.equals(coordinator)) {
+                of(replica).rowsSent += reads;
+                coordinating.rowsReceived += reads;
+            }
+        }
+        for (var replica : targets.written()) {
+            of(replica).writes += writes;
+            if (!replica.equals(coordinator)) {
+                of(replica).rowsReceived += writes;
+                coordinating.rowsSent += writes;
+            }
+        }
+        targets.hinted().forEach(replica -> of(replica).missed += writes);
+    }
+
+    /** Splits the ring into ranges whose keys all have the same current and pending replicas. */
+    private static List<TokenRange> ranges(RingView view) {
+        var tokens = new TreeSet<>(view.ring().tokens());
+        NaiveReplicas.after(view).ifPresent(after -> tokens.addAll(after.tokens()));
+        var ranges = new ArrayList<TokenRange>();
+        var left = tokens.last();
+        for (var token : tokens) {
+            ranges.add(new TokenRange(left, token));
+            left = token;
+        }
+        return ranges;
+    }
+}
