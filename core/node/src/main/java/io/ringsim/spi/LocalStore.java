@@ -30,10 +30,22 @@ public interface LocalStore {
 
     sealed interface Command permits Apply, Read, ReadRange, DefineTables, GetLoad, LoadRecord, SaveRecord, Extension {}
 
+    /** A command that reads or writes rows. */
+    interface RowAccess {
+        /** Returns the keyspace of the rows. */
+        String keyspace();
+    }
+
     /** Applies a mutation. Replies once the write is as durable as the store guarantees, or has been rejected. */
-    record Apply(Mutation mutation, ActorRef<? super ApplyOutcome> replyTo, Tracing tracing) implements Command {
+    record Apply(Mutation mutation, ActorRef<? super ApplyOutcome> replyTo, Tracing tracing)
+            implements Command, RowAccess {
         public Apply(Mutation mutation, ActorRef<? super ApplyOutcome> replyTo) {
             this(mutation, replyTo, Tracing.NONE);
+        }
+
+        @Override
+        public String keyspace() {
+            return mutation.keyspace();
         }
     }
 
@@ -57,9 +69,15 @@ public interface LocalStore {
     }
 
     /** Reads rows of one partition. */
-    record Read(PartitionQuery query, ActorRef<? super ReadOutcome> replyTo, Tracing tracing) implements Command {
+    record Read(PartitionQuery query, ActorRef<? super ReadOutcome> replyTo, Tracing tracing)
+            implements Command, RowAccess {
         public Read(PartitionQuery query, ActorRef<? super ReadOutcome> replyTo) {
             this(query, replyTo, Tracing.NONE);
+        }
+
+        @Override
+        public String keyspace() {
+            return query.table().keyspace();
         }
     }
 
@@ -69,7 +87,12 @@ public interface LocalStore {
     record Rows(Partition partition) implements ReadOutcome {}
 
     /** Reads rows of a range of partitions. The reply is a {@link Page}. */
-    record ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo) implements Command {}
+    record ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo) implements Command, RowAccess {
+        @Override
+        public String keyspace() {
+            return query.table().keyspace();
+        }
+    }
 
     /** The local result of a range read, up to the query's limit. */
     record Page(RangePage page) implements ReadOutcome {}

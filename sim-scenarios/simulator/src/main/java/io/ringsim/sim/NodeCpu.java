@@ -92,13 +92,10 @@ final class NodeCpu {
                 return chunk(read.selection(), read.length(), now);
             } else if (command instanceof StreamStore.Write write) {
                 return chunk(write.id(), write.length(), now);
-            } else if (command instanceof LocalStore.Read read) {
-                return isLocal(read.query().table().keyspace()) ? now : request(now);
-            } else if (command instanceof LocalStore.ReadRange read) {
-                return isLocal(read.query().table().keyspace()) ? now : request(now);
-            } else if (command instanceof LocalStore.Apply apply
-                    && !isLocal(apply.mutation().keyspace())) {
-                return request(now) + (random.withProbability(syncProbability) ? random.nextLong(syncNanos) : 0);
+            } else if (command instanceof LocalStore.RowAccess access && !isLocal(access.keyspace())) {
+                boolean awaitsSync = command instanceof LocalStore.Apply && random.withProbability(syncProbability);
+                return queue.requestOrShed(now, requestTime.sample(random.nextLong()))
+                        + (awaitsSync ? random.nextLong(syncNanos) : 0);
             }
             return now;
         }
@@ -115,9 +112,5 @@ final class NodeCpu {
     /** Commands for hints, the batchlog and Paxos state must keep their order, so they are never delayed. */
     private static boolean isLocal(String keyspace) {
         return keyspace.equals(LocalStore.HINTS.id().keyspace());
-    }
-
-    private long request(long now) {
-        return queue.requestOrShed(now, requestTime.sample(random.nextLong()));
     }
 }

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
     private final ActorContext<Command> context;
-    private final SizedStorage sized;
+    private final Behavior<Command> sized;
     private final Predicate<TableId> hasRows;
 
-    private MixedStorage(ActorContext<Command> context, SizedStorage sized, Predicate<TableId> hasRows) {
+    private MixedStorage(ActorContext<Command> context, Behavior<Command> sized, Predicate<TableId> hasRows) {
         super(Command.class);
         this.context = context;
         this.sized = sized;
@@ -38,7 +38,8 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
     public static Behavior<Command> create(
             Behavior<Command> rows, Predicate<TableId> hasRows, SizedDisk disk, StorageSettings settings) {
         return Behaviors.setup(context -> Behaviors.intercept(
-                () -> new MixedStorage(context, new SizedStorage(context, disk, settings), hasRows), rows));
+                () -> new MixedStorage(context, Behavior.start(SizedStorage.create(disk, settings), context), hasRows),
+                rows));
     }
 
     @Override

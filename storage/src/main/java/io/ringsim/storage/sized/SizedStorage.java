@@ -44,7 +44,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private final SortedMap<String, List<Reference>> selections = new TreeMap<>();
     private final SortedMap<Reference, Integer> references = new TreeMap<>();
 
-    SizedStorage(ActorContext<LocalStore.Command> context, SizedDisk disk, StorageSettings settings) {
+    private SizedStorage(ActorContext<LocalStore.Command> context, SizedDisk disk, StorageSettings settings) {
         super(context);
         this.disk = disk;
         this.settings = settings;
