@@ -62,6 +62,7 @@ workload:
   value: 30B
   for: 2m
   requests: 100000
+  arrivals: closed
 timeline:
   - { at: 30s965ms, do: decommission, node: n2, retry: 20s }
   - { at: 39s699ms, do: cleanup, node: n1, retry: 20s }

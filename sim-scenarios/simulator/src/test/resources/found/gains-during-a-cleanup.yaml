@@ -62,6 +62,7 @@ workload:
   value: 30B
   for: 2m
   requests: 100000
+  arrivals: closed
 timeline:
   - { at: 3s771ms, fault: crash, node: n1 }
   - { at: 24s219ms, do: remove, node: n1, retry: 20s }

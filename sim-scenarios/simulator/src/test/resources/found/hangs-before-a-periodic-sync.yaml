@@ -62,6 +62,7 @@ workload:
   value: 30B
   for: 2m
   requests: 100000
+  arrivals: closed
 timeline:
   - { at: 29.834s, do: cleanup, node: n4, retry: 20s }
   - { at: 30.454s, fault: corrupt-message, rate: 0.14, for: 1m29.546s }

@@ -62,6 +62,7 @@ workload:
   value: 30B
   for: 2m
   requests: 100000
+  arrivals: closed
 timeline:
   - { at: 1s521ms, fault: crash, node: n1 }
   - { at: 5s486ms, fault: loss, rate: 0.0018, for: 1s536ms }

@@ -62,6 +62,7 @@ workload:
   value: 30B
   for: 2m
   requests: 100000
+  arrivals: closed
 timeline:
   - { at: 23s145ms, fault: crash, node: n4, restart_after: 17s253ms }
   - { at: 29s646ms, fault: crash, node: n2 }

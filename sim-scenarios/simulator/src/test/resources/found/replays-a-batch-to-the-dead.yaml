@@ -69,6 +69,7 @@ workload:
   value: 30B
   for: 1m30s
   requests: 100000
+  arrivals: closed
 timeline:
   - { at: 12.158s, fault: crash, node: n6 }
   - { at: 14.14s, do: cleanup, node: n1, retry: 20s }

@@ -61,6 +61,7 @@ workload:
   value: 30B
   for: 2m
   requests: 100000
+  arrivals: closed
 timeline:
   - { at: 12s444ms, do: decommission, node: n4, retry: 20s }
   - { at: 25s586ms, fault: pause, node: n4, for: 4s75ms }

@@ -62,6 +62,7 @@ workload:
   value: 30B
   for: 2m
   requests: 100000
+  arrivals: closed
 timeline:
   - { at: 34s935ms, do: cleanup, node: n1, retry: 20s }
   - { at: 38s546ms, fault: corrupt-message, rate: 0.096, for: 1m21s454ms }

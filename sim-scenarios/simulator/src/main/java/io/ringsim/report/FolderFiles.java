@@ -2,6 +2,7 @@ package io.ringsim.report;
 
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioWriter;
+import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** File operations on a run folder. Every I/O error is reported as a {@link RunFolderException}. */
 public final class FolderFiles {
@@ -113,9 +115,18 @@ public final class FolderFiles {
 
     /** Writes a binary file atomically. */
     public static void write(Path file, byte[] content) {
+        write(file, Stream.of(content));
+    }
+
+    /** Writes the concatenation of the parts atomically, without holding all of them in memory. */
+    static void write(Path file, Stream<byte[]> parts) {
         Path temporary = file.resolveSibling("." + file.getFileName() + ".part");
         try {
-            Files.write(temporary, content);
+            try (var out = new BufferedOutputStream(Files.newOutputStream(temporary))) {
+                for (var each = parts.iterator(); each.hasNext(); ) {
+                    out.write(each.next());
+                }
+            }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException cause) {
             discard(temporary);

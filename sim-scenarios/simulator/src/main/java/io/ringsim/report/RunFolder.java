@@ -13,6 +13,7 @@ import io.ringsim.workload.Edn;
 import io.ringsim.workload.History;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -158,8 +159,10 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     @Override
-    public void onHistory(History clients) {
-        FolderFiles.write(folder.resolve(HISTORY), Edn.of(clients));
+    public void onHistory(List<History> clients) {
+        FolderFiles.write(
+                folder.resolve(HISTORY),
+                Edn.lines(clients).map(line -> (line + "\n").getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Flushes the events and the log periodically. Always returns true, so the run continues. */

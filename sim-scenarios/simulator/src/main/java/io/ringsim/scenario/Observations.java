@@ -17,10 +17,22 @@ public interface Observations {
     /** A change of a node's operation mode, and its virtual time. */
     record ModeSince(Duration at, Mode mode) {}
 
+    /** The virtual start and end times of a step. */
+    interface StepTimes {
+        String label();
+
+        Duration started();
+
+        Duration ended();
+    }
+
     SimulatedRing ring();
 
-    /** Returns the workload's clients, or empty if the scenario has no workload. */
-    Optional<RingClients> clients();
+    /** Returns the clients of each workload. */
+    List<RingClients> clients();
+
+    /** Returns the steps that have started, in that order. */
+    List<? extends StepTimes> steps();
 
     /** Returns the time since which no fault has been active and no step pending, or empty if either still is. */
     Optional<Duration> faultFreeSince();

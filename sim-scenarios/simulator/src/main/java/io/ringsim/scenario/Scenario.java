@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param description one line for {@code suite list}; may be empty
  * @param membership the membership protocol that the nodes use
  * @param seed the seed to use if the command line specifies none
- * @param workload the client workload, if any
+ * @param workloads the client workloads; their names differ
  * @param operations the settings for random operations, which are added to the timeline
  * @param faults the settings for random faults, which are generated after the operations
  * @param invariants the plug-ins that are checked in addition to the built-in invariants
@@ -34,7 +34,7 @@ public record Scenario(
         RingSpec ring,
         List<KeyspaceSpec> keyspaces,
         Model model,
-        Optional<Workload> workload,
+        List<Workload> workloads,
         List<Step> timeline,
         Optional<RandomSteps> operations,
         Optional<RandomSteps> faults,
@@ -52,6 +52,7 @@ public record Scenario(
         invariants = List.copyOf(invariants);
         alternatives = List.copyOf(alternatives);
         keyspaces = List.copyOf(keyspaces);
+        workloads = List.copyOf(workloads);
         timeline = List.copyOf(timeline);
         expect = List.copyOf(expect);
     }
@@ -82,7 +83,7 @@ public record Scenario(
                 ring,
                 keyspaces,
                 first.model(),
-                workload,
+                workloads,
                 timeline,
                 operations,
                 faults,
@@ -93,35 +94,35 @@ public record Scenario(
     }
 
     public Scenario with(Limits other) {
-        return copy(name, seed, ring, keyspaces, workload, timeline, operations, faults, expect, other);
+        return copy(name, seed, ring, keyspaces, workloads, timeline, operations, faults, expect, other);
     }
 
     public Scenario with(RingSpec other) {
-        return copy(name, seed, other, keyspaces, workload, timeline, operations, faults, expect, limits);
+        return copy(name, seed, other, keyspaces, workloads, timeline, operations, faults, expect, limits);
     }
 
     public Scenario withName(String other) {
-        return copy(other, seed, ring, keyspaces, workload, timeline, operations, faults, expect, limits);
+        return copy(other, seed, ring, keyspaces, workloads, timeline, operations, faults, expect, limits);
     }
 
     public Scenario withSeed(long other) {
-        return copy(name, other, ring, keyspaces, workload, timeline, operations, faults, expect, limits);
+        return copy(name, other, ring, keyspaces, workloads, timeline, operations, faults, expect, limits);
     }
 
     public Scenario withKeyspaces(List<KeyspaceSpec> others) {
-        return copy(name, seed, ring, others, workload, timeline, operations, faults, expect, limits);
+        return copy(name, seed, ring, others, workloads, timeline, operations, faults, expect, limits);
     }
 
-    public Scenario withWorkload(Optional<Workload> other) {
+    public Scenario withWorkloads(List<Workload> other) {
         return copy(name, seed, ring, keyspaces, other, timeline, operations, faults, expect, limits);
     }
 
     public Scenario withTimeline(List<Step> others) {
-        return copy(name, seed, ring, keyspaces, workload, others, operations, faults, expect, limits);
+        return copy(name, seed, ring, keyspaces, workloads, others, operations, faults, expect, limits);
     }
 
     public Scenario withExpect(List<Expectation> others) {
-        return copy(name, seed, ring, keyspaces, workload, timeline, operations, faults, others, limits);
+        return copy(name, seed, ring, keyspaces, workloads, timeline, operations, faults, others, limits);
     }
 
     /** Returns the scenario with the given model and only its first profile, because each profile has its own model. */
@@ -131,7 +132,7 @@ public record Scenario(
 
     /** Returns the scenario with these random operations and faults, which are generated from the seed. */
     public Scenario withRandomSteps(Optional<RandomSteps> newOperations, Optional<RandomSteps> newFaults) {
-        return copy(name, seed, ring, keyspaces, workload, timeline, newOperations, newFaults, expect, limits);
+        return copy(name, seed, ring, keyspaces, workloads, timeline, newOperations, newFaults, expect, limits);
     }
 
     private Scenario copy(
@@ -139,7 +140,7 @@ public record Scenario(
             long seed,
             RingSpec ring,
             List<KeyspaceSpec> keyspaces,
-            Optional<Workload> workload,
+            List<Workload> workloads,
             List<Step> timeline,
             Optional<RandomSteps> operations,
             Optional<RandomSteps> faults,
@@ -154,7 +155,7 @@ public record Scenario(
                 ring,
                 keyspaces,
                 model,
-                workload,
+                workloads,
                 timeline,
                 operations,
                 faults,
@@ -192,7 +193,7 @@ public record Scenario(
     public Scenario requireActivity(String file) {
         if (!hasHosts()
                 && timeline.isEmpty()
-                && workload.isEmpty()
+                && workloads.isEmpty()
                 && operations.isEmpty()
                 && faults.isEmpty()
                 && expect.isEmpty()) {

@@ -7,6 +7,7 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
+import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ public final class ScenarioSymbols {
     private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
     private List<String> keyspaces = List.of();
     private boolean hasClients;
+    private List<Workload> workloads = List.of();
 
     public ScenarioSymbols(Problems problems) {
         this.problems = problems;
@@ -51,9 +53,14 @@ public final class ScenarioSymbols {
         keyspaces = specs.stream().map(KeyspaceSpec::name).toList();
     }
 
-    /** Records that the scenario has a client workload. */
-    public void clients() {
+    /** Records that the scenario has clients. The list is empty with hosts, or if the workloads are invalid. */
+    public void clients(List<Workload> valid) {
         hasClients = true;
+        workloads = List.copyOf(valid);
+    }
+
+    public List<Workload> workloads() {
+        return workloads;
     }
 
     public boolean hasClients() {

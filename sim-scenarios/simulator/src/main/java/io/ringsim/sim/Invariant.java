@@ -12,6 +12,7 @@ import io.ringsim.ring.Status;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
 import io.ringsim.workload.Anomaly;
+import io.ringsim.workload.Attempt;
 import io.ringsim.workload.WorkloadRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -168,7 +169,9 @@ public interface Invariant extends Plugin {
         return of(
                 Check.READS_ARE_CONSISTENT,
                 ring -> CheckResult.of(
-                        clients.history().reads().succeeded(),
+                        clients.history().attempts().stream()
+                                .filter(attempt -> attempt.result() instanceof Attempt.Found)
+                                .count(),
                         clients.anomalies().stream()
                                 .filter(anomaly -> !anomaly.isTolerated())
                                 .map(Anomaly::toString)

@@ -71,6 +71,13 @@ final class Workloads {
         if (!ring.design().hasRows(table)) {
             throw new IllegalArgumentException("a workload needs a table with rows, but " + table + " has none");
         }
+        workload.datacenter().ifPresent(home -> {
+            if (ring.nodes().stream()
+                            .noneMatch(node -> node.location().datacenter().equals(home))
+                    && joining.isEmpty()) {
+                throw new IllegalArgumentException("the workload's datacenter " + home + " has no node");
+            }
+        });
         var replication = ring.design().keyspaces().stream()
                 .filter(keyspace -> keyspace.name().equals(table.keyspace()))
                 .map(Keyspace::replication)
@@ -236,7 +243,8 @@ final class Workloads {
         var members = new TreeSet<>(views.latest().nodes());
         serving.forEach(node -> members.add(node.id()));
         ring.operations().stream().filter(Workloads::willBeResumed).forEach(join -> members.add(join.node()));
-        return serving.stream().map(node -> contact(node, List.copyOf(members))).toList();
+        var all = List.copyOf(members);
+        return serving.stream().map(node -> contact(node, all)).toList();
     }
 
     /**

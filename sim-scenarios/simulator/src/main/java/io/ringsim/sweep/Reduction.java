@@ -11,13 +11,14 @@ import io.ringsim.scenario.RingSpec.Datacenter;
 import io.ringsim.scenario.RingSpec.Node;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.workload.KeyChoice;
+import io.ringsim.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The ways to shrink a scenario. Each returns candidates, the largest reduction first. A candidate need not be a valid
@@ -69,19 +70,24 @@ enum Reduction {
     }
 
     private static List<Scenario> fewerClients(Scenario scenario) {
-        if (scenario.workload().isEmpty()) {
-            return List.of();
-        }
-        var whole = scenario.workload().get();
+        return scenario.workloads().stream()
+                .flatMap(workload -> fewerClients(scenario, workload).stream())
+                .toList();
+    }
+
+    private static List<Scenario> fewerClients(Scenario scenario, Workload whole) {
+        Function<List<Workload>, Scenario> replaced = others -> scenario.withWorkloads(scenario.workloads().stream()
+                .flatMap(one -> one.equals(whole) ? others.stream() : Stream.of(one))
+                .toList());
         var candidates = new ArrayList<Scenario>();
-        candidates.add(scenario.withWorkload(Optional.empty()));
+        candidates.add(replaced.apply(List.of()));
         for (int clients = 1; clients < whole.clients(); clients *= 2) {
             double rate = Math.ceil(whole.rate() * clients / whole.clients());
-            candidates.add(scenario.withWorkload(Optional.of(whole.with(clients, rate))));
+            candidates.add(replaced.apply(List.of(whole.with(clients, rate))));
         }
         for (int keys = 1; keys < whole.keys().count(); keys *= 4) {
             var fewer = new KeyChoice(keys, whole.keys().spread());
-            candidates.add(scenario.withWorkload(Optional.of(whole.with(fewer))));
+            candidates.add(replaced.apply(List.of(whole.with(fewer))));
         }
         return candidates;
     }

@@ -48,7 +48,7 @@ final class SameFailure {
         }
         if (premise == Premise.TIMELINE
                 && !(candidate.timeline().equals(before.timeline())
-                        && candidate.workload().equals(before.workload()))) {
+                        && candidate.workloads().equals(before.workloads()))) {
             return Optional.of("the faults or clients differ from those that the failed expectation is about");
         }
         return Optional.empty();
@@ -70,7 +70,7 @@ final class SameFailure {
 
     /** Returns whether the expectation makes something acceptable that the scenario can still cause. */
     private static boolean permits(Expectation expectation, Scenario scenario) {
-        return (expectation.allowsLostWrites() && scenario.workload().isPresent())
+        return (expectation.allowsLostWrites() && !scenario.workloads().isEmpty())
                 || scenario.invariants().stream().map(CustomInvariant::name).anyMatch(expectation::allowsViolationOf)
                 || Check.titles().stream().anyMatch(expectation::allowsViolationOf)
                 || operations(scenario).stream()

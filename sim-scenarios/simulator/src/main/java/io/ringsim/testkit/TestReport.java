@@ -32,7 +32,7 @@ final class TestReport implements RunListener {
     private final boolean isAlwaysSaved;
     private final List<RunEvent> events = new ArrayList<>();
     private List<RunResult.NodeRun> nodes = List.of();
-    private Optional<History> history = Optional.empty();
+    private Optional<List<History>> history = Optional.empty();
     private long began;
 
     /**
@@ -74,7 +74,7 @@ final class TestReport implements RunListener {
     }
 
     @Override
-    public void onHistory(History requests) {
+    public void onHistory(List<History> requests) {
         history = Optional.of(requests);
     }
 

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class Clients extends AbstractBehavior<Clients.Command> {
     private static final Duration COUNTING = Duration.ofSeconds(5);
 
+    /** The number of requests whose history fits into about 1 GiB of heap. */
+    public static final int REQUESTS_MAX = 1_000_000;
+
     /**
      * The settings and collaborators of the clients.
      *
@@ -60,7 +63,24 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             RequestObserver observer,
             Randomness random,
             Duration begin,
-            ActorRef<? super Event> watcher) {}
+            ActorRef<? super Event> watcher) {
+        /** Returns the available coordinators of the workload's home datacenter, or all if it has none. */
+        List<Contact> homeContacts() {
+            var all = contacts.get();
+            return workload.datacenter()
+                    .map(home -> all.stream()
+                            .filter(contact -> contact.datacenter().equals(home))
+                            .toList())
+                    .orElse(all);
+        }
+
+        /** Returns the datacenter under which a request is counted. */
+        String datacenter(Optional<Contact> coordinator) {
+            return workload.datacenter()
+                    .or(() -> coordinator.map(Contact::datacenter))
+                    .orElse("none");
+        }
+    }
 
     public sealed interface Command {}
 
@@ -99,10 +119,8 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
      */
     record Ended(Attempt attempt, @Nullable RingView view) implements Command {}
 
-    /** A request of {@link SideClients} has ended. */
-    record SideRequestEnded(boolean isSuccess, Duration took) implements Command {}
-
-    record GaveUp(WorkloadRequest request) implements Command {}
+    /** A request has its final outcome. */
+    record Completed(MeasuredRequest request) implements Command {}
 
     private enum Count implements Command {
         INSTANCE
@@ -114,8 +132,18 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     /** An anomaly was detected. */
     public record AnomalyDetected(Anomaly anomaly) implements Event {}
 
-    /** The number of requests that succeeded and failed since the previous such event. */
-    public record Counted(int succeeded, int failed, Duration longest) implements Event {}
+    /**
+     * The requests that ended in an interval.
+     *
+     * @param checked the number of successful responses, including those to final reads
+     * @param requests the requests without the final reads
+     */
+    public record Counted(Duration interval, int checked, List<MeasuredRequest> requests) implements Event {}
+
+    /** A workload without a limit of its own has reached {@link #REQUESTS_MAX}. */
+    public enum LimitReached implements Event {
+        INSTANCE
+    }
 
     /** The clients have stopped. No request is sent until the final reads. */
     public enum Stopped implements Event {
@@ -139,13 +167,15 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private boolean isEnding;
     private boolean readsLast;
     private int succeeded;
-    private int failed;
-    private Duration longest = Duration.ZERO;
+    private final List<MeasuredRequest> measured = new ArrayList<>();
+    private int counted;
+    private Duration countedAt;
 
     private Clients(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         super(context);
         this.setup = setup;
         this.timers = timers;
+        this.countedAt = now();
         var workload = setup.workload();
         this.table = setup.table();
         var keys = table.keys();
@@ -177,10 +207,10 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     public static List<Key> sideKeys(Workload workload, Partitioner partitioner) {
         var keys = new ArrayList<Key>();
         if (workload.mix().adds() > 0) {
-            keys.add(CounterWorkload.key(partitioner));
+            keys.add(CounterWorkload.key(workload, partitioner));
         }
         if (workload.mix().queues() > 0) {
-            keys.addAll(QueueWorkload.keys(partitioner));
+            keys.addAll(QueueWorkload.keys(workload, partitioner));
         }
         return keys;
     }
@@ -193,20 +223,28 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                 : "0x" + key.bytes().toHex();
     }
 
+    private Duration now() {
+        return Clock.of(getContext().getSystem()).now().minus(setup.begin());
+    }
+
+    private ArrivalSchedule schedule(int client) {
+        var workload = setup.workload();
+        var random = setup.random().fork("arrivals " + client);
+        return readsLast || workload.rate() == 0
+                ? new ArrivalSchedule(Workload.Arrivals.CLOSED, 0, random, now())
+                : new ArrivalSchedule(workload.arrivals(), workload.clients() / workload.rate(), random, now());
+    }
+
     private void start(IntFunction<RequestSource> requests) {
         running.clear();
         for (int client = 1; client <= setup.workload().clients(); client++) {
             var started = getContext()
                     .spawnAnonymous(WorkloadClient.create(new WorkloadClient.Setup(
                             client,
-                            setup.workload().clients(),
+                            setup,
                             requests.apply(client),
-                            table,
-                            setup.workload().timeout(),
-                            setup.contacts(),
-                            setup.observer(),
+                            schedule(client),
                             setup.random().fork((readsLast ? "last contacts " : "contacts ") + client),
-                            setup.begin(),
                             getContext().getSelf())));
             getContext().watch(started);
             running.add(started);
@@ -222,14 +260,10 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                     return this;
                 })
                 .onMessage(Ended.class, this::onEnded)
-                .onMessage(SideRequestEnded.class, ended -> {
-                    count(ended.isSuccess(), ended.took());
-                    return this;
-                })
-                .onMessage(GaveUp.class, this::onGaveUp)
+                .onMessage(Completed.class, completed -> onCompleted(completed.request()))
                 .onMessage(TolerateLoss.class, this::onTolerateLoss)
                 .onMessage(GetHistory.class, request -> {
-                    request.replyTo().tell(checker.history());
+                    request.replyTo().tell(checker.history(setup.workload(), measured));
                     return this;
                 })
                 .onMessageEquals(Count.INSTANCE, this::onCount)
@@ -244,7 +278,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
 
     private Behavior<Command> onEnded(Ended ended) {
         var attempt = ended.attempt();
-        count(attempt.result().isSuccess(), attempt.latency());
+
         checker.ended(attempt).ifPresent(anomaly -> setup.watcher().tell(new AnomalyDetected(anomaly)));
         checker.unrepaired(attempt, setup.disks())
                 .ifPresent(anomaly -> setup.watcher().tell(new AnomalyDetected(anomaly)));
@@ -267,29 +301,30 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         return this;
     }
 
-    private void count(boolean isSuccess, Duration took) {
-        if (isSuccess) {
-            succeeded++;
-            longest = took.compareTo(longest) > 0 ? took : longest;
-        } else {
-            failed++;
-        }
-    }
-
-    private Behavior<Command> onGaveUp(GaveUp gaveUp) {
-        if (readsLast) {
-            checker.unread(gaveUp.request().key());
+    private Behavior<Command> onCompleted(MeasuredRequest request) {
+        succeeded += request.isSuccess() ? 1 : 0;
+        if (!readsLast) {
+            measured.add(request);
+            if (measured.size() == REQUESTS_MAX && setup.workload().requests() == Workload.UNLIMITED) {
+                setup.watcher().tell(LimitReached.INSTANCE);
+            }
+        } else if (!request.isSuccess()) {
+            checker.unread(request.content().orElseThrow().key());
         }
         return this;
     }
 
     private Behavior<Command> onCount() {
-        if (succeeded + failed > 0) {
-            setup.watcher().tell(new Counted(succeeded, failed, longest));
-            succeeded = 0;
-            failed = 0;
-            longest = Duration.ZERO;
+        if (succeeded > 0 || counted < measured.size()) {
+            setup.watcher()
+                    .tell(new Counted(
+                            now().minus(countedAt),
+                            succeeded,
+                            List.copyOf(measured.subList(counted, measured.size()))));
         }
+        succeeded = 0;
+        counted = measured.size();
+        countedAt = now();
         return this;
     }
 

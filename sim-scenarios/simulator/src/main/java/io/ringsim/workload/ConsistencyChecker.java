@@ -8,6 +8,7 @@ import io.ringsim.workload.WorkloadRequest.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -21,8 +22,8 @@ final class ConsistencyChecker {
     private final List<String> keys;
     private final ReplicaOverlap overlap;
     private final List<Register> registers = new ArrayList<>();
-    private final Map<Integer, Attempt> open = new TreeMap<>();
-    private final Map<Integer, Floor> floors = new TreeMap<>();
+    private final Map<Long, Attempt> open = new TreeMap<>();
+    private final Map<Long, Floor> floors = new TreeMap<>();
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final List<String> unread = new ArrayList<>();
@@ -37,25 +38,25 @@ final class ConsistencyChecker {
         return registers.get(attempt.request().key());
     }
 
-    /** Records the start of an attempt. Each client has at most one open attempt. */
+    /** Records the start of an attempt. Each request has at most one open attempt. */
     void began(Attempt attempt) {
-        open.put(attempt.client(), attempt);
+        open.put(attempt.request().number(), attempt);
         if (attempt.request() instanceof Write write) {
             register(attempt).write(write.version(), attempt);
         } else {
-            floors.put(attempt.client(), register(attempt).floor(attempt, overlap));
+            floors.put(attempt.request().number(), register(attempt).floor(attempt, overlap));
         }
     }
 
     /** Records the end of an attempt, and returns the anomaly in its response, if any. */
     Optional<Anomaly> ended(Attempt attempt) {
-        open.remove(attempt.client());
+        open.remove(attempt.request().number());
         attempts.add(attempt);
         if (attempt.request() instanceof Write write) {
             register(attempt).write(write.version(), attempt);
             return Optional.empty();
         }
-        var floor = floors.getOrDefault(attempt.client(), NO_FLOOR);
+        var floor = Objects.requireNonNullElse(floors.remove(attempt.request().number()), NO_FLOOR);
         if (!(attempt.result() instanceof Found found)) {
             return Optional.empty();
         }
@@ -111,17 +112,17 @@ final class ConsistencyChecker {
      */
     void tolerateLoss(int key, Predicate<Attempt> isAffected, String reason) {
         registers.get(key).tolerateLoss(isAffected, reason);
-        open.forEach((client, attempt) -> {
+        open.forEach((number, attempt) -> {
             if (attempt.request().key() == key) {
-                floors.computeIfPresent(client, (any, floor) -> floor.afterLoss(isAffected, reason));
+                floors.computeIfPresent(number, (any, floor) -> floor.afterLoss(isAffected, reason));
             }
         });
     }
 
     /** Returns a snapshot of the history so far. */
-    History history() {
+    History history(Workload workload, List<MeasuredRequest> requests) {
         var all = new ArrayList<>(attempts);
         all.addAll(open.values());
-        return new History(keys, all, anomalies, unread);
+        return new History(workload, requests, keys, all, anomalies, unread);
     }
 }

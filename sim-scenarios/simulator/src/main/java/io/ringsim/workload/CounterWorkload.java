@@ -28,18 +28,8 @@ final class CounterWorkload implements SideWorkload {
     private static final Bytes COUNTER = Bytes.utf8("counter");
     private static final Bytes COLUMN = Bytes.utf8("value");
 
-    private enum Kind {
-        COMPARE_AND_SET(ConsistencyLevel.SERIAL),
-        COUNT(ConsistencyLevel.QUORUM),
-        READ_REGISTER(ConsistencyLevel.SERIAL),
-        READ_COUNTER(ConsistencyLevel.QUORUM);
-
-        final ConsistencyLevel level;
-
-        Kind(ConsistencyLevel level) {
-            this.level = level;
-        }
-    }
+    static final List<RequestType> TYPES =
+            List.of(RequestType.CONDITIONAL, RequestType.COUNTER, RequestType.SERIAL_READ, RequestType.READ);
 
     private final Workload workload;
     private final Key key;
@@ -52,13 +42,13 @@ final class CounterWorkload implements SideWorkload {
 
     CounterWorkload(Workload workload, Partitioner partitioner, Randomness random, Supplier<List<Contact>> contacts) {
         this.workload = workload;
-        this.key = key(partitioner);
+        this.key = key(workload, partitioner);
         this.random = random;
         this.register = new SerialWorkload(workload.table(), key, random, contacts);
     }
 
-    static Key key(Partitioner partitioner) {
-        return Key.of(partitioner, Bytes.utf8("number"));
+    static Key key(Workload workload, Partitioner partitioner) {
+        return Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "number"));
     }
 
     @Override
@@ -72,15 +62,20 @@ final class CounterWorkload implements SideWorkload {
     }
 
     @Override
-    public Ask next(int client, NodeId coordinator, Duration now) {
-        var kind = random.pick(List.of(Kind.values()));
-        var name = "counter client " + client + ", at " + kind.level + " through " + coordinator + " at "
+    public RequestType nextType() {
+        return random.pick(TYPES);
+    }
+
+    @Override
+    public Ask next(RequestType type, int client, NodeId coordinator, Duration now) {
+        var level = SideWorkload.levelOf(type);
+        var name = "counter client " + client + ", at " + level + " through " + coordinator + " at "
                 + Amounts.timestamp(now);
-        return switch (kind) {
-            case COMPARE_AND_SET -> register.write(name);
-            case READ_REGISTER -> register.read(name);
-            case COUNT -> count(kind.level);
-            case READ_COUNTER -> readCounter(name, kind.level);
+        return switch (type) {
+            case CONDITIONAL -> register.write(name);
+            case SERIAL_READ -> register.read(name);
+            case COUNTER -> count(level);
+            default -> readCounter(name, level);
         };
     }
 

@@ -12,100 +12,170 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Writes a history in the EDN format of Jepsen's checkers: one line for the invocation and one for the completion of
- * each request. Values are {@code [key value]} tuples, as in {@code jepsen.independent}; a deletion writes {@code nil}.
+ * Formats histories in the EDN format of Jepsen's checkers: one line for the arrival and one for the final outcome of each
+ * request. Values are {@code [key value]} tuples, as in {@code jepsen.independent}; a deletion writes {@code nil}.
  *
- * <p>A Jepsen process ends at its first indeterminate operation, so the client then continues under a new process
- * number.
+ * <p>A Jepsen process has one open operation at a time, and ends at its first indeterminate one. Each operation therefore
+ * takes the lowest process number that is free.
  */
 public final class Edn {
-    private record Line(Duration at, String type, String rest) {}
+    /**
+     * A request with all its attempts.
+     *
+     * @param firstKey the number in the file of the workload's first key
+     * @param measured empty for a final read, the second write of a batch, and a request without a final outcome
+     */
+    private record Entry(Workload workload, int firstKey, Optional<MeasuredRequest> measured, List<Attempt> attempts) {
+        Optional<Attempt> last() {
+            return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.get(attempts.size() - 1));
+        }
 
-    private final List<Line> lines = new ArrayList<>();
-    private final Map<Integer, Integer> processes = new TreeMap<>();
-    private final int clients;
+        Optional<WorkloadRequest> content() {
+            return last().map(Attempt::request).or(() -> measured.flatMap(MeasuredRequest::content));
+        }
 
-    private Edn(History history) {
-        clients = history.attempts().stream().mapToInt(Attempt::client).max().orElse(0);
+        RequestType type() {
+            return measured.map(MeasuredRequest::type)
+                    .orElseGet(() -> RequestType.of(content().orElseThrow()));
+        }
+
+        boolean isFinalRead() {
+            return content()
+                    .filter(request -> request.number() > workload.requests())
+                    .isPresent();
+        }
+
+        Duration began() {
+            return measured.map(MeasuredRequest::arrival)
+                    .orElseGet(() -> attempts.get(0).began());
+        }
+
+        Optional<Duration> ended() {
+            return measured.map(MeasuredRequest::ended)
+                    .or(() -> last().filter(attempt -> attempt.result() != Open.INSTANCE)
+                            .map(Attempt::ended));
+        }
+
+        String outcome() {
+            if (measured.map(MeasuredRequest::isSuccess)
+                    .orElseGet(() -> last().orElseThrow().result().isSuccess())) {
+                return ":ok";
+            }
+            boolean hadNoEffect = type().isRead()
+                    || (content().isPresent()
+                            && attempts.stream().allMatch(attempt -> attempt.result() instanceof Refused));
+            return hadNoEffect ? ":fail" : ":info";
+        }
     }
 
-    public static String of(History history) {
-        var edn = new Edn(history);
-        var requests = new LinkedHashMap<Long, List<Attempt>>();
-        for (var attempt : history.attempts()) {
-            requests.computeIfAbsent(attempt.request().number(), any -> new ArrayList<>())
-                    .add(attempt);
+    private record Line(Duration at, Entry entry, int process, boolean isInvocation) {}
+
+    private Edn() {}
+
+    /** Returns the lines of one file for all workloads, without line breaks. They are formatted on demand. */
+    public static Stream<String> lines(List<History> histories) {
+        var lines = new ArrayList<Line>();
+        var busy = new PriorityQueue<Line>(Comparator.comparing(Line::at));
+        var free = new PriorityQueue<Integer>();
+        int processes = 0;
+        for (var entry : entries(histories)) {
+            while (!busy.isEmpty() && busy.element().at().compareTo(entry.began()) <= 0) {
+                free.add(busy.remove().process());
+            }
+            int process = free.isEmpty() ? processes++ : free.remove();
+            lines.add(new Line(entry.began(), entry, process, true));
+            entry.ended().map(end -> new Line(end, entry, process, false)).ifPresent(completion -> {
+                lines.add(completion);
+                if (!entry.outcome().equals(":info")) {
+                    busy.add(completion);
+                }
+            });
         }
-        requests.values().forEach(edn::add);
-        return edn.text();
+        lines.sort(Comparator.comparing(Line::at));
+        return IntStream.range(0, lines.size()).mapToObj(index -> text(index, lines.get(index)));
     }
 
-    /** Adds a request with all its retries as one operation. */
-    private void add(List<Attempt> attempts) {
-        var first = attempts.get(0);
-        var last = attempts.get(attempts.size() - 1);
-        int process = processes.getOrDefault(first.client(), first.client() - 1);
-        var begin = ", :process " + process + ", :f " + (first.request() instanceof Write ? ":write" : ":read");
-        lines.add(new Line(first.began(), ":invoke", begin + value(first, false)));
-        if (last.result() == Open.INSTANCE) {
-            return;
+    private static List<Entry> entries(List<History> histories) {
+        var entries = new ArrayList<Entry>();
+        int firstKey = 0;
+        for (var history : histories) {
+            var attempts = new LinkedHashMap<Long, List<Attempt>>();
+            for (var attempt : history.attempts()) {
+                attempts.computeIfAbsent(attempt.request().number(), any -> new ArrayList<>(1))
+                        .add(attempt);
+            }
+            for (var request : history.requests()) {
+                var own = request.content()
+                        .map(content -> attempts.remove(content.number()))
+                        .orElse(List.of());
+                entries.add(new Entry(history.workload(), firstKey, Optional.of(request), own));
+            }
+            for (var others : attempts.values()) {
+                entries.add(new Entry(history.workload(), firstKey, Optional.empty(), others));
+            }
+            firstKey += history.keys().size();
         }
-        var type = type(attempts, last);
-        lines.add(new Line(last.ended(), type, begin + value(last, true) + details(last)));
-        if (type.equals(":info")) {
-            processes.put(first.client(), process + clients);
-        }
+        entries.sort(Comparator.comparing(Entry::began));
+        return entries;
     }
 
-    private static String type(List<Attempt> attempts, Attempt last) {
-        if (last.result().isSuccess()) {
-            return ":ok";
-        }
-        boolean isSurelyNotDone = last.request() instanceof WorkloadRequest.Read
-                || attempts.stream().allMatch(attempt -> attempt.result() instanceof Refused);
-        return isSurelyNotDone ? ":fail" : ":info";
+    private static String text(int index, Line line) {
+        var entry = line.entry();
+        var function = entry.content().isEmpty() ? ":other" : entry.type().isRead() ? ":read" : ":write";
+        var value = entry.content()
+                .map(content -> "[" + (entry.firstKey() + content.key()) + " " + value(line, content) + "]")
+                .orElse("nil");
+        return "{:index " + index + ", :time " + line.at().toNanos() + ", :type "
+                + (line.isInvocation() ? ":invoke" : entry.outcome()) + ", :process " + line.process() + ", :f "
+                + function + ", :value " + value + (line.isInvocation() ? "" : details(entry))
+                + (entry.isFinalRead() ? ", :final true}" : "}");
     }
 
-    private static String value(Attempt attempt, boolean isKnown) {
-        var value = "nil";
-        if (attempt.request() instanceof Write write && !write.version().isDeletion()) {
-            value = Long.toString(write.version().number());
-        } else if (isKnown && attempt.result() instanceof Found found && found.value() != Found.NOTHING) {
-            value = Long.toString(found.value());
+    private static String value(Line line, WorkloadRequest content) {
+        if (content instanceof Write write) {
+            return write.version().isDeletion()
+                    ? "nil"
+                    : Long.toString(write.version().number());
         }
-        return ", :value [" + attempt.request().key() + " " + value + "]";
+        return !line.isInvocation()
+                        && line.entry().last().map(Attempt::result).orElse(Open.INSTANCE) instanceof Found found
+                        && found.value() != Found.NOTHING
+                ? Long.toString(found.value())
+                : "nil";
     }
 
-    private static String details(Attempt attempt) {
+    private static String details(Entry entry) {
+        var level = entry.measured()
+                .map(MeasuredRequest::level)
+                .orElseGet(() -> entry.content().orElseThrow().level());
+        return ", :level :" + level.name().toLowerCase(Locale.ROOT)
+                + entry.last().map(Edn::response).orElse("")
+                + entry.measured().map(Edn::measurement).orElse("");
+    }
+
+    private static String response(Attempt attempt) {
         var replicas =
                 attempt.replicas().stream().map(NodeId::value).map(Edn::quoted).collect(Collectors.joining(" "));
-        return ", :level :" + attempt.request().level().name().toLowerCase(Locale.ROOT) + ", :node "
-                + quoted(attempt.coordinator().value())
+        return ", :node " + quoted(attempt.coordinator().value())
                 + (attempt.result() instanceof Failure failure
                         ? ", :error " + quoted(failure.reason())
                         : ", :replicas [" + replicas + "]");
     }
 
-    private static String quoted(String text) {
-        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+    private static String measurement(MeasuredRequest request) {
+        return ", :workload " + quoted(request.workload()) + ", :request "
+                + quoted(request.type().toString()) + ", :datacenter " + quoted(request.datacenter()) + ", :retries "
+                + request.retries() + (request.isSuccess() ? "" : ", :error-kind :" + request.error());
     }
 
-    private String text() {
-        lines.sort(Comparator.comparing(Line::at));
-        var text = new StringBuilder();
-        for (int i = 0; i < lines.size(); i++) {
-            var line = lines.get(i);
-            text.append("{:index ")
-                    .append(i)
-                    .append(", :time ")
-                    .append(line.at().toNanos());
-            text.append(", :type ").append(line.type()).append(line.rest()).append("}\n");
-        }
-        return text.toString();
+    private static String quoted(String text) {
+        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 }

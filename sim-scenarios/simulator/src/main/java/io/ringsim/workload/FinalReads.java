@@ -54,9 +54,4 @@ final class FinalReads implements RequestSource {
                 ? Optional.empty()
                 : Optional.of(new WorkloadRequest.Read(failed.number(), failed.key(), ConsistencyLevel.QUORUM));
     }
-
-    @Override
-    public Duration pause() {
-        return Duration.ZERO;
-    }
 }

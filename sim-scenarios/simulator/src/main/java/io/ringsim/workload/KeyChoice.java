@@ -58,11 +58,11 @@ public record KeyChoice(int count, Spread spread) {
      * @param tokens the nodes' tokens; with {@link Spread#ON_TOKENS} there is at most one key per token
      * @throws IllegalArgumentException if the partitioner cannot derive a key from a token
      */
-    List<Key> keys(Partitioner partitioner, List<Token> tokens, Randomness random) {
+    List<Key> keys(String prefix, Partitioner partitioner, List<Token> tokens, Randomness random) {
         var keys = new ArrayList<Key>();
         if (spread != Spread.ON_TOKENS) {
             for (int i = 0; i < count; i++) {
-                keys.add(Key.of(partitioner, Bytes.utf8("k" + i)));
+                keys.add(Key.of(partitioner, Bytes.utf8(prefix + "k" + i)));
             }
             return keys;
         }

@@ -68,14 +68,14 @@ final class QueueWorkload implements SideWorkload {
         this.partitioner = partitioner;
         this.random = random;
         this.clock = clock;
-        this.queues = keys(partitioner).stream()
+        this.queues = keys(workload, partitioner).stream()
                 .map(key -> new Queue(key, new QueueRows()))
                 .toList();
     }
 
-    static List<Key> keys(Partitioner partitioner) {
+    static List<Key> keys(Workload workload, Partitioner partitioner) {
         return IntStream.rangeClosed(1, QUEUES)
-                .mapToObj(number -> Key.of(partitioner, Bytes.utf8("queue" + number)))
+                .mapToObj(number -> Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "queue" + number)))
                 .toList();
     }
 
@@ -90,9 +90,14 @@ final class QueueWorkload implements SideWorkload {
     }
 
     @Override
-    public Ask next(int client, NodeId through, Duration now) {
+    public RequestType nextType() {
+        return random.withProbability(READS) ? RequestType.READ : RequestType.WRITE;
+    }
+
+    @Override
+    public Ask next(RequestType type, int client, NodeId through, Duration now) {
         var queue = random.pick(queues);
-        return random.withProbability(READS) ? read(queue, through, now) : write(queue);
+        return type.isRead() ? read(queue, through, now) : write(queue);
     }
 
     @Override

@@ -189,14 +189,4 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
     public Optional<WorkloadRequest> retry(WorkloadRequest failed, int attempts) {
         return attempts > workload.retries() ? Optional.empty() : Optional.of(failed);
     }
-
-    /** Returns a random pause, such that all clients together keep the workload's rate on average. */
-    @Override
-    public Duration pause() {
-        if (workload.rate() == 0) {
-            return Duration.ZERO;
-        }
-        double mean = workload.clients() / workload.rate();
-        return Duration.ofNanos((long) (2 * mean * random.nextDouble() * 1e9));
-    }
 }

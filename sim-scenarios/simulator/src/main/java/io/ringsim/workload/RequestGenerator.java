@@ -15,7 +15,7 @@ public interface RequestGenerator extends Plugin {
     /**
      * {@return the next request, which must be the last one that {@code client} created during this call}
      *
-     * @param client the client, whose previous request has ended
+     * @param client the client, whose earlier requests may still be open
      */
     WorkloadRequest next(Client client);
 

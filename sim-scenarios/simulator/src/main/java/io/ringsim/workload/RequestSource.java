@@ -14,7 +14,4 @@ interface RequestSource {
 
     /** Returns the request to retry after the given number of failed attempts, or empty to give up. */
     Optional<WorkloadRequest> retry(WorkloadRequest failed, int attempts);
-
-    /** Returns the delay before the next request. */
-    Duration pause();
 }

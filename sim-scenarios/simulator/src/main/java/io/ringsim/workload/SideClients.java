@@ -7,27 +7,27 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.ringsim.client.ConditionalOutcome;
-import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
-import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Key;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The actor that runs the clients of one {@link SideWorkload}. Each client sends a request, waits for the response or a
- * timeout, and pauses. The requests count towards the statistics of the main workload.
+ * The actor that runs the clients of one {@link SideWorkload}. The checks need each client's requests in sequence, so
+ * a request that arrives while its client is busy waits, for at most the timeout. The wait counts towards its latency.
+ * No request is retried, because not all are idempotent.
  */
 final class SideClients extends AbstractBehavior<SideClients.Command> {
     sealed interface Command {}
 
-    /** Stops the clients once their open requests have ended. */
+    /** Stops the clients once the requests that have arrived have ended. */
     enum Finish implements Command {
         INSTANCE
     }
@@ -35,7 +35,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     /** Tolerates lost writes to the keys until their replicas agree again. */
     record TolerateLoss(List<Key> keys, String reason) implements Command {}
 
-    private record PauseEnded(int client) implements Command {}
+    private record Arrived(int client) implements Command {}
 
     private record TimedOut(int client) implements Command {}
 
@@ -48,11 +48,14 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
      *     request
      */
     private record Open(
+            Active active,
             SideWorkload.Ask ask,
             Contact contact,
-            Duration began,
             ActorRef<RequestListener.Outcome> replyTo,
             RequestObserver.Pending pending) {}
+
+    /** A request, which may have several pages, with the time at which its first page was sent. */
+    private record Active(int client, RequestType type, Duration arrival, Duration began) {}
 
     private final TimerScheduler<Command> timers;
     private final Clients.Setup setup;
@@ -62,10 +65,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     private final Clock clock;
     private final SortedMap<Integer, Open> open = new TreeMap<>();
     private final ToleratedAnomalies tolerated;
-    /** The time at which each client began its current sequence of requests, such as a paged read. */
-    private final SortedMap<Integer, Duration> sequenceBegan = new TreeMap<>();
-
-    private boolean isFinishing;
+    private final List<ArrivalSchedule> schedules = new ArrayList<>();
 
     private SideClients(
             ActorContext<Command> context,
@@ -82,8 +82,18 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         this.counter = counter;
         this.tolerated = new ToleratedAnomalies(setup.replication());
         this.clock = Clock.of(context.getSystem());
+        double rate = setup.workload().rate() * work.share();
         for (int client = 1; client <= work.clients(); client++) {
-            pause(client);
+            schedules.add(
+                    rate == 0
+                            ? new ArrivalSchedule(
+                                    Workload.Arrivals.CLOSED, 0.5, random.fork("arrivals " + client), now())
+                            : new ArrivalSchedule(
+                                    setup.workload().arrivals(),
+                                    work.clients() / rate,
+                                    random.fork("arrivals " + client),
+                                    now()));
+            timers.startSingleTimer(client, new Arrived(client), Duration.ZERO);
         }
     }
 
@@ -96,43 +106,43 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(PauseEnded.class, rested -> onPauseEnded(rested.client()))
+                .onMessage(Arrived.class, arrived -> startDue(arrived.client()))
                 .onMessage(Answered.class, this::onAnswered)
-                .onMessage(TimedOut.class, late -> {
-                    close(late.client(), Optional.empty());
-                    return pause(late.client());
-                })
+                .onMessage(TimedOut.class, this::onTimedOut)
                 .onMessage(TolerateLoss.class, forget -> {
                     forget.keys().forEach(key -> tolerated.tolerateLoss(key, forget.reason()));
                     return this;
                 })
                 .onMessageEquals(Finish.INSTANCE, () -> {
-                    isFinishing = true;
-                    return open.isEmpty() ? Behaviors.stopped() : this;
+                    schedules.forEach(schedule -> schedule.endAt(now()));
+                    return stopIfDone();
                 })
                 .build();
     }
 
-    private Behavior<Command> pause(int client) {
-        if (isFinishing) {
-            return open.isEmpty() ? Behaviors.stopped() : this;
-        }
-        double rate = setup.workload().rate() * work.share();
-        double secondsMax = rate == 0 ? 1 : 2 * work.clients() / rate;
-        timers.startSingleTimer(
-                client, new PauseEnded(client), Duration.ofNanos((long) (1e9 * secondsMax * random.nextDouble())));
-        return this;
+    private Behavior<Command> stopIfDone() {
+        return open.isEmpty() && schedules.stream().allMatch(ArrivalSchedule::isOver) ? Behaviors.stopped() : this;
     }
 
-    private Behavior<Command> onPauseEnded(int client) {
-        var contacts = setup.contacts().get();
-        if (isFinishing || contacts.isEmpty()) {
-            return pause(client);
+    /** Sends the next request of an idle client, or waits for its arrival. */
+    private Behavior<Command> startDue(int client) {
+        var schedule = schedules.get(client - 1);
+        while (schedule.isDue(now())) {
+            var active = new Active(client, work.nextType(), schedule.take(), now());
+            var deadline = active.arrival().plus(setup.workload().timeout());
+            var contacts = setup.homeContacts();
+            if (deadline.compareTo(now()) <= 0) {
+                complete(active, Optional.empty(), deadline, MeasuredRequest.CLIENT_TIMEOUT);
+            } else if (contacts.isEmpty()) {
+                complete(active, Optional.empty(), now(), MeasuredRequest.NO_COORDINATOR);
+            } else {
+                endExemptions();
+                var contact = random.pick(contacts);
+                return ask(active, contact, work.next(active.type(), client, contact.node(), now()));
+            }
         }
-        endExemptions();
-        sequenceBegan.put(client, now());
-        var contact = random.pick(contacts);
-        return ask(client, contact, work.next(client, contact.node(), now()));
+        schedule.next().ifPresent(next -> timers.startSingleTimer(client, new Arrived(client), next.minus(now())));
+        return stopIfDone();
     }
 
     private void endExemptions() {
@@ -150,7 +160,8 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         setup.watcher().tell(new Clients.AnomalyDetected(anomaly));
     }
 
-    private Behavior<Command> ask(int client, Contact contact, SideWorkload.Ask ask) {
+    private Behavior<Command> ask(Active active, Contact contact, SideWorkload.Ask ask) {
+        int client = active.client();
         var self = getContext().getSelf();
         ActorRef<RequestListener.Outcome> replyTo = getContext().spawnAnonymous(Behaviors.receive((own, outcome) -> {
             self.tell(new Answered(client, own.getSelf(), outcome));
@@ -159,7 +170,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var command = ask.request().apply(replyTo);
         open.put(
                 client,
-                new Open(ask, contact, now(), replyTo, setup.observer().onRequest(contact.node(), command, false)));
+                new Open(active, ask, contact, replyTo, setup.observer().onRequest(contact.node(), command, false)));
         contact.actor().tell(command);
         timers.startSingleTimer(client, new TimedOut(client), setup.workload().timeout());
         return this;
@@ -171,34 +182,49 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         if (request == null || !request.replyTo().equals(answered.replyTo())) {
             return this;
         }
-        boolean isSuccess = isSuccess(answered.outcome());
+        boolean isSuccess = answered.outcome().result() == RequestListener.Result.OK;
         var step = (isSuccess ? request.ask().then() : request.ask().onFailure()).apply(answered.outcome());
         if (step instanceof SideWorkload.Violation violation) {
-            var began = sequenceBegan.getOrDefault(client, request.began());
+            var began = request.active().began();
             boolean isInvented = violation.kind() == Anomaly.Kind.NOT_WRITTEN;
             report(violation, isInvented ? "" : tolerated.of(violation.key(), request.contact(), began));
         }
-        close(client, Optional.of(answered.outcome()));
-        return step instanceof SideWorkload.Ask next ? ask(client, request.contact(), next) : pause(client);
+        return proceed(request, Optional.of(answered.outcome()), step);
     }
 
-    private static boolean isSuccess(RequestListener.Outcome outcome) {
-        return outcome instanceof WriteOutcome.Written
-                || outcome instanceof ReadOutcome.Found
-                || outcome instanceof ReadOutcome.Page
-                || outcome instanceof ConditionalOutcome.Decided;
+    private Behavior<Command> onTimedOut(TimedOut late) {
+        return proceed(
+                Objects.requireNonNull(open.get(late.client())), Optional.empty(), SideWorkload.Consistent.INSTANCE);
     }
 
-    private void close(int client, Optional<RequestListener.Outcome> outcome) {
-        var request = open.remove(client);
-        if (request != null) {
-            timers.cancel(client);
-            request.pending().onEnd(outcome);
-            boolean isSuccess = outcome.filter(SideClients::isSuccess).isPresent();
-            getContext().stop(request.replyTo());
-            tolerated.recordCoordinator(request.contact());
-            counter.tell(new Clients.SideRequestEnded(isSuccess, now().minus(request.began())));
+    /** Continues with the request's next page, or with the client's next request. */
+    private Behavior<Command> proceed(Open request, Optional<RequestListener.Outcome> outcome, SideWorkload.Step step) {
+        var active = request.active();
+        open.remove(active.client());
+        timers.cancel(active.client());
+        request.pending().onEnd(outcome);
+        getContext().stop(request.replyTo());
+        tolerated.recordCoordinator(request.contact());
+        if (step instanceof SideWorkload.Ask next) {
+            return ask(active, request.contact(), next);
         }
+        complete(active, Optional.of(request.contact()), now(), MeasuredRequest.errorOf(outcome));
+        return startDue(active.client());
+    }
+
+    private void complete(Active active, Optional<Contact> coordinator, Duration ended, String error) {
+        var measured = new MeasuredRequest(
+                setup.workload().name(),
+                active.type(),
+                SideWorkload.levelOf(active.type()),
+                setup.datacenter(coordinator),
+                active.arrival(),
+                ended,
+                0,
+                error,
+                Optional.empty());
+        schedules.get(active.client() - 1).completed(measured);
+        counter.tell(new Clients.Completed(measured));
     }
 
     private Duration now() {

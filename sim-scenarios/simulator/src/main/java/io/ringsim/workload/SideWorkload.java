@@ -1,6 +1,7 @@
 package io.ringsim.workload;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
@@ -21,13 +22,20 @@ interface SideWorkload {
     /** Returns the total request rate of those clients, as a fraction of the main workload's rate. */
     double share();
 
+    /** Chooses the type of the next request. The model does not change, because the request may never be sent. */
+    RequestType nextType();
+
+    static ConsistencyLevel levelOf(RequestType type) {
+        return type.usesPaxos() ? ConsistencyLevel.SERIAL : ConsistencyLevel.QUORUM;
+    }
+
     /**
      * Returns a client's next request.
      *
      * @param client the client's number, starting at 1
      * @param now the virtual time since the start of the history
      */
-    Ask next(int client, NodeId coordinator, Duration now);
+    Ask next(RequestType type, int client, NodeId coordinator, Duration now);
 
     /**
      * Restarts the model of a key from the data on which its replicas agree, after they may have lost writes. Does

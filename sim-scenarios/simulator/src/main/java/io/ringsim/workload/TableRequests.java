@@ -79,7 +79,7 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
         return new TableRequests(
                 workload.table(),
                 replication,
-                workload.keys().keys(partitioner, tokens, random.fork("keys")),
+                workload.keys().keys(workload.keyPrefix(), partitioner, tokens, random.fork("keys")),
                 workload.valueBytes());
     }
 

@@ -3,9 +3,11 @@ package io.ringsim.workload;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
@@ -13,8 +15,8 @@ import org.apiguardian.api.API;
  * Immutable and thread-safe.
  *
  * @param table the table to use, which must store real rows
- * @param clients the number of clients, at least 1; each waits for a response before it sends its next request
- * @param rate the total requests per second of all clients, as long as responses are fast enough; 0 for no pauses
+ * @param clients the number of clients, at least 1
+ * @param rate the total requests per second of all clients; 0 for a closed loop without pauses
  * @param mix the proportions of the request kinds
  * @param keys the number and distribution of the keys
  * @param writeLevels the consistency levels from which each write picks one at random; not empty
@@ -27,6 +29,9 @@ import org.apiguardian.api.API;
  * @param duration the minimum virtual time for which a scenario runs the clients
  * @param requests the maximum total number of requests, after which the clients stop; at least 1
  * @param generator creates a custom request generator for each client; if empty, the clients follow the mix
+ * @param name the name in metrics and expectations; workloads with different names use different keys
+ * @param datacenter the datacenter whose nodes the clients use as coordinators; if empty, they use all nodes
+ * @param arrivals the arrival process; a rate of 0 always means a closed loop
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Workload(
@@ -43,7 +48,28 @@ public record Workload(
         int valueBytes,
         Duration duration,
         long requests,
-        Optional<Supplier<RequestGenerator>> generator) {
+        Optional<Supplier<RequestGenerator>> generator,
+        String name,
+        Optional<String> datacenter,
+        Arrivals arrivals) {
+    /** The name of a workload that has not been given one. */
+    public static final String DEFAULT_NAME = "default";
+
+    /** The value of {@link #requests} with which the clients run until they are stopped. */
+    public static final long UNLIMITED = Integer.MAX_VALUE;
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,39}");
+
+    /** The process that decides when requests arrive. */
+    public enum Arrivals {
+        /** Open loop at exactly the rate: a client has one request in each of its intervals, at a random offset. */
+        FIXED,
+        /** Open loop with exponentially distributed times between the requests. */
+        POISSON,
+        /** Closed loop: a client pauses after each response, so slow responses lower the rate. */
+        CLOSED
+    }
+
     /**
      * The default client timeout, as in Cassandra's drivers: the coordinator's longest timeout of 10 s, plus time for
      * the response to arrive.
@@ -105,8 +131,8 @@ public record Workload(
      * Validates the components, and makes immutable copies of the lists.
      *
      * @param table the table to use, which must store real rows
-     * @param clients the number of clients, at least 1; each waits for a response before it sends its next request
-     * @param rate the total requests per second of all clients, as long as responses are fast enough; 0 for no pauses
+     * @param clients the number of clients, at least 1
+     * @param rate the total requests per second of all clients; 0 for a closed loop without pauses
      * @param mix the proportions of the request kinds
      * @param keys the number and distribution of the keys
      * @param writeLevels the consistency levels from which each write picks one at random; not empty
@@ -119,11 +145,18 @@ public record Workload(
      * @param duration the minimum virtual time for which a scenario runs the clients
      * @param requests the maximum total number of requests, after which the clients stop; at least 1
      * @param generator creates a custom request generator for each client; if empty, the clients follow the mix
-     * @throws IllegalArgumentException if a number is out of range, a list of levels is empty, or a read level is ANY
+     * @param name the name in metrics and expectations; workloads with different names use different keys
+     * @param datacenter the datacenter whose nodes the clients use as coordinators; if empty, they use all nodes
+     * @param arrivals the arrival process; a rate of 0 always means a closed loop
+     * @throws IllegalArgumentException if the name or a number is invalid, a list of levels is empty, or a read level is ANY
      */
     public Workload {
         writeLevels = List.copyOf(writeLevels);
         readLevels = List.copyOf(readLevels);
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "a workload name is a letter and up to 39 letters, digits, '_' or '-', but got '" + name + "'");
+        }
         if (clients < 1 || rate < 0 || retries < 0 || valueBytes < VALUE_BYTES_MIN || requests < 1) {
             throw new IllegalArgumentException("invalid workload: " + clients + " clients, rate " + rate + ", "
                     + retries + " retries, values of " + valueBytes + " bytes, " + requests + " requests");
@@ -137,7 +170,7 @@ public record Workload(
     /**
      * Returns the default workload: 5 clients that send a total of 20 requests per second at QUORUM, with
      * {@link Mix#DEFAULTS} and {@link KeyChoice#DEFAULTS}. It uses a 12 s timeout, 1 retry, 1% equal timestamps and
-     * 100-byte values, lasts at least 30 s, and sends at most 100,000 requests.
+     * 100-byte values, lasts at least 30 s, and sends requests at a fixed rate through all nodes.
      *
      * @param table the table to use
      * @return the workload
@@ -156,8 +189,11 @@ public record Workload(
                 0.01,
                 100,
                 Duration.ofSeconds(30),
-                100_000,
-                Optional.empty());
+                UNLIMITED,
+                Optional.empty(),
+                DEFAULT_NAME,
+                Optional.empty(),
+                Arrivals.FIXED);
     }
 
     /**
@@ -206,7 +242,10 @@ public record Workload(
                 valueBytes,
                 duration,
                 requests,
-                generator);
+                generator,
+                name,
+                datacenter,
+                arrivals);
     }
 
     /**
@@ -229,7 +268,108 @@ public record Workload(
                 valueBytes,
                 minimum,
                 requests,
-                generator);
+                generator,
+                name,
+                datacenter,
+                arrivals);
+    }
+
+    /**
+     * {@return a copy with the given name}
+     *
+     * @param other a letter, followed by up to 39 letters, digits, underscores or hyphens
+     * @throws IllegalArgumentException if the name is invalid
+     */
+    public Workload named(String other) {
+        return copy(other, datacenter, arrivals);
+    }
+
+    /**
+     * {@return a copy whose clients use only the coordinators of one datacenter}
+     *
+     * @param home the name of the datacenter
+     */
+    public Workload in(String home) {
+        return copy(name, Optional.of(home), arrivals);
+    }
+
+    /**
+     * {@return a copy with the given arrival process}
+     *
+     * @param other the process
+     */
+    public Workload arriving(Arrivals other) {
+        return copy(name, datacenter, other);
+    }
+
+    /**
+     * {@return the consistency levels of the requests of a type, as an immutable list; empty if the workload sends none}
+     *
+     * @param type the request type
+     */
+    public List<ConsistencyLevel> levelsOf(RequestType type) {
+        boolean writes = generator.isPresent() || mix.writes() + mix.deletes() > 0;
+        boolean reads = generator.isPresent() || mix.writes() + mix.deletes() < 1;
+        boolean isMain = switch (type) {
+            case WRITE -> writes;
+            case BATCH -> writes && mix.batches() > 0;
+            case READ -> reads && mix.scans() < 1;
+            case SCAN -> reads && mix.scans() > 0;
+            default -> false;
+        };
+        var levels = new ArrayList<ConsistencyLevel>();
+        if (isMain) {
+            levels.addAll(type.isRead() ? readLevels : writeLevels);
+        }
+        if ((mix.adds() > 0 && CounterWorkload.TYPES.contains(type))
+                || (mix.queues() > 0 && (type == RequestType.READ || type == RequestType.WRITE))) {
+            levels.add(SideWorkload.levelOf(type));
+        }
+        return List.copyOf(levels);
+    }
+
+    /**
+     * {@return why this workload cannot run in one scenario with another, or empty if it can}
+     *
+     * @param other the other workload
+     */
+    @API(status = API.Status.INTERNAL)
+    public Optional<String> conflictWith(Workload other) {
+        if (name.equals(other.name)) {
+            return Optional.of("a workload named '" + name + "' has already been started");
+        }
+        return table.equals(other.table)
+                        && keys.spread() == KeyChoice.Spread.ON_TOKENS
+                        && other.keys.spread() == KeyChoice.Spread.ON_TOKENS
+                ? Optional.of(
+                        "workloads " + other.name + " and " + name + " would overwrite each other's on-tokens keys")
+                : Optional.empty();
+    }
+
+    /** Returns the start of the names of this workload's keys. */
+    String keyPrefix() {
+        return name.equals(DEFAULT_NAME) ? "" : name + "-";
+    }
+
+    private Workload copy(String name, Optional<String> datacenter, Arrivals arrivals) {
+        return new Workload(
+                table,
+                clients,
+                rate,
+                mix,
+                keys,
+                writeLevels,
+                readLevels,
+                timeout,
+                retries,
+                equalTimestamps,
+                valueBytes,
+                duration,
+                requests,
+                generator,
+                name,
+                datacenter,
+                arrivals);
     }
 
     private Workload copy(int clients, double rate, KeyChoice keys) {
@@ -247,6 +387,9 @@ public record Workload(
                 valueBytes,
                 duration,
                 requests,
-                generator);
+                generator,
+                name,
+                datacenter,
+                arrivals);
     }
 }

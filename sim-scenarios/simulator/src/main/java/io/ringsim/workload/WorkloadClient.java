@@ -13,225 +13,288 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.workload.Attempt.Open;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
 
 /**
- * A client actor. It sends a request to a random coordinator, waits for the response, pauses, and repeats until it has
- * no more requests.
+ * A client actor. It sends each request of its schedule to a random coordinator, and retries it if it fails.
  *
- * <p>Responses arrive through a child actor that acts as a connection. After a timeout the client replaces that actor,
- * so that a late response is not mistaken for the response to the next request.
+ * <p>Each open request has a child actor that acts as a connection. After a timeout the client replaces that actor, so
+ * that a late response is not mistaken for another one. Requests beyond the limit of open requests wait, and fail if
+ * they cannot be sent within the timeout.
  */
 final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
-    private static final Duration BACKOFF = Duration.ofMillis(100);
+    /** The limits of the open requests of a workload, which bound the memory of a saturated ring. */
+    private static final int OPEN_MAX = 10_000;
+
+    private static final int OPEN_BYTES_MAX = 32 << 20;
 
     /**
      * The settings and collaborators of a client.
      *
-     * @param of the total number of clients
-     * @param contacts supplies the coordinators that are currently available
-     * @param begin the clock time that is time zero of the history
      * @param clients the parent, which is notified of every request and response
      */
     record Setup(
             int number,
-            int of,
+            Clients.Setup shared,
             RequestSource requests,
-            TableRequests table,
-            Duration timeout,
-            Supplier<List<Contact>> contacts,
-            RequestObserver observer,
+            ArrivalSchedule schedule,
             Randomness random,
-            Duration begin,
             ActorRef<Clients.Command> clients) {}
 
     sealed interface Command {}
 
-    /** Stops the client once its open request has ended. */
+    /** Stops the client once the requests that have arrived have ended. */
     enum Finish implements Command {
         INSTANCE
     }
 
-    private enum PauseEnded implements Command {
+    private enum Arrived implements Command {
         INSTANCE
     }
 
-    private enum TimedOut implements Command {
-        INSTANCE
-    }
+    private record Retry(long request) implements Command {}
 
-    private record Answered(int line, RequestListener.Outcome outcome) implements Command {}
+    private record TimedOut(int connection) implements Command {}
+
+    private record Answered(int connection, RequestListener.Outcome outcome) implements Command {}
+
+    private record Connection(int number, ActorRef<RequestListener.Outcome> replyTo) {}
+
+    /** A request that has no final outcome yet. */
+    private record Active(WorkloadRequest request, Duration arrival, int retries) {}
+
+    /**
+     * A message to a coordinator that is waiting for its response.
+     *
+     * @param attempts the attempt, followed by those for the other writes of its batch
+     */
+    private record Sent(
+            Active active,
+            List<Attempt> attempts,
+            Contact coordinator,
+            Connection connection,
+            RequestObserver.Pending pending) {}
 
     private final Setup setup;
+    private final Workload workload;
+    private final TableRequests table;
+    private final ArrivalSchedule schedule;
     private final Clock clock;
     private final TimerScheduler<Command> timers;
-    private ActorRef<RequestListener.Outcome> line;
+    private final int openMax;
+    private final ArrayDeque<Connection> idle = new ArrayDeque<>();
+    private final Map<Integer, Sent> sent = new TreeMap<>();
+    private final Map<Long, Active> backingOff = new TreeMap<>();
     private int connections;
-    private int attempts;
-    private boolean isFinishing;
-    private Optional<WorkloadRequest> retry = Optional.empty();
-    private @Nullable Attempt open;
-    /** The other writes of the open batch. */
-    private final List<Attempt> together = new ArrayList<>();
-
-    private @Nullable Contact coordinator;
-    private RequestObserver.Pending pending = RequestObserver.Pending.NONE;
 
     private WorkloadClient(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         super(context);
         this.setup = setup;
+        this.workload = setup.shared().workload();
+        this.table = setup.shared().table();
+        this.schedule = setup.schedule();
         this.clock = Clock.of(context.getSystem());
         this.timers = timers;
-        this.line = newConnection(context, 0);
-        timers.startSingleTimer(PauseEnded.INSTANCE, setup.requests().pause());
+        this.openMax = Math.max(1, Math.min(OPEN_MAX, OPEN_BYTES_MAX / workload.valueBytes()) / workload.clients());
+        timers.startSingleTimer(Arrived.INSTANCE, Duration.ZERO);
     }
 
     static Behavior<Command> create(Setup setup) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new WorkloadClient(context, timers, setup)));
     }
 
-    private static ActorRef<RequestListener.Outcome> newConnection(ActorContext<Command> context, int number) {
-        var self = context.getSelf();
-        return context.spawnAnonymous(Behaviors.receiveMessage(outcome -> {
-            self.tell(new Answered(number, outcome));
-            return Behaviors.same();
-        }));
-    }
-
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessageEquals(PauseEnded.INSTANCE, this::onPauseEnded)
+                .onMessageEquals(Arrived.INSTANCE, this::startDue)
                 .onMessage(Answered.class, this::onAnswered)
-                .onMessageEquals(TimedOut.INSTANCE, this::onTimedOut)
+                .onMessage(TimedOut.class, this::onTimedOut)
+                .onMessage(Retry.class, this::onRetry)
                 .onMessageEquals(Finish.INSTANCE, this::onFinish)
                 .build();
     }
 
     private Duration now() {
-        return clock.now().minus(setup.begin());
+        return clock.now().minus(setup.shared().begin());
     }
 
-    private Behavior<Command> onPauseEnded() {
-        var contacts = setup.contacts().get();
-        var contact = contacts.isEmpty() ? null : setup.random().pick(contacts);
-        var request = retry.or(() -> {
-            attempts = 0;
-            return setup.requests().next(contact == null ? Duration.ZERO : contact.clockAhead());
-        });
-        if (request.isEmpty()) {
-            return Behaviors.stopped();
+    private boolean isFinal() {
+        return setup.requests() instanceof FinalReads;
+    }
+
+    /** Starts the requests that have arrived, as far as the limit allows, and waits for the next arrival. */
+    private Behavior<Command> startDue() {
+        var now = now();
+        while (schedule.isDue(now.minus(workload.timeout()))) {
+            take(Duration.ZERO)
+                    .ifPresent(late -> complete(
+                            late,
+                            Optional.empty(),
+                            late.arrival().plus(workload.timeout()),
+                            MeasuredRequest.CLIENT_TIMEOUT));
         }
-        attempts++;
-        return contact == null ? scheduleNext(request.get(), false) : ask(request.get(), contact);
+        while (schedule.isDue(now) && sent.size() + backingOff.size() < openMax) {
+            var contact = pickCoordinator();
+            take(contact.map(Contact::clockAhead).orElse(Duration.ZERO)).ifPresent(active -> attempt(active, contact));
+        }
+        if (!schedule.isDue(now) && !timers.isTimerActive(Arrived.INSTANCE)) {
+            schedule.next().ifPresent(next -> timers.startSingleTimer(Arrived.INSTANCE, next.minus(now)));
+        }
+        return schedule.isOver() && sent.isEmpty() && backingOff.isEmpty() ? Behaviors.stopped() : this;
     }
 
-    private Behavior<Command> ask(WorkloadRequest request, Contact contact) {
-        coordinator = contact;
-        open = attempt(setup.number(), request, contact);
-        together.clear();
-        if (request instanceof WorkloadRequest.Write write) {
+    private Optional<Active> take(Duration clockAhead) {
+        var arrival = schedule.take();
+        var request = setup.requests().next(clockAhead);
+        if (request.isEmpty()) {
+            schedule.endAt(arrival);
+        }
+        return request.map(next -> new Active(next, arrival, 0));
+    }
+
+    private Optional<Contact> pickCoordinator() {
+        var contacts =
+                isFinal() ? setup.shared().contacts().get() : setup.shared().homeContacts();
+        return contacts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(setup.random().pick(contacts));
+    }
+
+    private void attempt(Active active, Optional<Contact> coordinator) {
+        if (coordinator.isEmpty()) {
+            retryOrComplete(active, coordinator, MeasuredRequest.NO_COORDINATOR);
+            return;
+        }
+        var contact = coordinator.get();
+        var attempts = new ArrayList<>(List.of(began(setup.number(), active.request(), contact)));
+        if (active.request() instanceof WorkloadRequest.Write write) {
             for (var other : write.together()) {
-                int as = setup.number()
-                        + (together.size() + 1) * setup.of(); // recorded as a concurrent write of another client
-                together.add(attempt(as, other, contact));
+                // recorded as a concurrent write of another client
+                attempts.add(began(setup.number() + attempts.size() * workload.clients(), other, contact));
             }
         }
-        setup.clients().tell(new Clients.Began(open));
-        together.forEach(other -> setup.clients().tell(new Clients.Began(other)));
-        send(
-                contact,
-                setup.table()
-                        .command(
-                                request,
-                                line,
-                                clock.instant().plus(contact.clockAhead()).getEpochSecond()));
-        return this;
+        var connection = idle.isEmpty() ? connect() : idle.pop();
+        long seconds = clock.instant().plus(contact.clockAhead()).getEpochSecond();
+        send(active, attempts, contact, connection, table.command(active.request(), connection.replyTo(), seconds));
     }
 
-    private void send(Contact contact, Node.Command command) {
-        pending = setup.observer().onRequest(contact.node(), command, setup.requests() instanceof FinalReads);
-        contact.actor().tell(command);
-        timers.startSingleTimer(TimedOut.INSTANCE, setup.timeout());
-    }
-
-    private Attempt attempt(int client, WorkloadRequest request, Contact contact) {
-        return new Attempt(
+    private Attempt began(int client, WorkloadRequest request, Contact contact) {
+        var now = now();
+        var attempt = new Attempt(
                 client,
                 request,
                 contact.node(),
                 contact.datacenter(),
-                setup.table().replicas(request, contact),
-                now(),
-                now(),
+                table.replicas(request, contact),
+                now,
+                now,
                 Open.INSTANCE);
+        setup.clients().tell(new Clients.Began(attempt));
+        return attempt;
+    }
+
+    private Connection connect() {
+        int number = ++connections;
+        var self = getContext().getSelf();
+        return new Connection(number, getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
+            self.tell(new Answered(number, outcome));
+            return Behaviors.same();
+        })));
+    }
+
+    private void send(
+            Active active, List<Attempt> attempts, Contact contact, Connection connection, Node.Command command) {
+        var pending = setup.shared().observer().onRequest(contact.node(), command, isFinal());
+        sent.put(connection.number(), new Sent(active, attempts, contact, connection, pending));
+        contact.actor().tell(command);
+        timers.startSingleTimer(new TimedOut(connection.number()), workload.timeout());
     }
 
     private Behavior<Command> onAnswered(Answered answered) {
-        if (answered.line() != connections || open == null) {
-            return this;
-        }
-        pending.onEnd(Optional.of(answered.outcome()));
-        var nextPage = setup.table().nextPage(open.request(), answered.outcome(), line);
-        if (nextPage.isPresent()) {
-            var before = Objects.requireNonNull(coordinator);
-            send(before, nextPage.get());
-            // each page is read from the replicas in the coordinator's ring view at that time
-            coordinator = setup.contacts().get().stream()
-                    .filter(now -> now.actor().equals(before.actor()))
-                    .findFirst()
-                    .orElse(before);
-            return this;
-        }
-        timers.cancel(TimedOut.INSTANCE);
-        return ended(
-                open,
-                setup.table()
-                        .result(
-                                open.request(),
-                                answered.outcome(),
-                                clock.instant().getEpochSecond()));
-    }
-
-    private Behavior<Command> onTimedOut() {
+        var open = sent.remove(answered.connection());
         if (open == null) {
             return this;
         }
-        pending.onEnd(Optional.empty());
-        getContext().stop(line);
-        connections++;
-        line = newConnection(getContext(), connections);
-        return ended(open, Attempt.ClientTimeout.INSTANCE);
-    }
-
-    private Behavior<Command> ended(Attempt attempt, Attempt.Result result) {
-        open = null;
-        var view = Objects.requireNonNull(coordinator).view();
-        setup.clients().tell(new Clients.Ended(attempt.ended(now(), result), view));
-        together.forEach(other -> setup.clients().tell(new Clients.Ended(other.ended(now(), result), view)));
-        return isFinishing ? Behaviors.stopped() : scheduleNext(attempt.request(), result.isSuccess());
-    }
-
-    /** Schedules the next request, or a retry of a failed request after a short backoff. */
-    private Behavior<Command> scheduleNext(WorkloadRequest request, boolean isSuccess) {
-        retry = isSuccess ? Optional.empty() : setup.requests().retry(request, attempts);
-        if (!isSuccess && retry.isEmpty()) {
-            setup.clients().tell(new Clients.GaveUp(request));
+        var outcome = answered.outcome();
+        var request = open.active().request();
+        open.pending().onEnd(Optional.of(outcome));
+        var nextPage = table.nextPage(request, outcome, open.connection().replyTo());
+        if (nextPage.isPresent()) {
+            // each page is read from the replicas in the coordinator's ring view at that time
+            var coordinator = setup.shared().contacts().get().stream()
+                    .filter(now -> now.actor().equals(open.coordinator().actor()))
+                    .findFirst()
+                    .orElse(open.coordinator());
+            send(open.active(), open.attempts(), coordinator, open.connection(), nextPage.get());
+            return this;
         }
-        var pause = setup.requests().pause();
-        timers.startSingleTimer(
-                PauseEnded.INSTANCE,
-                !isSuccess && (retry.isPresent() || pause.compareTo(BACKOFF) < 0) ? BACKOFF : pause);
-        return this;
+        timers.cancel(new TimedOut(answered.connection()));
+        idle.push(open.connection());
+        return ended(
+                open,
+                table.result(request, outcome, clock.instant().getEpochSecond()),
+                MeasuredRequest.errorOf(Optional.of(outcome)));
+    }
+
+    private Behavior<Command> onTimedOut(TimedOut late) {
+        var open = Objects.requireNonNull(sent.remove(late.connection()));
+        open.pending().onEnd(Optional.empty());
+        getContext().stop(open.connection().replyTo());
+        return ended(open, Attempt.ClientTimeout.INSTANCE, MeasuredRequest.CLIENT_TIMEOUT);
+    }
+
+    private Behavior<Command> ended(Sent open, Attempt.Result result, String error) {
+        for (var attempt : open.attempts()) {
+            setup.clients()
+                    .tell(new Clients.Ended(
+                            attempt.ended(now(), result), open.coordinator().view()));
+        }
+        retryOrComplete(open.active(), Optional.of(open.coordinator()), error);
+        return startDue();
+    }
+
+    private void retryOrComplete(Active active, Optional<Contact> coordinator, String error) {
+        int attempts = active.retries() + 1;
+        var retry = error.isEmpty()
+                ? Optional.<WorkloadRequest>empty()
+                : setup.requests().retry(active.request(), attempts);
+        if (retry.isPresent()) {
+            backingOff.put(retry.get().number(), new Active(retry.get(), active.arrival(), attempts));
+            timers.startSingleTimer(new Retry(retry.get().number()), ArrivalSchedule.BACKOFF);
+        } else {
+            complete(active, coordinator, now(), error);
+        }
+    }
+
+    private Behavior<Command> onRetry(Retry retry) {
+        attempt(Objects.requireNonNull(backingOff.remove(retry.request())), pickCoordinator());
+        return startDue();
+    }
+
+    private void complete(Active active, Optional<Contact> coordinator, Duration ended, String error) {
+        var request = active.request();
+        var measured = new MeasuredRequest(
+                workload.name(),
+                RequestType.of(request),
+                request.level(),
+                setup.shared().datacenter(coordinator),
+                active.arrival(),
+                ended,
+                active.retries(),
+                error,
+                Optional.of(request));
+        schedule.completed(measured);
+        setup.clients().tell(new Clients.Completed(measured));
     }
 
     private Behavior<Command> onFinish() {
-        isFinishing = true;
-        return open == null ? Behaviors.stopped() : this;
+        schedule.endAt(now());
+        return startDue();
     }
 }

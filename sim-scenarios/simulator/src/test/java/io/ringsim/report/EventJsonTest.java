@@ -102,9 +102,10 @@ class EventJsonTest {
                         "'kind':'fault-ended','detail':'n1','fault':'crash','whom':'n1'",
                         "ring fault ended: crash n1"),
                 new Example(
-                        new RunEvent.RequestsCounted(AT, 7, 0, 3),
-                        "'kind':'requests','longest_ms':'3','succeeded':'7'",
-                        "ring requests (longest ms 3, succeeded 7)"),
+                        new RunEvent.RequestsCounted(
+                                AT, 5000, "east", "ONE", 7, 0, 3, List.of(), List.of("800:6", "3008:1")),
+                        "'kind':'requests','latencies':'800:6 3008:1','level':'ONE','longest_ms':'3','millis':'5000','succeeded':'7','workload':'east'",
+                        "ring requests (latencies 800:6 3008:1, level ONE, longest ms 3, millis 5000, succeeded 7, workload east)"),
                 new Example(
                         new RunEvent.LivenessChanged(AT, N3, List.of(N1, N2), List.of()),
                         "'kind':'liveness','node':'n3','down':'n1 n2'",

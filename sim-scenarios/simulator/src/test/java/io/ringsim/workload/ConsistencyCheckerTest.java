@@ -3,6 +3,7 @@ package io.ringsim.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Two clients write and read one key with three replicas. Each request takes one second. */
@@ -186,13 +188,13 @@ class ConsistencyCheckerTest {
         write(1, DONE);
         checker.tolerateLoss(0, proof -> proof.replicas().contains(new NodeId("n1")), "n1 crashed");
         assertThat(quorumFinds(Found.NOTHING)).contains(Kind.LOST);
-        assertThat(checker.history().anomalies()).singleElement().matches(Anomaly::isTolerated);
+        assertThat(history().anomalies()).singleElement().matches(Anomaly::isTolerated);
 
         write(2, DONE);
         checker.tolerateLoss(
                 0, proof -> proof.replicas().contains(new NodeId("n3")), "n3 crashed, which did not acknowledge it");
         assertThat(quorumFinds(1)).contains(Kind.LOST);
-        assertThat(checker.history().anomalies()).last().matches(anomaly -> !anomaly.isTolerated());
+        assertThat(history().anomalies()).last().matches(anomaly -> !anomaly.isTolerated());
     }
 
     @Test
@@ -202,7 +204,8 @@ class ConsistencyCheckerTest {
         write(2, UNSURE);
         quorumFinds(1);
 
-        assertThat(Edn.of(checker.history())).isEqualTo("""
+        assertThat(Edn.lines(List.of(history())).collect(Collectors.joining("\n", "", "\n")))
+                .isEqualTo("""
             {:index 0, :time 0, :type :invoke, :process 0, :f :write, :value [0 1]}
             {:index 1, :time 2000000000, :type :ok, :process 0, :f :write, :value [0 1], :level :quorum, :node "n3", :replicas ["n1" "n2"]}
             {:index 2, :time 2000000000, :type :invoke, :process 0, :f :write, :value [0 2]}
@@ -227,5 +230,9 @@ class ConsistencyCheckerTest {
         assertThat(checker.unrepaired(read, (replica, key, since) -> OptionalLong.of(replica.equals(second) ? 1 : 2)))
                 .hasValueSatisfying(
                         anomaly -> assertThat(anomaly.message()).contains(second + " does not have that value"));
+    }
+
+    private History history() {
+        return checker.history(Workload.on(new TableId("shop", "orders")), List.of());
     }
 }

@@ -4,7 +4,9 @@ import io.ringsim.check.Check;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.scenario.log.RequestCounts;
+import io.ringsim.scenario.log.RequestGroup;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.workload.RequestStats;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,34 +15,57 @@ final class ClientTable {
     private static final List<String> AVAILABILITY_CHECKS =
             List.of(Check.REQUESTS_SUCCEED.title(), Check.HEALTHY_RING_IS_AVAILABLE.title());
 
+    private static final int STEPS_MAX = 4;
+
     private ClientTable() {}
 
     /**
-     * Returns a row for each kind of request that was sent. A warning follows if at least half of the requests of a kind
-     * failed and no check reports that.
+     * Returns the summary and a row for each group that differs from the total. A warning follows if at least half of the
+     * attempts of a kind failed and no check reports that.
      */
     static String of(RunResult.ClientsRun clients, List<RunResult.InvariantRun> checks) {
-        if (clients.requests().isEmpty()) {
-            return "No client request was sent.\n\n";
+        var summary = clients.summary() + "\n\n";
+        if (clients.total().count() == 0) {
+            return summary;
         }
-        var table = new TextTable("Clients", ">Requests", ">Succeeded", ">Median", ">p99", ">Max");
-        for (var counts : clients.requests()) {
-            var latency = clients.latencies().stream()
-                    .filter(one -> one.kind().equals(counts.kind()))
-                    .findFirst();
-            table.row(
-                    counts.kind(),
-                    Amounts.count(counts.sent()),
-                    Amounts.percentage((double) counts.succeeded() / counts.sent()),
-                    latency.map(one -> Amounts.duration(one.median())).orElse("-"),
-                    latency.map(one -> Amounts.duration(one.p99())).orElse("-"),
-                    latency.map(one -> Amounts.duration(one.longest())).orElse("-"));
+        var table = new TextTable("Clients", ">Requests", ">Failed", ">Retries", ">p50", ">p95", ">p99", ">Max");
+        row(table, "all", clients.total());
+        var steps = clients.groups().stream()
+                .filter(group -> group.by().isPhase())
+                .map(RequestGroup::name)
+                .distinct()
+                .toList();
+        for (var group : clients.groups()) {
+            boolean isShown = switch (group.by()) {
+                case TYPE, ERROR -> true;
+                case WORKLOAD, LEVEL, DATACENTER ->
+                    group.stats().count() < clients.total().count();
+                case BEFORE, DURING, AFTER -> steps.indexOf(group.name()) < STEPS_MAX;
+            };
+            if (isShown) {
+                row(table, group.label(), group.stats());
+            }
         }
+        var omitted = steps.size() <= STEPS_MAX
+                ? ""
+                : "--format json has the phases of " + Amounts.count(steps.size() - STEPS_MAX, "more step") + ".\n";
         boolean isOutage = clients.requests().stream().anyMatch(counts -> 2 * counts.succeeded() <= counts.sent());
         boolean isReported = checks.stream()
                 .anyMatch(check -> AVAILABILITY_CHECKS.contains(check.name())
                         && !check.violations().isEmpty());
-        return table + "\n" + (isOutage && !isReported ? warning(clients.requests()) : "");
+        return summary + table + omitted + "\n" + (isOutage && !isReported ? warning(clients.requests()) : "");
+    }
+
+    private static void row(TextTable table, String label, RequestStats stats) {
+        table.row(
+                label,
+                Amounts.count(stats.count()),
+                Amounts.count(stats.failed()),
+                Amounts.count(stats.retries()),
+                Amounts.duration(stats.p50()),
+                Amounts.duration(stats.p95()),
+                Amounts.duration(stats.p99()),
+                Amounts.duration(stats.max()));
     }
 
     private static String warning(List<RequestCounts> requests) {
@@ -58,7 +83,7 @@ final class ClientTable {
         if (all.contended() > 0) {
             causes.add(Amounts.count(all.contended()) + " because of Paxos contention");
         }
-        return "Warning: " + Amounts.count(failed) + " of " + Amounts.count(all.sent(), "request") + " failed: "
+        return "Warning: " + Amounts.count(failed) + " of " + Amounts.count(all.sent(), "attempt") + " failed: "
                 + String.join(", ", causes) + "\n\n";
     }
 }

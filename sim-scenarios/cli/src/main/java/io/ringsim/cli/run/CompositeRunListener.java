@@ -35,7 +35,7 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     }
 
     @Override
-    public void onHistory(History history) {
+    public void onHistory(List<History> history) {
         all.forEach(listener -> listener.onHistory(history));
     }
 

@@ -2,34 +2,54 @@ package io.ringsim.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.scenario.log.RequestCounts;
-import io.ringsim.scenario.log.RequestLatency;
 import io.ringsim.scenario.log.RunResult;
-import io.ringsim.workload.History;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestType;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClientTableTest {
     private static final RequestCounts WRITES = new RequestCounts("write", 20, 19, 19, 0, 0);
 
     private static String text(RequestCounts... requests) {
-        var none = new History.RequestStats(0, 0, Duration.ZERO, Duration.ZERO, Duration.ZERO);
-        var latencies = List.of(RequestLatency.of("write", List.of(Duration.ofMillis(2))));
-        return ClientTable.of(new RunResult.ClientsRun(none, none, List.of(requests), latencies), List.of());
+        var measured = new ArrayList<MeasuredRequest>();
+        for (var counts : requests) {
+            var type = counts.equals(WRITES) ? RequestType.WRITE : RequestType.CONDITIONAL;
+            for (int i = 0; i < counts.sent(); i++) {
+                boolean isSuccess = i < counts.succeeded();
+                measured.add(new MeasuredRequest(
+                        "default",
+                        type,
+                        ConsistencyLevel.QUORUM,
+                        "dc1",
+                        Duration.ZERO,
+                        Duration.ofMillis(isSuccess ? 2 : 5000),
+                        0,
+                        isSuccess ? "" : "timeout",
+                        Optional.empty()));
+            }
+        }
+        return ClientTable.of(RunResult.ClientsRun.of(measured, List.of(), List.of(requests)), List.of());
     }
 
     @Test
     void onlyTheKindsThatWereSentHaveARow() {
-        assertThat(text(WRITES)).containsPattern("write +20 +95.0% +2").doesNotContain("read", "Warning");
-        assertThat(text()).startsWith("No client request was sent.");
+        assertThat(text(WRITES))
+                .containsPattern("write +20 +1 +0 +2ms +2ms +5s +5s")
+                .doesNotContain("read", "Warning");
+        assertThat(text()).startsWith("No client request was completed.");
     }
 
     @Test
     void anOutageOfOneKindGetsARowAndAWarning() {
         assertThat(text(WRITES, new RequestCounts("conditional write", 10, 0, 0, 0, 2)))
-                .containsPattern("conditional write +10 +0.0% +- +- +-")
-                .contains("Warning: 11 of 30 requests failed: 9 because too few replicas were healthy")
+                .containsPattern("conditional write +10 +10 +0 +5s")
+                .contains("Warning: 11 of 30 attempts failed: 9 because too few replicas were healthy")
                 .contains(", 2 because of Paxos contention");
     }
 }

@@ -35,7 +35,7 @@ public record Bounds(long min, long max) {
         return evaluate(name, bytes, Units::formatSize, String.format(Locale.ROOT, "%,d bytes", bytes));
     }
 
-    private Finding evaluate(String name, long value, LongFunction<String> formatter, String detail) {
+    Finding evaluate(String name, long value, LongFunction<String> formatter, String detail) {
         var least = formatter.apply(min);
         var most = formatter.apply(max);
         var limits = max == Long.MAX_VALUE ? "at least " + least : min == 0 ? "at most " + most : least + " to " + most;

@@ -28,6 +28,7 @@ public final class Expectations {
                         WritesLost.KIND,
                         Violated.KIND)
                 .forEach(kind -> KINDS.put(kind.key(), kind));
+        ClientThreshold.KINDS.forEach(kind -> KINDS.put(kind.key(), kind));
     }
 
     private Expectations() {}

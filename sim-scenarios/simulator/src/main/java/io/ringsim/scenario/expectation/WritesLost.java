@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.input.Units;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
+import io.ringsim.sim.RingClients;
 import io.ringsim.workload.Anomaly;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -60,10 +61,15 @@ public record WritesLost(Bounds bounds) implements Expectation {
 
     @Override
     public Finding evaluate(Observations run) {
-        var clients = run.clients().orElseThrow();
-        var lost = clients.anomalies().stream().filter(Anomaly::isLoss).toList();
+        var clients = run.clients();
+        var lost = clients.stream()
+                .flatMap(some -> some.anomalies().stream())
+                .filter(Anomaly::isLoss)
+                .toList();
         var found = bounds.evaluate("acknowledged writes lost", lost.size());
-        var unread = clients.history().unread();
+        var unread = clients.stream()
+                .flatMap(some -> some.history().unread().stream())
+                .toList();
         var count = unread.isEmpty()
                 ? found.detail()
                 : "the number is unknown, because the final read of " + Amounts.count(unread.size(), "key")
@@ -71,6 +77,10 @@ public record WritesLost(Bounds bounds) implements Expectation {
         var detail = Stream.concat(Stream.of(count), lost.stream().limit(1).map(Anomaly::toString))
                 .collect(Collectors.joining("; "));
         boolean isKnown = unread.isEmpty() || bounds.max() == Long.MAX_VALUE;
-        return new Finding(found.name(), found.holds() && isKnown, found.isOpen() && !clients.isDone(), detail);
+        return new Finding(
+                found.name(),
+                found.holds() && isKnown,
+                found.isOpen() && !clients.stream().allMatch(RingClients::isDone),
+                detail);
     }
 }

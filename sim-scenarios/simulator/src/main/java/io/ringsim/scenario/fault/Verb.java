@@ -209,7 +209,7 @@ public enum Verb {
     static List<Verb> randomTargets(Scenario scenario, boolean removesNodes) {
         return Stream.of(values())
                 .filter(verb -> switch (verb.use) {
-                    case REQUESTS -> scenario.workload().isPresent();
+                    case REQUESTS -> !scenario.workloads().isEmpty();
                     case SCANS -> has(scenario, mix -> mix.scans() > 0);
                     case BATCHES -> has(scenario, mix -> mix.batches() > 0);
                     case ADDS -> has(scenario, mix -> mix.adds() > 0);
@@ -222,6 +222,6 @@ public enum Verb {
     }
 
     private static boolean has(Scenario scenario, Predicate<Workload.Mix> requests) {
-        return scenario.workload().map(Workload::mix).filter(requests).isPresent();
+        return scenario.workloads().stream().map(Workload::mix).anyMatch(requests);
     }
 }

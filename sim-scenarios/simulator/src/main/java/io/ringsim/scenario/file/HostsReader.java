@@ -7,6 +7,9 @@ import io.ringsim.input.Units;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.expectation.ClientThreshold;
+import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.expectation.SettlesWithin;
 import io.ringsim.scenario.expectation.Violated;
 import io.ringsim.scenario.generate.HostStepGenerator;
@@ -116,10 +119,14 @@ final class HostsReader {
     }
 
     /** Reads {@code expect:}. The other kinds of expectation need a ring whose nodes the simulator starts itself. */
-    static List<Expectation> expectations(Keys root, ScenarioSymbols known) {
+    static List<Expectation> expectations(Keys root, ScenarioSymbols known, List<Step> timeline) {
         var expect = new ArrayList<Expectation>();
         for (var item : root.list("expect")) {
             Keys.of(item, "the expectations of hosts", known.problems()).ifPresent(keys -> {
+                if (ClientThreshold.isIn(keys)) {
+                    Expectations.read(keys, known, timeline).ifPresent(expect::add);
+                    return;
+                }
                 keys.read("violated", HostsReader::violated).ifPresent(expect::add);
                 keys.read("settles_within", HostsReader::positive)
                         .map(SettlesWithin::new)

@@ -153,10 +153,9 @@ public final class ScenarioReader {
         Model model = keys.map("model")
                 .map(map -> new ModelReader(problems).read(map, profile, membership))
                 .orElse(Model.defaults(profile));
-        Optional<Workload> workload = keys.map("workload")
-                .flatMap(map -> new WorkloadReader(problems, known.ring().partitioner(), keyspaces).read(map));
-        if (keys.has("workload")) {
-            known.clients();
+        List<Workload> workloads = new WorkloadReader(known, keyspaces).readAll(keys);
+        if (keys.has("workload") || keys.has("workloads")) {
+            known.clients(workloads);
         }
         var timeline = new ArrayList<Step>();
         imported.ifPresent(ring -> timeline.addAll(ImportReader.initialSteps(ring)));
@@ -175,7 +174,7 @@ public final class ScenarioReader {
         }
         keys.finish();
         checkCapacity(keys, keyspaces, model);
-        timelineReader.check(timeline, steps, workload);
+        timelineReader.check(timeline, steps, workloads);
         if (!(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership")) {
             timelineReader.checkMessages(timeline, steps, membership);
         }
@@ -188,7 +187,7 @@ public final class ScenarioReader {
                 known.ring(),
                 keyspaces,
                 model,
-                workload,
+                workloads,
                 timeline,
                 operations,
                 faults,
@@ -207,6 +206,7 @@ public final class ScenarioReader {
                 "keyspaces",
                 "model",
                 "workload",
+                "workloads",
                 "operations",
                 "faults",
                 "invariants"))) {
@@ -217,7 +217,9 @@ public final class ScenarioReader {
         }
         var hosts = keys.map("hosts").map(map -> HostsReader.read(map, known));
         var timeline = hosts.map(spec -> new HostTimelineReader(spec, problems).read(keys));
-        var expect = HostsReader.expectations(keys, known);
+        hosts.map(HostsSpec::ring).ifPresent(known::ring);
+        known.clients(List.of());
+        var expect = HostsReader.expectations(keys, known, timeline.orElse(List.of()));
         hosts.ifPresent(any -> keys.finish());
         return new Scenario(
                 name,
@@ -228,7 +230,7 @@ public final class ScenarioReader {
                 hosts.map(HostsSpec::ring).orElse(known.ring()),
                 List.of(),
                 Model.defaults(Profile.RINGSIM),
-                Optional.empty(),
+                List.of(),
                 timeline.orElse(List.of()),
                 Optional.empty(),
                 Optional.empty(),

@@ -89,7 +89,7 @@ public final class ScenarioWriter {
         ring();
         keyspaces();
         ModelReader.write(scenario.model(), yaml);
-        scenario.workload().ifPresent(workload -> WorkloadReader.write(workload, yaml));
+        WorkloadReader.write(scenario.workloads(), yaml);
         if (!scenario.invariants().isEmpty()) {
             yaml.line(0, "invariants", "");
             scenario.invariants().forEach(invariant -> yaml.item(1, invariant.text()));

@@ -11,7 +11,6 @@ import io.ringsim.yaml.Overrides;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads a single step for a running scenario, with the syntax, defaults and errors of {@code timeline:}. */
@@ -34,7 +33,9 @@ public final class StepReader {
         var known = new ScenarioSymbols(problems);
         known.ring(withNodes(scenario.ring(), nodes));
         known.keyspaces(scenario.keyspaces());
-        scenario.workload().ifPresent(any -> known.clients());
+        if (!scenario.workloads().isEmpty()) {
+            known.clients(scenario.workloads());
+        }
         nodes.forEach(node -> known.addNode(node.node(), step.orElseThrow().place()));
         var reader = new TimelineReader(known, new RingReader(known, scenario.profile()), scenario.model());
         var items = List.of(step.orElseThrow());
@@ -44,9 +45,9 @@ public final class StepReader {
         return steps.get(0).action();
     }
 
-    /** Throws an {@link IllegalStateException} if a step alters the keyspace of the workload. */
-    public static void requireCompatible(List<Step> steps, Optional<Workload> workload) {
-        if (steps.stream().anyMatch(step -> TimelineReader.altersWorkloadKeyspace(step, workload))) {
+    /** Throws an {@link IllegalStateException} if a step alters the keyspace of a workload. */
+    public static void requireCompatible(List<Step> steps, List<Workload> workloads) {
+        if (steps.stream().anyMatch(step -> TimelineReader.altersWorkloadKeyspace(step, workloads))) {
             throw new IllegalStateException(
                     "the clients' keyspace cannot be altered, because reads are checked against its"
                             + " initial replication; alter another keyspace, or start no clients");

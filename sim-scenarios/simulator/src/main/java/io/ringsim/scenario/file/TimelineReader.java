@@ -323,7 +323,7 @@ final class TimelineReader {
      * Reports an error for each step that waits for a state that no other step causes, or that alters the workload's
      * keyspace.
      */
-    void check(List<Step> timeline, List<Yaml> items, Optional<Workload> workload) {
+    void check(List<Step> timeline, List<Yaml> items, List<Workload> workloads) {
         int imported = timeline.size() - items.size();
         for (int i = Math.max(0, imported); i < timeline.size() && imported >= 0; i++) {
             Step step = timeline.get(i);
@@ -331,7 +331,7 @@ final class TimelineReader {
             problem(step, timeline)
                     .ifPresent(problem -> Keys.error(
                             known.problems(), item.place(), problem, "correct the node name, or add the missing step"));
-            if (altersWorkloadKeyspace(step, workload)) {
+            if (altersWorkloadKeyspace(step, workloads)) {
                 Keys.error(
                         known.problems(),
                         item.place(),
@@ -363,13 +363,13 @@ final class TimelineReader {
         }
     }
 
-    static boolean altersWorkloadKeyspace(Step step, Optional<Workload> workload) {
-        return workload.isPresent()
-                && step.action() instanceof OperatorAction.Requested readRequest
+    static boolean altersWorkloadKeyspace(Step step, List<Workload> workloads) {
+        return step.action() instanceof OperatorAction.Requested readRequest
                 && readRequest.request() instanceof Alter alter
-                && alter.keyspace()
-                        .map(workload.get().table().keyspace()::equals)
-                        .orElse(true);
+                && workloads.stream()
+                        .anyMatch(workload -> alter.keyspace()
+                                .map(workload.table().keyspace()::equals)
+                                .orElse(true));
     }
 
     private static Optional<String> problem(Step step, List<Step> timeline) {

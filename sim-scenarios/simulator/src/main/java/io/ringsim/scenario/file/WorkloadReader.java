@@ -11,6 +11,7 @@ import io.ringsim.plugin.PluginKind;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
+import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.KeyChoice.Spread;
 import io.ringsim.workload.RequestGenerator;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Reads and writes {@code workload:}. */
+/** Reads and writes {@code workload:} and {@code workloads:}. */
 final class WorkloadReader {
     static final PluginKind<RequestGenerator> GENERATORS =
             new PluginKind<>("workload", RequestGenerator.class, List.of(), List.of("mix"));
@@ -41,16 +42,54 @@ final class WorkloadReader {
 
     private final Problems problems;
     private final Partitioner partitioner;
+    private final List<String> datacenters;
     private final List<TableId> tables = new ArrayList<>();
 
-    WorkloadReader(Problems problems, Partitioner partitioner, List<KeyspaceSpec> keyspaces) {
-        this.problems = problems;
-        this.partitioner = partitioner;
+    WorkloadReader(ScenarioSymbols known, List<KeyspaceSpec> keyspaces) {
+        this.problems = known.problems();
+        this.partitioner = known.ring().partitioner();
+        this.datacenters = known.datacenters();
         keyspaces.forEach(keyspace ->
                 keyspace.rowTables().forEach(table -> tables.add(new TableId(keyspace.name(), table.name()))));
     }
 
-    Optional<Workload> read(Keys keys) {
+    List<Workload> readAll(Keys root) {
+        var workloads = new ArrayList<Workload>();
+        if (root.present(List.of("workload", "workloads")).size() == 2) {
+            root.error(
+                    "workloads",
+                    "workload and workloads cannot be used together",
+                    "move the workload into workloads: under a name");
+        }
+        root.map("workload").flatMap(this::read).ifPresent(workloads::add);
+        root.map("workloads").ifPresent(named -> {
+            var names = new ArrayList<String>();
+            named.forEach((name, value) -> names.add(name));
+            if (names.isEmpty()) {
+                root.error("workloads", "no workload is defined", "use workloads: { web: { rate: 20/s } }");
+            }
+            for (var name : names) {
+                named.map(name).flatMap(this::read).ifPresent(workload -> add(workloads, workload, name, named));
+            }
+        });
+        return workloads;
+    }
+
+    private void add(List<Workload> workloads, Workload unnamed, String name, Keys keys) {
+        try {
+            var workload = unnamed.named(name);
+            workloads.stream()
+                    .flatMap(other -> workload.conflictWith(other).stream())
+                    .findFirst()
+                    .ifPresent(conflict ->
+                            problems.error(keys.placeOf(name), conflict, "use another table or key spread"));
+            workloads.add(workload);
+        } catch (IllegalArgumentException invalid) {
+            problems.error(keys.placeOf(name), String.valueOf(invalid.getMessage()), "use a name such as web-east");
+        }
+    }
+
+    private Optional<Workload> read(Keys keys) {
         var table = table(keys);
         var base = Workload.on(table.orElse(new TableId("none", "none")));
         var keyChoice = keys.map("keys").map(map -> keyChoice(map, base.keys())).orElse(base.keys());
@@ -71,7 +110,20 @@ final class WorkloadReader {
                 keys.read("for", Units::time).orElse(base.duration()),
                 keys.read("requests", text -> (long) number(text, 1, Integer.MAX_VALUE))
                         .orElse(base.requests()),
-                generator(keys));
+                generator(keys),
+                base.name(),
+                keys.read("datacenter", text -> constant(text, "datacenter", datacenters, name -> name)),
+                keys.read(
+                                "arrivals",
+                                text -> constant(
+                                        text,
+                                        "arrival process",
+                                        List.of(Workload.Arrivals.values()),
+                                        WorkloadReader::word))
+                        .orElse(base.arrivals()));
+        if (read.rate() == 0 && keys.has("arrivals") && read.arrivals() != Workload.Arrivals.CLOSED) {
+            keys.error("arrivals", "an open loop needs a finite rate", "use a rate such as 20/s, or arrivals: closed");
+        }
         keys.finish();
         return table.map(any -> read);
     }
@@ -157,8 +209,8 @@ final class WorkloadReader {
         return constant(text, "key spread", Arrays.asList(Spread.values()), WorkloadReader::word);
     }
 
-    private static String word(Spread spread) {
-        return spread.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /**
@@ -245,21 +297,29 @@ final class WorkloadReader {
         return (int) number;
     }
 
-    static void write(Workload workload, YamlText yaml) {
-        yaml.line(0, "workload", "");
-        yaml.line(1, "table", YamlText.quoted(name(workload.table())));
-        yaml.line(1, "clients", Integer.toString(workload.clients()));
+    static void write(List<Workload> workloads, YamlText yaml) {
+        if (workloads.size() == 1 && workloads.get(0).name().equals(Workload.DEFAULT_NAME)) {
+            write(workloads.get(0), yaml.line(0, "workload", ""), 1);
+        } else if (!workloads.isEmpty()) {
+            yaml.line(0, "workloads", "");
+            workloads.forEach(workload -> write(workload, yaml.line(1, YamlText.quoted(workload.name()), ""), 2));
+        }
+    }
+
+    private static void write(Workload workload, YamlText yaml, int depth) {
+        yaml.line(depth, "table", YamlText.quoted(name(workload.table())));
+        yaml.line(depth, "clients", Integer.toString(workload.clients()));
         yaml.line(
-                1,
+                depth,
                 "rate",
                 workload.rate() == 0
                         ? NO_PAUSE
                         : BigDecimal.valueOf(workload.rate()).toPlainString() + "/s");
         if (workload.generator().orElse(null) instanceof ConfiguredPlugin<?> plugin) {
-            yaml.line(1, "generator", PluginSyntax.write(plugin).toString());
+            yaml.line(depth, "generator", PluginSyntax.write(plugin).toString());
         } else {
             yaml.line(
-                    1,
+                    depth,
                     "mix",
                     "{ writes: " + Units.formatFraction(workload.mix().writes()) + ", deletes: "
                             + Units.formatFraction(workload.mix().deletes()) + ", batches: "
@@ -269,18 +329,25 @@ final class WorkloadReader {
                             + Units.formatFraction(workload.mix().queues()) + " }");
         }
         yaml.line(
-                1,
+                depth,
                 "keys",
                 "{ count: " + workload.keys().count() + ", spread: "
                         + word(workload.keys().spread()) + " }");
-        yaml.line(1, "consistency", "{ write: " + workload.writeLevels() + ", read: " + workload.readLevels() + " }");
-        yaml.line(1, "timeout", Units.formatDuration(workload.timeout()));
-        yaml.line(1, "retries", Integer.toString(workload.retries()));
+        yaml.line(
+                depth, "consistency", "{ write: " + workload.writeLevels() + ", read: " + workload.readLevels() + " }");
+        yaml.line(depth, "timeout", Units.formatDuration(workload.timeout()));
+        yaml.line(depth, "retries", Integer.toString(workload.retries()));
         if (workload.generator().isEmpty()) {
-            yaml.line(1, "equal_timestamps", Units.formatFraction(workload.equalTimestamps()));
+            yaml.line(depth, "equal_timestamps", Units.formatFraction(workload.equalTimestamps()));
         }
-        yaml.line(1, "value", Units.formatSize(workload.valueBytes()));
-        yaml.line(1, "for", Units.formatDuration(workload.duration()));
-        yaml.line(1, "requests", Long.toString(workload.requests()));
+        yaml.line(depth, "value", Units.formatSize(workload.valueBytes()));
+        yaml.line(depth, "for", Units.formatDuration(workload.duration()));
+        if (workload.requests() != Workload.UNLIMITED) {
+            yaml.line(depth, "requests", Long.toString(workload.requests()));
+        }
+        if (workload.rate() > 0 || workload.arrivals() == Workload.Arrivals.CLOSED) {
+            yaml.line(depth, "arrivals", word(workload.arrivals()));
+        }
+        workload.datacenter().ifPresent(home -> yaml.line(depth, "datacenter", YamlText.quoted(home)));
     }
 }

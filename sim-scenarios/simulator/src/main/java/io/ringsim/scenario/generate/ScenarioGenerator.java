@@ -49,7 +49,10 @@ public final class ScenarioGenerator {
 
     private static Scenario withStorage(Scenario scenario, Randomness random) {
         var model = scenario.model();
-        int largest = scenario.workload().map(Workload::valueBytes).orElse(0);
+        int largest = scenario.workloads().stream()
+                .mapToInt(Workload::valueBytes)
+                .max()
+                .orElse(0);
         return model.storage().isRandom()
                 ? scenario.with(model.with(StorageSettingsGenerator.generate(largest, random)))
                 : scenario;

@@ -32,6 +32,8 @@ final class CqlFrames {
     private static final int UNAVAILABLE = 0x1000;
     private static final int OVERLOADED = 0x1001;
     private static final int IS_BOOTSTRAPPING = 0x1002;
+    private static final int WRITE_TIMEOUT = 0x1100;
+    private static final int READ_TIMEOUT = 0x1200;
     private static final int INVALID = 0x2200;
     private static final int ALREADY_EXISTS = 0x2400;
 
@@ -77,9 +79,19 @@ final class CqlFrames {
         }
         int opcode = frame.apply(4);
         if (opcode == ERROR) {
-            return Response.of(status(body.getInt()), string(body));
+            int code = body.getInt();
+            return Response.of(status(code), errorKind(code), string(body));
         }
         return opcode == RESULT && body.getInt() == ROWS ? rows(body) : Response.DONE;
+    }
+
+    private static String errorKind(int code) {
+        return switch (code) {
+            case UNAVAILABLE -> "unavailable";
+            case WRITE_TIMEOUT, READ_TIMEOUT -> "timeout";
+            case INVALID, ALREADY_EXISTS, OVERLOADED, IS_BOOTSTRAPPING -> "refused";
+            default -> "failure";
+        };
     }
 
     private static Status status(int code) {
@@ -112,7 +124,7 @@ final class CqlFrames {
             }
             rows.put(values[columns.indexOf("id")], values[columns.indexOf("v")]);
         }
-        return new Response(Status.OK, "", columns, rows);
+        return new Response(Status.OK, "", "", columns, rows);
     }
 
     private static String string(ByteBuffer body) {

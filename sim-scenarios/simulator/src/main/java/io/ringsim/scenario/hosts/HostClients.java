@@ -3,6 +3,7 @@ package io.ringsim.scenario.hosts;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
@@ -12,6 +13,9 @@ import io.ringsim.scenario.HostStep.Statement.Kind;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.hosts.Response.Status;
 import io.ringsim.sim.LibraryConfig;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,19 +97,27 @@ final class HostClients {
     /** Runs a step of the timeline. */
     void run(Statement step, Optional<Duration> retry) {
         if (!step.kind().changesRows()) {
-            attempt(step, retry, agenda.now().plus(RETRYING_MAX));
+            attempt(step, retry, agenda.now(), 0);
         }
         for (int row = 0; row < step.rows(); row++) {
             int key = step.first() + row;
-            agenda.after(ROW_INTERVAL.multipliedBy(row), () -> send(step.kind(), step.table(), key, step.via()));
+            agenda.after(
+                    ROW_INTERVAL.multipliedBy(row), () -> sendMeasured(step.kind(), step.table(), key, step.via()));
         }
     }
 
-    private void attempt(Statement step, Optional<Duration> retry, Duration last) {
+    private void attempt(Statement step, Optional<Duration> retry, Duration arrival, int retries) {
         send(step.kind(), step.table(), Call.ALL_KEYS, step.via(), CqlFrames.QUORUM, call -> {
             boolean isDecided = call.isAcknowledged() || call.response().status() == Status.INVALID;
-            if (!isDecided && agenda.now().compareTo(last) < 0) {
-                retry.ifPresent(delay -> agenda.after(delay, () -> attempt(step, retry, last)));
+            if (!isDecided && retry.isPresent() && agenda.now().compareTo(arrival.plus(RETRYING_MAX)) < 0) {
+                agenda.after(retry.get(), () -> attempt(step, retry, arrival, retries + 1));
+            } else {
+                measure(
+                        step.kind(),
+                        Call.ALL_KEYS,
+                        arrival,
+                        retries,
+                        call.response().errorKind());
             }
         });
     }
@@ -116,18 +128,49 @@ final class HostClients {
                 .filter(Host::isRunning)
                 .flatMap(host -> host.nodes().stream())
                 .toList();
-        if (!nodes.isEmpty()) {
-            int percent = random.nextInt(100);
-            var kind = percent < 55 ? Kind.WRITE : percent < 70 ? Kind.DELETE : Kind.READ;
-            int key = percent < 98 ? random.nextInt(settings.keys()) : Call.ALL_KEYS;
-            send(kind, random.pick(tables), key, random.pick(nodes));
+
+        int percent = random.nextInt(100);
+        var kind = percent < 55 ? Kind.WRITE : percent < 70 ? Kind.DELETE : Kind.READ;
+        int key = percent < 98 ? random.nextInt(settings.keys()) : Call.ALL_KEYS;
+        if (nodes.isEmpty()) {
+            measure(kind, key, agenda.now(), 0, MeasuredRequest.NO_COORDINATOR);
+        } else {
+            sendMeasured(kind, random.pick(tables), key, random.pick(nodes));
         }
         if (agenda.now().plus(settings.every()).compareTo(settings.duration()) <= 0) {
             agenda.after(settings.every(), () -> runRandomly(settings, tables));
         }
     }
 
-    /** Sends a request at QUORUM. */
+    private void sendMeasured(Kind kind, String table, int key, NodeId via) {
+        send(
+                kind,
+                table,
+                key,
+                via,
+                CqlFrames.QUORUM,
+                call -> measure(kind, key, call.start(), 0, call.response().errorKind()));
+    }
+
+    private void measure(Kind kind, int key, Duration arrival, int retries, String error) {
+        var type = switch (kind) {
+            case WRITE, DELETE -> RequestType.WRITE;
+            case READ -> key == Call.ALL_KEYS ? RequestType.SCAN : RequestType.READ;
+            case CREATE, ALTER, DROP, TRUNCATE -> RequestType.SCHEMA;
+        };
+        log.measured(new MeasuredRequest(
+                Workload.DEFAULT_NAME,
+                type,
+                ConsistencyLevel.QUORUM,
+                HostsSpec.DATACENTER,
+                arrival,
+                agenda.now(),
+                retries,
+                error,
+                Optional.empty()));
+    }
+
+    /** Sends a request of the final checks at QUORUM. The client metrics leave it out. */
     void send(Kind kind, String table, int key, NodeId via) {
         send(kind, table, key, via, CqlFrames.QUORUM, call -> {});
     }

@@ -15,6 +15,7 @@ import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.workload.MeasuredRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,9 +52,10 @@ final class HostsLog {
     private final SortedMap<NodeId, Node.State> lastStates = new TreeMap<>();
     private final SortedMap<NodeId, Long> bytesIn = new TreeMap<>();
     private final SortedMap<NodeId, Long> bytesOut = new TreeMap<>();
-    private final List<Call> uncounted = new ArrayList<>();
+    private final List<MeasuredRequest> requests = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
     private final List<Restoration> restorations = new ArrayList<>();
+    private int counted;
     private Duration countedAt = Duration.ZERO;
 
     HostsLog(HostsSpec spec, Supplier<Duration> clock) {
@@ -68,30 +70,33 @@ final class HostsLog {
     /** Passes the new events to the listener. Call this on the runner's thread. */
     void flush(RunListener listener) {
         if (clock.get().minus(countedAt).compareTo(COUNTING) >= 0) {
-            countedAt = clock.get();
+
             countRequests();
         }
         unsent.forEach(listener::onEvent);
         unsent.clear();
     }
 
-    private void countRequests() {
-        var latencies = uncounted.stream()
-                .filter(Call::isAcknowledged)
-                .map(call -> call.end().minus(call.start()).toMillis())
-                .toList();
-        if (!uncounted.isEmpty()) {
-            add(new RunEvent.RequestsCounted(
-                    countedAt,
-                    latencies.size(),
-                    uncounted.size() - latencies.size(),
-                    latencies.stream().reduce(0L, Math::max)));
-        }
-        uncounted.clear();
+    /** Adds the event for the requests that have ended since the previous call. */
+    void countRequests() {
+        var now = clock.get();
+        RunEvent.RequestsCounted.of(now, now.minus(countedAt), requests.subList(counted, requests.size()))
+                .forEach(this::add);
+        counted = requests.size();
+        countedAt = now;
+    }
+
+    void measured(MeasuredRequest request) {
+        requests.add(request);
+    }
+
+    /** Returns the requests of the clients and the timeline, without those of the final checks. */
+    List<MeasuredRequest> requests() {
+        return List.copyOf(requests);
     }
 
     void called(Call call) {
-        uncounted.add(call);
+
         var response = call.response();
         var rows = call.key() == Call.ALL_KEYS
                 ? Amounts.count(response.rows().size(), "row")

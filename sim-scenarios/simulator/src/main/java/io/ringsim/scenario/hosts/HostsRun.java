@@ -13,15 +13,13 @@ import io.ringsim.scenario.HostStep.Statement.Kind;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.expectation.ClientThreshold;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.log.RequestCounts;
-import io.ringsim.scenario.log.RequestLatency;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.SimulatedHosts;
-import io.ringsim.workload.History.RequestStats;
-import io.ringsim.workload.Percentiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,6 +137,7 @@ public final class HostsRun {
         }
         checkActors();
         checkResponses(earlyEnd.isEmpty());
+        log.countRequests();
         log.flush(listener);
         return result(earlyEnd);
     }
@@ -376,8 +375,14 @@ public final class HostsRun {
         // A violation ends a run with a verdict. Otherwise an early end is due to a limit.
         var limit = earlyEnd.filter(reason -> reason.equals("interrupted") || reason.startsWith("the limit"));
         var expectations = expectations(checks, limit.isPresent());
+        for (var expectation : scenario.expect()) {
+            if (expectation instanceof ClientThreshold threshold) {
+                expectations.add(RunResult.ExpectationRun.of(
+                        threshold.evaluate(log.requests(), List.of(), earlyEnd.isEmpty()), earlyEnd));
+            }
+        }
         var failure = firstViolation.or(() -> expectations.stream()
-                .filter(expectation -> !expectation.passed())
+                .filter(RunResult.ExpectationRun::failsRun)
                 .map(expectation -> expectation.name() + ": " + expectation.detail())
                 .findFirst());
         var verdict = failure.isPresent()
@@ -403,8 +408,7 @@ public final class HostsRun {
                 log.faults(),
                 List.of(),
                 log.nodes(fleet),
-                Optional.of(new RunResult.ClientsRun(
-                        stats(Kind::changesRows), stats(Kind.READ::equals), counts(), latencies())),
+                Optional.of(RunResult.ClientsRun.of(log.requests(), List.of(), counts())),
                 List.of());
     }
 
@@ -441,27 +445,5 @@ public final class HostsRun {
         required.forEach(call ->
                 counts.merge(call.kind(), new RequestCounts(call.kind().word(), 0, 0, 1, 0, 0), RequestCounts::plus));
         return List.copyOf(counts.values());
-    }
-
-    private List<RequestLatency> latencies() {
-        var times = new EnumMap<Kind, List<Duration>>(Kind.class);
-        clients.calls().stream()
-                .filter(Call::isAcknowledged)
-                .forEach(call -> times.computeIfAbsent(call.kind(), any -> new ArrayList<>())
-                        .add(call.end().minus(call.start())));
-        return times.entrySet().stream()
-                .map(entry -> RequestLatency.of(entry.getKey().word(), entry.getValue()))
-                .toList();
-    }
-
-    private RequestStats stats(Predicate<Kind> kinds) {
-        var calls =
-                clients.calls().stream().filter(call -> kinds.test(call.kind())).toList();
-        var times = calls.stream()
-                .filter(Call::isAcknowledged)
-                .map(call -> call.end().minus(call.start()))
-                .toList();
-        var latency = new Percentiles<>(times.isEmpty() ? List.of(Duration.ZERO) : times);
-        return new RequestStats(calls.size(), times.size(), latency.at(50), latency.at(99), latency.max());
     }
 }

@@ -7,11 +7,12 @@ import java.util.SortedMap;
 /**
  * The response to a CQL request, as far as the checks need it.
  *
+ * @param errorKind the kind of error in the client metrics; empty on success
  * @param error the error message; empty on success
  * @param columns the column names of a result set
  * @param rows the column {@code v} of a result set, by {@code id}
  */
-record Response(Status status, String error, List<String> columns, SortedMap<Integer, Integer> rows) {
+record Response(Status status, String errorKind, String error, List<String> columns, SortedMap<Integer, Integer> rows) {
     static final Response DONE = of(Status.OK, "");
 
     /** What a client knows about the effect of a request. */
@@ -26,6 +27,10 @@ record Response(Status status, String error, List<String> columns, SortedMap<Int
     }
 
     static Response of(Status status, String error) {
-        return new Response(status, error, List.of(), Collections.emptySortedMap());
+        return of(status, status == Status.OK ? "" : "failure", error);
+    }
+
+    static Response of(Status status, String errorKind, String error) {
+        return new Response(status, errorKind, error, List.of(), Collections.emptySortedMap());
     }
 }

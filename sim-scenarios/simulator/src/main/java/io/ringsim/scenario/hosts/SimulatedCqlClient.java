@@ -12,6 +12,7 @@ import akka.stream.javadsl.Source;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
 import io.ringsim.scenario.hosts.Response.Status;
+import io.ringsim.workload.MeasuredRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -67,7 +68,9 @@ final class SimulatedCqlClient {
     /** Closes the connection if a request is past its deadline, as a driver does with a defunct connection. */
     void expire(Duration now) {
         if (pending.values().stream().anyMatch(request -> request.deadline().compareTo(now) <= 0)) {
-            close(isReady ? "no response before the client's timeout" : "cannot connect");
+            close(
+                    MeasuredRequest.CLIENT_TIMEOUT,
+                    isReady ? "no response before the client's timeout" : "cannot connect");
         }
     }
 
@@ -103,10 +106,17 @@ final class SimulatedCqlClient {
 
     /** Closes the connection. Pending requests fail with the given reason. */
     void close(String reason) {
+        close("connection-lost", reason);
+    }
+
+    private void close(String errorKind, String reason) {
         if (!isClosed) {
             isClosed = true;
             socket.second().abort(new IOException(reason));
-            var failure = Response.of(isReady ? Status.UNKNOWN : Status.REJECTED, reason);
+            var failure = Response.of(
+                    isReady ? Status.UNKNOWN : Status.REJECTED,
+                    isReady ? errorKind : MeasuredRequest.NO_COORDINATOR,
+                    reason);
             var failed = List.copyOf(pending.values());
             pending.clear();
             failed.forEach(request -> request.callback().accept(failure));

@@ -1,7 +1,7 @@
 package io.ringsim.scenario.log;
 
 /**
- * The outcomes of one kind of client request, in a run or a sweep. Each retry and each page counts as a request.
+ * The availability check's verdicts on one kind of request. Each retry and each page counts as a request.
  *
  * @param kind the kind of request, such as {@code counter update}
  * @param sent the requests that have ended, with any outcome

@@ -6,12 +6,15 @@ import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestStats;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -274,12 +277,92 @@ public sealed interface RunEvent {
     }
 
     /**
-     * The client requests that ended in the last five seconds, if there were any.
+     * The requests of one workload and consistency level that ended in an interval, if there were any. To get the
+     * percentiles of several events, add their {@link #latencyCounts}.
      *
-     * @param longestMs the latency of the slowest successful request, in milliseconds
+     * @param millis the length of the interval, which ends at {@code at}; five seconds, except for the last one
+     * @param longestMs the latency of the slowest request, successful or not, in milliseconds
+     * @param errors {@code KIND:COUNT} for each kind of error
+     * @param latencies a histogram: {@code MICROS:COUNT} for each bucket that is not empty, by ascending upper bound
      */
     @JsonTypeName("requests")
-    record RequestsCounted(Duration at, int succeeded, int failed, long longestMs) implements RunEvent {}
+    record RequestsCounted(
+            Duration at,
+            long millis,
+            String workload,
+            String level,
+            int succeeded,
+            int failed,
+            long longestMs,
+            List<String> errors,
+            List<String> latencies)
+            implements RunEvent {
+        /** The buckets for each doubling of the latency, so that a bucket is at most 1.6% wide. */
+        private static final int BUCKETS = 64;
+
+        public RequestsCounted {
+            errors = List.copyOf(errors);
+            latencies = List.copyOf(latencies);
+        }
+
+        /** Returns one event for each consistency level among the requests of one workload. */
+        public static List<RequestsCounted> of(Duration at, Duration interval, List<MeasuredRequest> requests) {
+            return requests.stream()
+                    .collect(Collectors.groupingBy(MeasuredRequest::level, TreeMap::new, Collectors.toList()))
+                    .values()
+                    .stream()
+                    .map(some -> {
+                        var stats = RequestStats.of(some, request -> true);
+                        return new RequestsCounted(
+                                at,
+                                Math.max(1, interval.toMillis()),
+                                some.get(0).workload(),
+                                some.get(0).level().name(),
+                                (int) stats.succeeded(),
+                                (int) stats.failed(),
+                                stats.max().toMillis(),
+                                count(some.stream().map(MeasuredRequest::error).filter(error -> !error.isEmpty())),
+                                count(some.stream()
+                                        .map(MeasuredRequest::latency)
+                                        .map(RequestsCounted::bucket)));
+                    })
+                    .toList();
+        }
+
+        private static long bucket(Duration latency) {
+            long micros = (latency.toNanos() + 999) / 1000;
+            long width = Math.max(1, Long.highestOneBit(micros) / BUCKETS);
+            return (micros + width - 1) / width * width;
+        }
+
+        private static <T extends Comparable<T>> List<String> count(Stream<T> values) {
+            var counts = new TreeMap<T, Long>();
+            values.forEach(value -> counts.merge(value, 1L, Long::sum));
+            return counts.entrySet().stream()
+                    .map(entry -> entry.getKey() + ":" + entry.getValue())
+                    .toList();
+        }
+
+        /** Returns the number of failed requests by kind of error. */
+        public SortedMap<String, Long> errorCounts() {
+            return parse(errors, kind -> kind);
+        }
+
+        /** Returns the number of requests by the upper bound of their latency, in microseconds. */
+        public SortedMap<Long, Long> latencyCounts() {
+            return parse(latencies, Long::valueOf);
+        }
+
+        private static <T extends Comparable<T>> SortedMap<T, Long> parse(
+                List<String> entries, Function<String, T> key) {
+            var counts = new TreeMap<T, Long>();
+            for (var entry : entries) {
+                int colon = entry.indexOf(':');
+                counts.put(key.apply(entry.substring(0, colon)), Long.valueOf(entry.substring(colon + 1)));
+            }
+            return counts;
+        }
+    }
 
     /** A node marked peers down, or up again. Exactly one of the two lists is empty. */
     @JsonTypeName("liveness")

@@ -40,9 +40,9 @@ public interface RunListener {
     default void onEvent(RunEvent event) {}
 
     /**
-     * Receives the history of all client requests and responses. Called once, at the end of a run that has a workload.
+     * Receives the history of each workload. Called once, at the end of a run that has a workload.
      */
-    default void onHistory(History history) {}
+    default void onHistory(List<History> history) {}
 
     /**
      * Receives the run's progress every few thousand events. Returning false stops the run as soon as possible, without

@@ -170,8 +170,7 @@ public final class RunLog implements RingListener {
 
     public void onEvent(Duration now, Clients.Event event) {
         if (event instanceof Clients.Counted some) {
-            events.accept(new RunEvent.RequestsCounted(
-                    now, some.succeeded(), some.failed(), some.longest().toMillis()));
+            RunEvent.RequestsCounted.of(now, some.interval(), some.requests()).forEach(events);
         } else {
             hasChanges = true;
         }

@@ -1,22 +1,29 @@
 package io.ringsim.scenario.log;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
+import io.ringsim.data.Amounts;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.workload.History.RequestStats;
+import io.ringsim.scenario.Observations;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestStats;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of a run.
@@ -255,18 +262,93 @@ public record RunResult(
     }
 
     /**
-     * The counts and latencies of client requests. Each retry counts as a separate request. The final
-     * reads, which belong to the checks, are left out.
+     * The client metrics. A request with its retries counts once. The final reads belong to the checks, and are left out.
      *
-     * @param requests the outcomes of each kind of request that was sent, including counters, conditional writes and
-     *     queues
-     * @param latencies the latencies of each kind of request that succeeded at least once
+     * @param summary one sentence on what the clients saw
+     * @param groups the breakdowns; no group is empty
+     * @param requests the availability check's verdicts on the single attempts
      */
+    @JsonPropertyOrder({"summary", "total", "writes", "reads", "groups", "requests"})
+    @JsonIgnoreProperties(value = "latencies", allowGetters = true)
     public record ClientsRun(
-            RequestStats writes, RequestStats reads, List<RequestCounts> requests, List<RequestLatency> latencies) {
+            String summary,
+            RequestStats total,
+            RequestStats writes,
+            RequestStats reads,
+            List<RequestGroup> groups,
+            List<RequestCounts> requests) {
+        /** The form in which the field {@code latencies} of the JSON repeats the groups by type. */
+        record TypeLatency(String kind, Duration median, Duration p99, Duration longest) {}
+
         public ClientsRun {
+            groups = List.copyOf(groups);
             requests = List.copyOf(requests);
-            latencies = List.copyOf(latencies);
+        }
+
+        /** Computes the metrics of the requests, with phases for the given steps. */
+        public static ClientsRun of(List<MeasuredRequest> measured, List<StepRun> steps, List<RequestCounts> attempts) {
+            var total = RequestStats.of(measured, request -> true);
+            var groups = RequestGroup.of(measured, steps);
+            return new ClientsRun(
+                    summarize(total, groups),
+                    total,
+                    RequestStats.of(measured, request -> request.type().isWrite()),
+                    RequestStats.of(measured, request -> request.type().isRead()),
+                    groups,
+                    attempts);
+        }
+
+        private static String summarize(RequestStats total, List<RequestGroup> groups) {
+            if (total.count() == 0) {
+                return "No client request was completed.";
+            }
+            var latency =
+                    "p99 latency " + Amounts.duration(total.p99()) + ", max " + Amounts.duration(total.max()) + ".";
+            var share = " of " + Amounts.count(total.count(), "request");
+            if (total.failed() == 0) {
+                return Amounts.count(total.count()) + share + " succeeded; " + latency;
+            }
+            // The dimension whose outages cover the most failures explains them best. The level wins unless it covers
+            // less than half.
+            var explanation = Stream.of(
+                            RequestGroup.Dimension.LEVEL,
+                            RequestGroup.Dimension.WORKLOAD,
+                            RequestGroup.Dimension.DATACENTER,
+                            RequestGroup.Dimension.TYPE)
+                    .map(by -> groups.stream().filter(group -> group.by() == by).toList())
+                    .reduce((best, other) -> failedInOutages(other) > 2 * failedInOutages(best) ? other : best)
+                    .filter(best -> best.size() > 1 || failedInOutages(best) > 0)
+                    .orElse(List.of());
+            return explanation.stream()
+                            .sorted(Comparator.comparingLong(
+                                    group -> -group.stats().failed()))
+                            .map(group -> group.failures() + "; ")
+                            .collect(Collectors.joining())
+                    + Amounts.count(total.failed()) + share + " failed (" + Amounts.percentage(total.errorRate())
+                    + "); " + latency;
+        }
+
+        private static long failedInOutages(List<RequestGroup> groups) {
+            return groups.stream()
+                    .flatMap(group -> group.outages().stream())
+                    .mapToLong(RequestGroup.Outage::failed)
+                    .sum();
+        }
+
+        /** Returns the groups of one dimension. */
+        public List<RequestGroup> groups(RequestGroup.Dimension by) {
+            return groups.stream().filter(group -> group.by() == by).toList();
+        }
+
+        @JsonProperty
+        List<TypeLatency> latencies() {
+            return groups(RequestGroup.Dimension.TYPE).stream()
+                    .map(type -> new TypeLatency(
+                            type.name(),
+                            type.stats().p50(),
+                            type.stats().p99(),
+                            type.stats().max()))
+                    .toList();
         }
     }
 
@@ -281,6 +363,13 @@ public record RunResult(
         /** Creates the result of an expectation that was decided. */
         public ExpectationRun(String name, boolean passed, String detail, Optional<Duration> decided) {
             this(name, passed ? CheckResult.Status.PASSED : CheckResult.Status.FAILED, passed, detail, decided);
+        }
+
+        /** Returns the result of a finding, which is skipped if it was still open when the run ended early. */
+        public static ExpectationRun of(Expectation.Finding finding, Optional<String> earlyEnd) {
+            return earlyEnd.isPresent() && finding.isOpen()
+                    ? skipped(finding.name(), earlyEnd.get())
+                    : new ExpectationRun(finding.name(), finding.holds(), finding.detail(), finding.decided());
         }
 
         /** Returns the result of an expectation that was not decided, because the run ended for the given reason. */
@@ -310,7 +399,7 @@ public record RunResult(
      * @param label the step's name or, without one, a text such as {@code decommission n4}, which need not be unique
      * @param ended the time at which the last operation ended or the last fault was cleared, or the end of the run
      */
-    public record StepRun(String label, Duration started, Duration ended) {}
+    public record StepRun(String label, Duration started, Duration ended) implements Observations.StepTimes {}
 
     /**
      * The state of a node at the start or end of a run.

@@ -31,7 +31,8 @@ final class ExpectationChecker implements Observations {
     private final Scenario scenario;
     private final SimulatedRing ring;
     private final RunLog log;
-    private final Supplier<Optional<RingClients>> clients;
+    private final Supplier<List<RingClients>> clients;
+    private final Supplier<List<RunResult.StepRun>> steps;
     private final SettlingTracker settling;
     private final InvariantChecks invariants;
     private final HangDetector hangs;
@@ -41,7 +42,8 @@ final class ExpectationChecker implements Observations {
             Scenario scenario,
             SimulatedRing ring,
             RunLog log,
-            Supplier<Optional<RingClients>> clients,
+            Supplier<List<RingClients>> clients,
+            Supplier<List<RunResult.StepRun>> steps,
             SettlingTracker settling,
             InvariantChecks invariants,
             HangDetector hangs) {
@@ -51,6 +53,7 @@ final class ExpectationChecker implements Observations {
         this.ring = ring;
         this.log = log;
         this.clients = clients;
+        this.steps = steps;
         this.settling = settling;
     }
 
@@ -96,8 +99,13 @@ final class ExpectationChecker implements Observations {
     }
 
     @Override
-    public Optional<RingClients> clients() {
+    public List<RingClients> clients() {
         return clients.get();
+    }
+
+    @Override
+    public List<RunResult.StepRun> steps() {
+        return steps.get();
     }
 
     @Override

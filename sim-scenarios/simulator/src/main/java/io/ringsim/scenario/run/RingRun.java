@@ -2,6 +2,7 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
+import io.ringsim.data.Amounts;
 import io.ringsim.input.Units;
 import io.ringsim.node.Subsystems;
 import io.ringsim.plugin.PluginException;
@@ -36,6 +37,7 @@ import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.sim.UnreadableDisk;
 import io.ringsim.storage.StoreNotOpened;
+import io.ringsim.workload.Clients;
 import io.ringsim.workload.History;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
@@ -102,7 +104,7 @@ final class RingRun implements AutoCloseable {
 
     private final HangDetector hangs;
     private final RingHealth health;
-    private Optional<RunClients> clients = Optional.empty();
+    private final List<RunClients> clients = new ArrayList<>();
     private Optional<Availability> availability = Optional.empty();
     private Optional<String> testFailure = Optional.empty();
     private boolean hasBegun;
@@ -128,9 +130,9 @@ final class RingRun implements AutoCloseable {
         this.invariants = new InvariantChecks(ring, log, scenario);
         this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
-        scenario.workload().ifPresent(workload -> startClients(workload, joining));
+        scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
-                scenario, ring, log, () -> clients.map(RunClients::clients), settling, invariants, hangs);
+                scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs);
         this.membership = new MembershipChecks(ring, start.settings(), scenario.model(), invariants);
         var quarantine = start.settings().gossip().timeouts().quarantine();
         this.quarantines =
@@ -176,12 +178,28 @@ final class RingRun implements AutoCloseable {
         hasFinishedSteps = false;
     }
 
+    private List<RunResult.StepRun> steps() {
+        return timeline.steps();
+    }
+
+    private List<RingClients> ringClients() {
+        return clients.stream().map(RunClients::clients).toList();
+    }
+
     RingClients startClients(Workload workload, List<Token> joining) {
         var started = RunClients.start(scenario, workload, joining, ring, log);
-        scenario = scenario.withWorkload(Optional.of(workload));
-        clients = Optional.of(started);
-        invariants.clientsStarted();
-        availability = Optional.of(Availability.watch(started.clients(), ring, start.settings(), health, invariants));
+        if (!scenario.workloads().contains(workload)) {
+            scenario = scenario.withWorkloads(Stream.concat(scenario.workloads().stream(), Stream.of(workload))
+                    .toList());
+        }
+        clients.add(started);
+        if (availability.isEmpty()) {
+            invariants.clientsStarted();
+            availability = Optional.of(
+                    Availability.watch(started.clients().timelines(), ring, start.settings(), health, invariants));
+        }
+        started.clients().observe(availability.orElseThrow());
+        hasFinishedClients = false;
         agenda.at(workload.duration().plus(hasBegun ? ring.now() : Duration.ZERO), () -> {});
         hasFinishedSteps = false;
         return started.clients();
@@ -284,8 +302,9 @@ final class RingRun implements AutoCloseable {
             settling.cancelled();
             if (!hasFinishedClients && ring.now().compareTo(end) >= 0) {
                 // The clients of the recorded scenario must run as long as the test has let them.
-                scenario = scenario.withWorkload(scenario.workload()
-                        .map(workload -> workload.duration().compareTo(end) < 0 ? workload.lasting(end) : workload));
+                scenario = scenario.withWorkloads(scenario.workloads().stream()
+                        .map(workload -> workload.duration().compareTo(end) < 0 ? workload.lasting(end) : workload)
+                        .toList());
             }
         }
     }
@@ -309,11 +328,13 @@ final class RingRun implements AutoCloseable {
         log.sessions().close(ring.now());
         sources.finish();
         new StreamChecks(scenario, ring, log, invariants).check();
-        clients.ifPresent(this::checkClients);
-        var history = clients.map(workloadClients -> workloadClients.clients().history());
-        history.ifPresent(listener::onHistory);
+        clients.forEach(this::checkClients);
+        var histories = ringClients().stream().map(RingClients::history).toList();
+        if (!histories.isEmpty()) {
+            listener.onHistory(histories);
+        }
         rethrowPluginFailure();
-        return conclude(limit, history);
+        return conclude(limit, histories);
     }
 
     /**
@@ -338,7 +359,7 @@ final class RingRun implements AutoCloseable {
                 }
                 invariants.checkAlways(Invariant.writesReachAllReplicas());
             }
-            clients.filter(RunClients::hasFindings).ifPresent(this::checkClients);
+            clients.stream().filter(RunClients::hasFindings).forEach(this::checkClients);
             listener.pollInteractiveActions().forEach(this::runInteractive);
             if ((invariants.hasFatalViolation() || isFinished.getAsBoolean()) && !listener.keepsRunning()) {
                 return Optional.empty();
@@ -463,6 +484,10 @@ final class RingRun implements AutoCloseable {
             return Optional.of("the limit of "
                     + Units.formatDuration(scenario.limits().virtual()) + " of virtual time was reached");
         }
+        if (clients.stream().anyMatch(RunClients::isAtLimit)) {
+            return Optional.of("the limit of " + Amounts.count(Clients.REQUESTS_MAX, "request")
+                    + " (a workload's requests: key replaces it) was reached");
+        }
         if (ring.simulation().trace().events() >= scenario.limits().events()) {
             return Optional.of("the limit of " + scenario.limits().events() + " events was reached");
         }
@@ -500,7 +525,20 @@ final class RingRun implements AutoCloseable {
             return Optional.empty();
         }
         hasFinishedClients = true;
-        var workloadClients = clients.get().clients();
+        var running = clients.stream().filter(some -> !some.clients().isDone()).toList();
+        running.forEach(some -> some.clients().stop());
+        ring.runUntil(
+                () -> running.stream().allMatch(some -> some.clients().isStopped()) || isInterrupted(),
+                RunClients.FINISHING_MAX);
+        Optional<String> limit = Optional.empty();
+        for (var some : running) {
+            limit = limit.or(() -> finishClients(some));
+        }
+        return limit;
+    }
+
+    private Optional<String> finishClients(RunClients stopped) {
+        var workloadClients = stopped.clients();
         if (!awaitHints(workloadClients)) {
             return Optional.of("interrupted");
         }
@@ -512,7 +550,7 @@ final class RingRun implements AutoCloseable {
         if (isStopped) {
             return Optional.of("interrupted");
         }
-        checkClients(clients.get());
+        checkClients(stopped);
         invariants.report(
                 Check.REQUESTS_ARE_ANSWERED,
                 CheckResult.of(
@@ -537,13 +575,12 @@ final class RingRun implements AutoCloseable {
         if (scenario.model().hintWindow().isZero() || settling.faultFreeSince().isEmpty()) {
             var reason = settling.faultFreeSince().isEmpty() ? FAULT_AT_END : "hinted handoff is disabled";
             invariants.skip(Check.WRITES_REACH_REPLICAS, reason);
-            if (scenario.workload().orElseThrow().mix().batches() > 0) {
+            if (workloadClients.workload().mix().batches() > 0) {
                 invariants.skip(Check.BATCHES_ARE_ATOMIC, reason);
             }
             return true;
         }
-        workloadClients.stop();
-        ring.runUntil(() -> workloadClients.isStopped() || isInterrupted(), RunClients.FINISHING_MAX);
+
         var end = ring.now().plus(HINTS_MAX);
         var firstFault = operations.hasStoppedNodes() ? Optional.of(Duration.ZERO) : RunClients.firstFault(scenario);
         var arrive = Invariant.replicasGetEveryWrite(workloadClients, firstFault, RunClients.hasOnlyCrashes(scenario));
@@ -647,7 +684,7 @@ final class RingRun implements AutoCloseable {
      *
      * @param limit the limit that ended it early, if any
      */
-    private RunResult conclude(Optional<String> limit, Optional<History> history) {
+    private RunResult conclude(Optional<String> limit, List<History> histories) {
         var findings = checker.findings();
         var nodes = nodes();
         invariants.report(
@@ -657,10 +694,7 @@ final class RingRun implements AutoCloseable {
         var earlyEnd =
                 limit.or(() -> invariants.hasFatalViolation() ? Optional.of("a check failed") : Optional.empty());
         var expectations = findings.stream()
-                .map(finding -> earlyEnd.isPresent() && finding.isOpen()
-                        ? RunResult.ExpectationRun.skipped(finding.name(), earlyEnd.get())
-                        : new RunResult.ExpectationRun(
-                                finding.name(), finding.holds(), finding.detail(), finding.decided()))
+                .map(finding -> RunResult.ExpectationRun.of(finding, earlyEnd))
                 .toList();
         var failure = failureReason(expectations).or(() -> limit.isPresent() ? Optional.empty() : untriggeredStep());
         var reason = failure.or(() -> limit.map(reached -> reached + open(findings)));
@@ -673,13 +707,18 @@ final class RingRun implements AutoCloseable {
                 invariants.results(earlyEnd),
                 expectations,
                 nodes,
-                history.map(all -> clients.orElseThrow().result(all, availability.orElseThrow())));
+                availability.map(judged -> RunResult.ClientsRun.of(
+                        histories.stream()
+                                .flatMap(history -> history.requests().stream())
+                                .toList(),
+                        timeline.steps(),
+                        judged.counts())));
     }
 
     /** Abandons the simulation, whose nodes cannot be queried any more, and returns a result in which this check failed. */
     private RunResult abort(Check check, String detail) {
         invariants.report(check, CheckResult.of(1, List.of(detail)));
-        clients.ifPresent(this::checkClients);
+        clients.forEach(this::checkClients);
         var earlyEnd = "the simulation was abandoned";
         var checked = invariants.results(Optional.of(earlyEnd));
         var result = result(

@@ -8,23 +8,20 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.InvariantChecks;
-import io.ringsim.scenario.check.availability.Availability;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.log.RunLog;
-import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Anomaly;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.ConsistencyLevelCheck;
-import io.ringsim.workload.History;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The workload clients of a run, and the consistency check of their responses. */
+/** The clients of one workload, and the consistency check of their responses. */
 final class RunClients {
 
     /** The time limit for the final reads. They exceed it only if nodes do not respond. */
@@ -35,6 +32,7 @@ final class RunClients {
     private final int tokens;
     private int checked;
     private long succeeded;
+    private boolean isAtLimit;
 
     private RunClients(RingClients clients, boolean mayLoseWrites, int tokens) {
         this.tokens = tokens;
@@ -50,7 +48,8 @@ final class RunClients {
                 scenario.expect().stream().anyMatch(Expectation::allowsLostWrites),
                 ring.design().ring().size() + tokens.size());
         clients.listen(event -> {
-            run.succeeded += event instanceof Clients.Counted counted ? counted.succeeded() : 0;
+            run.succeeded += event instanceof Clients.Counted counted ? counted.checked() : 0;
+            run.isAtLimit |= event == Clients.LimitReached.INSTANCE;
             log.onEvent(ring.now(), event);
         });
         return run;
@@ -110,13 +109,8 @@ final class RunClients {
         return clients.anomalies().size() > checked;
     }
 
-    /** Returns the statistics of the requests without the final reads, whose numbers follow those of the workload. */
-    RunResult.ClientsRun result(History history, Availability availability) {
-        var attempts = history.attempts().stream()
-                .filter(attempt ->
-                        attempt.request().number() <= clients.workload().requests())
-                .toList();
-        var own = new History(history.keys(), attempts, history.anomalies(), history.unread());
-        return new RunResult.ClientsRun(history.writes(), own.reads(), availability.counts(), availability.latencies());
+    /** Returns whether the workload has sent as many requests as a run keeps by default. */
+    boolean isAtLimit() {
+        return isAtLimit;
     }
 }

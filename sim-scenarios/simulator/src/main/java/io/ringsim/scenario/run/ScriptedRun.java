@@ -192,7 +192,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
     public RunningOperation operate(SimulatedNode node, Request request) {
         var action = RequestSteps.of(request, node.id(), scenario());
         StepReader.requireCompatible(
-                List.of(new Step(new Step.At(ring.now()), action)), scenario().workload());
+                List.of(new Step(new Step.At(ring.now()), action)), scenario().workloads());
         beforeStep();
         var operation = node.operate(request);
         run.started(action, operation);
@@ -201,11 +201,12 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
 
     @Override
     public RingClients startClients(Workload workload, List<Token> joining) {
-        if (scenario().workload().isPresent()) {
-            throw new IllegalStateException(
-                    "a scenario has one workload, which has already been started; ring.clients() returns it");
+        for (var other : scenario().workloads()) {
+            workload.conflictWith(other).ifPresent(conflict -> {
+                throw new IllegalStateException(conflict + "; give each workload its own name and keys");
+            });
         }
-        StepReader.requireCompatible(scenario().timeline(), Optional.of(workload));
+        StepReader.requireCompatible(scenario().timeline(), List.of(workload));
         return run.startClients(workload, joining);
     }
 

@@ -94,7 +94,7 @@ final class AnyScenario {
                 ring,
                 keyspaces,
                 model(profile != Profile.V4_1, membership != MembershipKind.AKKA_CLUSTER),
-                isAltered ? Optional.empty() : workload(keyspaces, ring),
+                isAltered ? List.of() : workload(keyspaces, ring),
                 timeline,
                 Optional.empty(),
                 Optional.empty(),
@@ -222,16 +222,16 @@ final class AnyScenario {
                 ModelPlugins.NONE);
     }
 
-    private Optional<Workload> workload(List<KeyspaceSpec> keyspaces, RingSpec ring) {
+    private List<Workload> workload(List<KeyspaceSpec> keyspaces, RingSpec ring) {
         var tables = keyspaces.get(0).rowTables();
         if (tables.isEmpty() || random.withProbability(0.3)) {
-            return Optional.empty();
+            return List.of();
         }
         var spreads = new ArrayList<>(List.of(KeyChoice.Spread.values()));
         if (ring.partitioner() == Partitioner.RANDOM) {
             spreads.remove(KeyChoice.Spread.ON_TOKENS);
         }
-        return Optional.of(new Workload(
+        return List.of(new Workload(
                 new TableId(keyspaces.get(0).name(), tables.get(0).name()),
                 1 + random.nextInt(9),
                 random.nextInt(1000) / 8.0,
@@ -251,7 +251,10 @@ final class AnyScenario {
                 8 + random.nextInt(9999),
                 time(),
                 1 + random.nextInt(1 << 30),
-                Optional.empty()));
+                Optional.empty(),
+                tables.size() > 1 ? "web" : Workload.DEFAULT_NAME,
+                Optional.of(ring.datacenters().get(0).name()),
+                Workload.Arrivals.CLOSED));
     }
 
     private List<Step> timeline(RingSpec ring) {

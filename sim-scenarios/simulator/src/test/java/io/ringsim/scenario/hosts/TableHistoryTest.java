@@ -44,7 +44,7 @@ class TableHistoryTest {
         var rows = new TreeMap<Integer, Integer>();
         Stream.of(visible).filter(call -> call.kind() == WRITE).forEach(write -> rows.put(KEY, write.number()));
         var columns = Stream.of(visible).filter(call -> call.kind() != WRITE).map(Call::column);
-        call(READ, new Response(Status.OK, "", columns.toList(), rows));
+        call(READ, new Response(Status.OK, "", "", columns.toList(), rows));
     }
 
     /** Returns the history of a ring that settled just before the last request. */

@@ -163,10 +163,11 @@ class SuitesTest {
             }
 
             @Override
-            public void onHistory(History ofKeys) {
-                ofKeys.attempts()
-                        .forEach(attempt ->
-                                counted.merge(attempt.result().isSuccess() ? "succeeded" : "failed", -1, Integer::sum));
+            public void onHistory(List<History> ofKeys) {
+                ofKeys.get(0).requests().stream()
+                        .filter(request -> request.content().isPresent())
+                        .forEach(request ->
+                                counted.merge(request.isSuccess() ? "succeeded" : "failed", -1, Integer::sum));
             }
         };
 

@@ -9,6 +9,7 @@ import io.ringsim.scenario.check.availability.Assessment.Standing;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.NodeTimelines;
 import io.ringsim.workload.NodeTimelines.Role;
+import io.ringsim.workload.RequestType;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -66,7 +67,7 @@ final class Assessor {
 
     /** Returns whether the request is a counter update that the coordinator passes to a replica, which leads it. */
     boolean isForwarded(ObservedRequest call, NodeId coordinator, Duration began) {
-        return call.kind() == ObservedRequest.Kind.COUNTER
+        return call.kind() == RequestType.COUNTER
                 && timelines.statesSince(coordinator, began).stream()
                         .anyMatch(state -> !placement(call, state)
                                 .natural(call.keys().get(0).token())
@@ -76,9 +77,7 @@ final class Assessor {
     /** Returns the number of ring ranges that a request reads one after another. */
     int steps(ObservedRequest call, NodeId coordinator, Duration began) {
         var view = timelines.statesSince(coordinator, began).get(0).knowledge().view();
-        return call.kind() == ObservedRequest.Kind.SCAN
-                ? call.tokens(view.ring()).size()
-                : 1;
+        return call.kind() == RequestType.SCAN ? call.tokens(view.ring()).size() : 1;
     }
 
     /** Adds the needs according to each ring view that the coordinator had during the request. */

@@ -13,16 +13,15 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.availability.Assessment.Standing;
 import io.ringsim.scenario.log.RequestCounts;
-import io.ringsim.scenario.log.RequestLatency;
-import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.History;
+import io.ringsim.workload.NodeTimelines;
 import io.ringsim.workload.RequestObserver;
+import io.ringsim.workload.RequestType;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -81,8 +80,7 @@ public final class Availability implements RequestObserver {
     private final long syncDelayNanos;
     private final Map<Key, Contention> contention = new HashMap<>();
     private final Map<String, Failure> lastFailedReads = new HashMap<>();
-    private final Map<ObservedRequest.Kind, RequestCounts> counts = new EnumMap<>(ObservedRequest.Kind.class);
-    private final Map<ObservedRequest.Kind, List<Duration>> latencies = new EnumMap<>(ObservedRequest.Kind.class);
+    private final Map<RequestType, RequestCounts> counts = new EnumMap<>(RequestType.class);
 
     private Availability(
             SimulatedRing ring,
@@ -101,17 +99,16 @@ public final class Availability implements RequestObserver {
                 : 0;
     }
 
-    /** Starts to check the requests of the given clients. */
+    /** Creates the observer for the requests of all workloads. */
     public static Availability watch(
-            RingClients clients,
+            NodeTimelines timelines,
             SimulatedRing ring,
             RingSettings settings,
             RingHealth health,
             InvariantChecks invariants) {
-        var availability =
-                new Availability(ring, settings, health, new Assessor(ring, health, clients.timelines()), invariants);
+        var availability = new Availability(ring, settings, health, new Assessor(ring, health, timelines), invariants);
         ring.network().observe(availability.delays);
-        clients.observe(availability);
+
         return availability;
     }
 
@@ -146,7 +143,7 @@ public final class Availability implements RequestObserver {
         } else if (verdict == Verdict.REQUIRED) {
             invariants.report(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of()));
         }
-        if (result == Result.OK && kind == ObservedRequest.Kind.CONDITIONAL) {
+        if (result == Result.OK && kind == RequestType.CONDITIONAL) {
             invariants.report(
                     Check.CONDITIONAL_WRITES_PROGRESS,
                     contention(sent.call()).decided(sent.round().orElseThrow()));
@@ -163,11 +160,6 @@ public final class Availability implements RequestObserver {
                 verdict == Verdict.OVERLOAD ? 1 : 0,
                 verdict == Verdict.CONTENTION ? 1 : 0);
         counts.merge(kind, one, RequestCounts::plus);
-        if (result == Result.OK) {
-            latencies
-                    .computeIfAbsent(kind, any -> new ArrayList<>())
-                    .add(ring.now().minus(sent.began()));
-        }
     }
 
     private void onFailure(Sent sent, Verdict verdict, String description) {
@@ -181,12 +173,12 @@ public final class Availability implements RequestObserver {
         invariants.reportAlways(Check.REQUESTS_SUCCEED, result);
         // A competitor whose message was dropped or delayed can have won the round and still not be decided.
         if (verdict == Verdict.CONTENTION
-                && call.kind() == ObservedRequest.Kind.CONDITIONAL
+                && call.kind() == RequestType.CONDITIONAL
                 && !health.isAnyRequestDisturbed(sent.began().minus(timeouts.writeRequestTimeout()))) {
             invariants.reportAlways(
                     Check.CONDITIONAL_WRITES_PROGRESS, contention(call).timedOut(sent.began(), description));
         }
-        if (call.kind() == ObservedRequest.Kind.READ) {
+        if (call.kind() == RequestType.READ) {
             lastFailedReads.put(Clients.name(call.keys().get(0)), new Failure(sent.began(), verdict, description));
         }
     }
@@ -231,7 +223,7 @@ public final class Availability implements RequestObserver {
      */
     private boolean isSlow(Sent sent, NodeId coordinator, NodeId replica) {
         var call = sent.call();
-        double hops = (double) call.kind().hops() * assessor.steps(call, sent.coordinator(), sent.began());
+        double hops = (double) call.hops() * assessor.steps(call, sent.coordinator(), sent.began());
         long link = delays.longest(coordinator, replica, sent.began().toNanos());
         long disk = ring.node(replica).busyNanos() - sent.diskTimes().getOrDefault(replica, 0L);
         return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk
@@ -271,8 +263,7 @@ public final class Availability implements RequestObserver {
     /** Returns the number of conditional writes and serial reads that have succeeded. */
     public long serialSuccesses() {
         return counts.entrySet().stream()
-                .filter(entry -> entry.getKey() == ObservedRequest.Kind.CONDITIONAL
-                        || entry.getKey() == ObservedRequest.Kind.SERIAL_READ)
+                .filter(entry -> entry.getKey() == RequestType.CONDITIONAL || entry.getKey() == RequestType.SERIAL_READ)
                 .mapToLong(entry -> entry.getValue().succeeded())
                 .sum();
     }
@@ -280,12 +271,5 @@ public final class Availability implements RequestObserver {
     /** Returns the outcomes of the requests so far, for each kind that was sent. Final reads are left out. */
     public List<RequestCounts> counts() {
         return List.copyOf(counts.values());
-    }
-
-    /** Returns the latencies of the successful requests among {@link #counts}. */
-    public List<RequestLatency> latencies() {
-        return latencies.entrySet().stream()
-                .map(entry -> RequestLatency.of(entry.getKey().toString(), entry.getValue()))
-                .toList();
     }
 }

@@ -6,6 +6,7 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.workload.RequestType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,15 +50,15 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     /** Returns the distinct needs of a request, all of which must be met. */
     static List<Need> of(ObservedRequest call, Placement placement, NodeId coordinator, String datacenter) {
         var needs = new ArrayList<Need>();
-        boolean isRead = call.kind() == ObservedRequest.Kind.READ || call.kind() == ObservedRequest.Kind.SCAN;
+        boolean isRead = call.kind() == RequestType.READ || call.kind() == RequestType.SCAN;
         for (var token : call.tokens(placement.view().ring())) {
             var natural = placement.natural(token);
-            boolean isForwarded = call.kind() == ObservedRequest.Kind.COUNTER && !natural.contains(coordinator);
+            boolean isForwarded = call.kind() == RequestType.COUNTER && !natural.contains(coordinator);
             int spare = isRead || isForwarded || call.kind().usesPaxos() ? 0 : ANY_NUMBER;
             var replicas = new Need(0, natural, isRead ? List.of() : placement.pending(token), spare);
             call.levels().forEach(level -> needs.addAll(replicas.at(level, placement, datacenter)));
         }
-        if (call.kind() == ObservedRequest.Kind.BATCH) {
+        if (call.kind() == RequestType.BATCH) {
             var peers = placement.view().ring().nodes().stream()
                     .filter(placement.in(datacenter).and(node -> !node.equals(coordinator)))
                     .toList();

@@ -9,6 +9,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.workload.Clients;
+import io.ringsim.workload.RequestType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,41 +23,18 @@ import java.util.stream.Stream;
  * @param ranges the ranges that a scan has yet to read; empty for all other kinds
  */
 record ObservedRequest(
-        Kind kind, String keyspace, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges) {
-    /** The kinds of request, in the order of reports. */
-    enum Kind {
-        WRITE("write", 2),
-        BATCH("logged batch", 4),
-        COUNTER("counter update", 4),
-        CONDITIONAL("conditional write", 20),
-        READ("read", 8),
-        SCAN("scan", 8),
-        SERIAL_READ("serial read", 20);
-
-        private final String words;
-        private final int hops;
-
-        Kind(String words, int hops) {
-            this.words = words;
-            this.hops = hops;
-        }
-
-        /**
-         * Returns the most messages that follow one another in a request, or in each subrange of a scan. This includes
-         * read repair, short read retries, and the completion of an earlier Paxos round.
-         */
-        int hops() {
-            return hops;
-        }
-
-        boolean usesPaxos() {
-            return this == CONDITIONAL || this == SERIAL_READ;
-        }
-
-        @Override
-        public String toString() {
-            return words;
-        }
+        RequestType kind, String keyspace, List<ConsistencyLevel> levels, List<Key> keys, List<TokenRange> ranges) {
+    /**
+     * Returns the most messages that follow one another in the request, or in each subrange of a scan. This includes read
+     * repair, short read retries, and the completion of an earlier Paxos round.
+     */
+    int hops() {
+        return switch (kind) {
+            case WRITE, SCHEMA -> 2;
+            case BATCH, COUNTER -> 4;
+            case READ, SCAN -> 8;
+            case CONDITIONAL, SERIAL_READ -> 20;
+        };
     }
 
     /**
@@ -66,17 +44,17 @@ record ObservedRequest(
      */
     static ObservedRequest of(Node.Command command) {
         if (command instanceof ClientCommand.Write write) {
-            return of(Kind.WRITE, List.of(write.mutation()), write.level());
+            return of(RequestType.WRITE, List.of(write.mutation()), write.level());
         }
         if (command instanceof ClientCommand.WriteBatch batch) {
-            return of(batch.logged() ? Kind.BATCH : Kind.WRITE, batch.writes(), batch.level());
+            return of(batch.logged() ? RequestType.BATCH : RequestType.WRITE, batch.writes(), batch.level());
         }
         if (command instanceof ClientCommand.Count count) {
-            return of(Kind.COUNTER, List.of(count.increments()), count.level());
+            return of(RequestType.COUNTER, List.of(count.increments()), count.level());
         }
         if (command instanceof ClientCommand.WriteIf write) {
             return new ObservedRequest(
-                    Kind.CONDITIONAL,
+                    RequestType.CONDITIONAL,
                     write.read().table().keyspace(),
                     List.of(write.serial(), write.commit()),
                     List.of(write.read().key()),
@@ -84,7 +62,7 @@ record ObservedRequest(
         }
         if (command instanceof ClientCommand.Read read) {
             return new ObservedRequest(
-                    read.level().isSerial() ? Kind.SERIAL_READ : Kind.READ,
+                    read.level().isSerial() ? RequestType.SERIAL_READ : RequestType.READ,
                     read.query().table().keyspace(),
                     List.of(read.level()),
                     List.of(read.query().key()),
@@ -92,7 +70,7 @@ record ObservedRequest(
         }
         if (command instanceof ClientCommand.ReadRange scan) {
             return new ObservedRequest(
-                    Kind.SCAN,
+                    RequestType.SCAN,
                     scan.query().table().keyspace(),
                     List.of(scan.level()),
                     List.of(),
@@ -102,7 +80,7 @@ record ObservedRequest(
                 "no availability rule for " + command.getClass().getSimpleName());
     }
 
-    private static ObservedRequest of(Kind kind, List<Mutation> writes, ConsistencyLevel level) {
+    private static ObservedRequest of(RequestType kind, List<Mutation> writes, ConsistencyLevel level) {
         var keys = writes.stream().map(Mutation::key).toList();
         return new ObservedRequest(kind, writes.get(0).keyspace(), List.of(level), keys, List.of());
     }

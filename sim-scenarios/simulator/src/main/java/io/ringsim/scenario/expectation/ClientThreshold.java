@@ -1,0 +1,164 @@
+package io.ringsim.scenario.expectation;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.input.Units;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.Observations.StepTimes;
+import io.ringsim.sim.RingClients;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestStats;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Expects a client metric of the selected requests to be within bounds. It fails if no request is selected. */
+public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector selector) implements Expectation {
+    /** Fractions are compared as parts per billion. */
+    private static final double BILLION = 1e9;
+
+    static final List<ExpectationKind> KINDS = Stream.of(Metric.values())
+            .map(metric -> new ExpectationKind(
+                    metric.key(), metric.shape().and(RequestSelector.shape()), keys -> read(metric, keys)))
+            .toList();
+
+    /** The metrics that have a threshold. */
+    enum Metric {
+        P50,
+        P95,
+        P99,
+        P999,
+        MEAN_LATENCY,
+        MAX_LATENCY,
+        FAILED_REQUESTS,
+        ERROR_RATE,
+        AVAILABILITY;
+
+        private String key() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        private boolean isLatency() {
+            return compareTo(FAILED_REQUESTS) < 0;
+        }
+
+        private long of(RequestStats stats) {
+            return switch (this) {
+                case P50 -> stats.p50().toNanos();
+                case P95 -> stats.p95().toNanos();
+                case P99 -> stats.p99().toNanos();
+                case P999 -> stats.p999().toNanos();
+                case MEAN_LATENCY -> stats.mean().toNanos();
+                case MAX_LATENCY -> stats.max().toNanos();
+                case FAILED_REQUESTS -> stats.failed();
+                case ERROR_RATE -> Math.round(BILLION * stats.errorRate());
+                case AVAILABILITY -> Math.round(BILLION * (1 - stats.errorRate()));
+            };
+        }
+
+        private long parse(String text) {
+            if (isLatency()) {
+                return Units.time(text).toNanos();
+            }
+            return this == FAILED_REQUESTS ? Units.count(text) : Math.round(BILLION * Units.fraction(text));
+        }
+
+        private String format(long value) {
+            if (isLatency()) {
+                return Units.formatDuration(Duration.ofNanos(value));
+            }
+            return this == FAILED_REQUESTS ? Long.toString(value) : Units.formatFraction(value / BILLION);
+        }
+
+        private MappingSchema shape() {
+            var type = isLatency() ? "time" : this == FAILED_REQUESTS ? "count" : "share";
+            var range = MappingSchema.EMPTY
+                    .optionalKey("min", type)
+                    .optionalKey("max", type)
+                    .where(MappingSchema.anyOf("min", "max"));
+            return MappingSchema.EMPTY.requiredKey(
+                    key(), "{ \"anyOf\": [ { \"$ref\": \"#/$defs/" + type + "\" }, " + range.json() + " ] }");
+        }
+    }
+
+    /** Returns whether an entry of {@code expect:} is a threshold. */
+    public static boolean isIn(Keys entry) {
+        return !entry.present(KINDS.stream().map(ExpectationKind::key).toList()).isEmpty();
+    }
+
+    private static Optional<ClientThreshold> read(Metric metric, ExpectationKeys entry) {
+        var keys = entry.keys();
+        var bounds =
+                keys.value(metric.key()).filter(Yaml.Mapping.class::isInstance).isPresent()
+                        ? keys.map(metric.key()).flatMap(limits -> {
+                            var range = entry.bounds(limits, metric::parse, "use min, max, or a single value");
+                            limits.finish();
+                            return range;
+                        })
+                        : keys.read(metric.key(), metric::parse)
+                                .map(limit -> metric == Metric.AVAILABILITY
+                                        ? new Bounds(limit, Long.MAX_VALUE)
+                                        : new Bounds(0, limit));
+        if (!entry.known().hasClients()) {
+            keys.error(
+                    metric.key(),
+                    "the scenario has no clients, so no request can be measured",
+                    "add a workload, or remove the expectation");
+        }
+        var selector = RequestSelector.read(entry);
+        return bounds.map(range -> new ClientThreshold(metric, range, selector));
+    }
+
+    @Override
+    public void write(InlineYaml expectation) {
+        var limits = new InlineYaml();
+        bounds.write(limits, metric::format);
+        selector.write(expectation.put(metric.key(), limits.toString()));
+    }
+
+    @Override
+    public Finding evaluate(Observations run) {
+        return evaluate(
+                run.clients().stream()
+                        .flatMap(clients -> clients.history().requests().stream())
+                        .toList(),
+                run.steps(),
+                run.clients().stream().allMatch(RingClients::isDone));
+    }
+
+    /**
+     * Evaluates the threshold for the requests so far.
+     *
+     * @param isComplete whether no more requests will follow
+     */
+    public Finding evaluate(List<MeasuredRequest> requests, List<? extends StepTimes> steps, boolean isComplete) {
+        var stats = RequestStats.of(requests, selector.filter(steps));
+        long value = metric.of(stats);
+        var found =
+                bounds.evaluate(metric.key().replace('_', ' ') + selector, value, metric::format, detail(stats, value));
+        boolean onlyGrows = metric == Metric.FAILED_REQUESTS || metric == Metric.MAX_LATENCY;
+        return new Finding(
+                found.name(),
+                found.holds() && stats.count() > 0,
+                !isComplete && (found.isOpen() || !onlyGrows),
+                found.detail());
+    }
+
+    private String detail(RequestStats stats, long value) {
+        if (stats.count() == 0) {
+            return "no request matched; check that the clients run during the selected time";
+        }
+        var requests = Amounts.count(stats.count(), "request");
+        if (metric.isLatency()) {
+            return Amounts.duration(Duration.ofNanos(value)) + " over " + requests;
+        }
+        return (metric == Metric.FAILED_REQUESTS ? "" : Amounts.decimal(100 * value / BILLION, 4) + "%; ")
+                + Amounts.count(stats.failed()) + " of " + requests + " failed";
+    }
+}

@@ -1,0 +1,140 @@
+package io.ringsim.scenario.expectation;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Suggestion;
+import io.ringsim.scenario.HostsSpec;
+import io.ringsim.scenario.Observations.StepTimes;
+import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.log.RequestGroup.Dimension;
+import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.workload.RequestType;
+import io.ringsim.workload.Workload;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.MappingSchema;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The requests to which a {@link ClientThreshold} applies: those that are in all of the given groups. */
+record RequestSelector(SortedMap<Dimension, String> groups) {
+    private static final List<Dimension> DIMENSIONS =
+            Stream.of(Dimension.values()).filter(by -> by != Dimension.ERROR).toList();
+
+    /** A combination of properties that the requests of a scenario can have. */
+    private record Possible(String workload, RequestType type, ConsistencyLevel level, String datacenter) {
+        String of(Dimension by) {
+            return switch (by) {
+                case WORKLOAD -> workload;
+                case TYPE -> type.toString();
+                case LEVEL -> level.name();
+                default -> datacenter;
+            };
+        }
+    }
+
+    RequestSelector {
+        groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
+    }
+
+    static MappingSchema shape() {
+        var shape = MappingSchema.EMPTY;
+        for (var by : DIMENSIONS) {
+            shape = shape.optionalKey(by.word(), "{ \"type\": \"string\" }");
+        }
+        return shape;
+    }
+
+    /** Reads the selector, and reports an error if no request of the scenario can match it. */
+    static RequestSelector read(ExpectationKeys entry) {
+        var groups = new TreeMap<Dimension, String>();
+        var possible = possible(entry.known());
+        for (var by : DIMENSIONS) {
+            entry.keys()
+                    .read(
+                            by.word(),
+                            name -> by.isPhase()
+                                    ? step(by, name, entry.timeline(), groups)
+                                    : narrow(by, name, possible, groups))
+                    .ifPresent(name -> groups.put(by, name));
+        }
+        return new RequestSelector(groups);
+    }
+
+    private static String narrow(
+            Dimension by, String name, List<Possible> possible, SortedMap<Dimension, String> earlier) {
+        var names = possible.stream().map(one -> one.of(by)).distinct().toList();
+        // Without names, the workload is missing or invalid, which has its own error.
+        if (!names.isEmpty() && !names.contains(name)) {
+            throw new MalformedText(
+                    "no request" + new RequestSelector(earlier) + " has " + by.word() + " " + name,
+                    Suggestion.remedy(name, names));
+        }
+        possible.removeIf(one -> !one.of(by).equals(name));
+        return name;
+    }
+
+    private static String step(
+            Dimension phase, String label, List<Step> timeline, SortedMap<Dimension, String> earlier) {
+        var labels = timeline.stream().map(Step::label).distinct().toList();
+        if (!labels.contains(label)) {
+            throw new MalformedText("the timeline has no step '" + label + "'", Suggestion.remedy(label, labels));
+        }
+        if (earlier.tailMap(Dimension.BEFORE).containsValue(label)) {
+            throw new MalformedText("no request is in two phases of '" + label + "'", "use one entry for each phase");
+        }
+        if (phase == Dimension.BEFORE
+                && timeline.stream()
+                        .anyMatch(step -> step.label().equals(label)
+                                && step.start() instanceof Step.At at
+                                && at.time().isZero())) {
+            throw new MalformedText(
+                    "no request arrives before '" + label + "', which starts at 0s", "start the step later");
+        }
+        return label;
+    }
+
+    private static List<Possible> possible(ScenarioSymbols known) {
+        var all = new ArrayList<Possible>();
+        if (known.ring().hosts().isPresent()) {
+            for (var type : List.of(RequestType.WRITE, RequestType.READ, RequestType.SCAN, RequestType.SCHEMA)) {
+                all.add(new Possible(Workload.DEFAULT_NAME, type, ConsistencyLevel.QUORUM, HostsSpec.DATACENTER));
+            }
+        }
+        for (var workload : known.workloads()) {
+            for (var datacenter : workload.datacenter().map(List::of).orElseGet(known::datacenters)) {
+                for (var type : RequestType.values()) {
+                    workload.levelsOf(type)
+                            .forEach(level -> all.add(new Possible(workload.name(), type, level, datacenter)));
+                }
+            }
+        }
+        return all;
+    }
+
+    Predicate<MeasuredRequest> filter(List<? extends StepTimes> steps) {
+        return groups.entrySet().stream()
+                .map(group -> group.getKey().select(group.getValue(), steps))
+                .reduce(request -> true, Predicate::and);
+    }
+
+    void write(InlineYaml yaml) {
+        groups.forEach((by, name) -> yaml.text(by.word(), name));
+    }
+
+    /** Returns a suffix such as {@code " (level QUORUM, during partition)"}, which is empty for all requests. */
+    @Override
+    public String toString() {
+        return groups.isEmpty()
+                ? ""
+                : groups.entrySet().stream()
+                        .map(group -> group.getKey().word() + " " + group.getValue())
+                        .collect(Collectors.joining(", ", " (", ")"));
+    }
+}

@@ -1,0 +1,75 @@
+package io.ringsim.workload;
+
+import io.ringsim.runtime.Randomness;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The arrival times of one client's requests. Arrivals are generated one at a time, so the backlog of a client that is
+ * behind its schedule takes no memory.
+ */
+final class ArrivalSchedule {
+    /** The delay before a retry, and the minimum pause of a closed-loop client after a failure. */
+    static final Duration BACKOFF = Duration.ofMillis(100);
+
+    private final Workload.Arrivals arrivals;
+    private final double intervalNanos;
+    private final Randomness random;
+    private final Duration start;
+    private long slots;
+    private Optional<Duration> next;
+    private Optional<Duration> end = Optional.empty();
+
+    /** Creates a schedule with the given mean time between arrivals, which only a closed loop may set to 0. */
+    ArrivalSchedule(Workload.Arrivals arrivals, double intervalSeconds, Randomness random, Duration start) {
+        this.arrivals = arrivals;
+        this.intervalNanos = intervalSeconds * 1e9;
+        this.random = random;
+        this.start = start;
+        this.next = Optional.of(after(start));
+    }
+
+    private Duration after(Duration previous) {
+        return switch (arrivals) {
+            case FIXED -> start.plusNanos((long) (intervalNanos * (slots++ + random.nextDouble())));
+            case POISSON -> previous.plusNanos((long) (intervalNanos * random.nextExponential()));
+            case CLOSED -> previous.plusNanos((long) (intervalNanos * 2 * random.nextDouble()));
+        };
+    }
+
+    /** Returns the next arrival. It is empty after the end, and while a closed-loop client waits for a response. */
+    Optional<Duration> next() {
+        return next.filter(time -> end.isEmpty() || time.compareTo(end.get()) < 0);
+    }
+
+    /** Returns whether a request has arrived by the given time and has not been taken. */
+    boolean isDue(Duration time) {
+        return next().filter(arrival -> arrival.compareTo(time) <= 0).isPresent();
+    }
+
+    /** Removes the next arrival, and returns its time. */
+    Duration take() {
+        var arrival = next.orElseThrow();
+        next = arrivals == Workload.Arrivals.CLOSED ? Optional.empty() : Optional.of(after(arrival));
+        return arrival;
+    }
+
+    /** Records the final outcome of a request, from which a closed loop continues. */
+    void completed(MeasuredRequest request) {
+        if (arrivals == Workload.Arrivals.CLOSED) {
+            var earliest = request.ended().plus(request.isSuccess() ? Duration.ZERO : BACKOFF);
+            next = Optional.of(Collections.max(List.of(earliest, after(request.ended()))));
+        }
+    }
+
+    /** Cancels the arrivals at and after the given time. */
+    void endAt(Duration time) {
+        end = end.filter(earlier -> earlier.compareTo(time) < 0).or(() -> Optional.of(time));
+    }
+
+    boolean isOver() {
+        return end.isPresent() && next().isEmpty();
+    }
+}

@@ -1,0 +1,55 @@
+package io.ringsim.workload;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.RequestListener;
+import java.time.Duration;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * A client request from its arrival to its final outcome, with all its retries and pages. All client metrics are
+ * computed from these. Immutable.
+ *
+ * @param workload the name of the workload
+ * @param type the request type
+ * @param level the consistency level
+ * @param datacenter the workload's home datacenter, or else that of the last coordinator, or else {@code none}
+ * @param arrival the virtual time at which the request was due, which may be before it was sent
+ * @param ended the virtual time of the final outcome
+ * @param retries the number of attempts after the first
+ * @param error the kind of the last attempt's error, such as {@code timeout}; empty if the request succeeded
+ * @param content the key and version; empty for counter, conditional, queue and CQL requests
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public record MeasuredRequest(
+        String workload,
+        RequestType type,
+        ConsistencyLevel level,
+        String datacenter,
+        Duration arrival,
+        Duration ended,
+        int retries,
+        String error,
+        Optional<WorkloadRequest> content) {
+    /** The error of a request on which the client gave up before it had a response. */
+    public static final String CLIENT_TIMEOUT = "client-timeout";
+
+    /** The error of a request for which no coordinator was available. */
+    public static final String NO_COORDINATOR = "no-coordinator";
+
+    static String errorOf(Optional<RequestListener.Outcome> outcome) {
+        return outcome.map(RequestListener.Outcome::result)
+                .map(result -> result == RequestListener.Result.OK ? "" : result.toString())
+                .orElse(CLIENT_TIMEOUT);
+    }
+
+    /** {@return whether the request succeeded} */
+    public boolean isSuccess() {
+        return error.isEmpty();
+    }
+
+    /** {@return the virtual time from the arrival to the final outcome} */
+    public Duration latency() {
+        return ended.minus(arrival);
+    }
+}
