@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Checks the data on each replica's disk after the clients have stopped. A quorum read hides a write that one replica
@@ -49,8 +50,9 @@ final class ReplicaData {
      *
      * @param value the value, encoded as in {@link Found#value}
      * @param marks the numbers of the writes whose markers are present
+     * @param oldestMark the lowest timestamp among those writes
      */
-    private record StoredData(long value, NavigableSet<Long> marks) {}
+    private record StoredData(long value, NavigableSet<Long> marks, long oldestMark) {}
 
     private final SimulatedRing ring;
     private final RingClients clients;
@@ -212,8 +214,7 @@ final class ReplicaData {
             return true;
         }
         return version.isDeletion()
-                ? TableRequests.deletesMarks(version)
-                        && held.marks().stream().anyMatch(mark -> isDeleted(mark, version))
+                ? TableRequests.deletesMarks(version) && held.oldestMark() <= version.timestamp()
                 : !held.marks().contains(write.number()) && !isDeleted(write);
     }
 
@@ -224,8 +225,10 @@ final class ReplicaData {
 
     /** Returns whether a deletion may have removed the write's marker. */
     private boolean isDeleted(Write write) {
-        return deletions.getOrDefault(write.key(), new TreeSet<>()).stream()
-                .anyMatch(deletion -> TableRequests.deletesMarks(deletion) && isDeleted(write.number(), deletion));
+        return deletions.getOrDefault(write.key(), new TreeSet<>()).descendingSet().stream()
+                .filter(TableRequests::deletesMarks)
+                .limit(1)
+                .anyMatch(newest -> isDeleted(write.number(), newest));
     }
 
     /** Locates a write. Its coordinator should have sent it, unless the replica got the key's range by a later stream. */
@@ -314,7 +317,7 @@ final class ReplicaData {
 
     private boolean isBehind(int key, long held, long found) {
         if (found == Found.NOTHING) {
-            return isAcknowledged(held);
+            return held != Found.NOTHING && isAcknowledged(held);
         }
         var write = writes.get(found);
         return write != null && isOlder(key, held, write.version());
@@ -348,7 +351,15 @@ final class ReplicaData {
         return ring.node(replica)
                 .disk()
                 .read(table.table(), table.keys().get(key))
-                .map(partition -> new StoredData(table.number(partition, now), TableRequests.marks(partition, now)));
+                .map(partition -> {
+                    var marks = TableRequests.marks(partition, now);
+                    long oldest = marks.stream()
+                            .flatMap(mark -> Stream.ofNullable(writes.get(mark)))
+                            .mapToLong(write -> write.version().timestamp())
+                            .min()
+                            .orElse(Long.MAX_VALUE);
+                    return new StoredData(table.number(partition, now), marks, oldest);
+                });
     }
 
     private List<NodeId> replicas(TokenRing members, int key) {

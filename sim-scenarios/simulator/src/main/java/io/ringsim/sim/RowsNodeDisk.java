@@ -186,9 +186,13 @@ final class RowsNodeDisk implements NodeDisk {
 
     @Override
     public Optional<Partition> read(TableId table, Key key) {
+        return read(PartitionQuery.all(table, key));
+    }
+
+    Optional<Partition> read(PartitionQuery query) {
+        var table = query.table();
         // bypass the engine's read path, which would fsync the commit log
-        return ofServed(
-                table, engine -> Optional.of(engine.table(table).read(PartitionQuery.all(table, key), Tracing.NONE)));
+        return ofServed(table, engine -> Optional.of(engine.table(table).read(query, Tracing.NONE)));
     }
 
     @Override

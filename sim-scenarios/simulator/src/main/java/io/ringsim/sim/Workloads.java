@@ -203,9 +203,10 @@ final class Workloads {
         }
         var table = clients.table();
         long now = ring.simulation().clock().instant().getEpochSecond();
-        return ring.node(replica).disk().read(table.table(), table.keys().get(key)).stream()
-                .mapToLong(partition -> table.number(partition, now))
-                .findFirst();
+        return ((RowsNodeDisk) ring.node(replica).disk())
+                .read(table.values(key)).stream()
+                        .mapToLong(partition -> table.number(partition, now))
+                        .findFirst();
     }
 
     /** Called when a node's process starts. */

@@ -10,6 +10,7 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.workload.Attempt.Acknowledged;
 import io.ringsim.workload.Attempt.Found;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,28 +19,44 @@ import java.util.Optional;
  * {@link NaiveReplicas} as the reference. A write needs that many of the current replicas, and also of the replicas
  * after a pending topology change.
  */
-public record ConsistencyLevelCheck(ReplicationStrategy replication) {
+public final class ConsistencyLevelCheck {
     /** The largest ring that is checked. The naive computation is too slow for more tokens. */
     public static final int TOKENS_MAX = 1_024;
+
+    /** Enough for the views of all coordinators of a ring with vnodes. */
+    private static final int CACHED_MAX = 256;
+
+    private final ReplicationStrategy replication;
+    private final IdentityHashMap<RingView, Optional<TokenRing>> ringsAfter = new IdentityHashMap<>();
+    private final IdentityHashMap<TokenRing, NaiveReplicas> placements = new IdentityHashMap<>();
+
+    ConsistencyLevelCheck(ReplicationStrategy replication) {
+        this.replication = replication;
+    }
 
     /** Checks a successful attempt against its coordinator's ring view, and returns the anomaly, if any. */
     Optional<Anomaly> check(Attempt attempt, Key key, RingView view) {
         if (view.ring().size() > TOKENS_MAX) {
             return Optional.empty();
         }
+        if (ringsAfter.size() + placements.size() > CACHED_MAX) {
+            ringsAfter.clear();
+            placements.clear();
+        }
         if (attempt.result() instanceof Found) {
             return check(attempt, key, view.ring(), false);
         }
         return attempt.result() instanceof Acknowledged
                 ? check(attempt, key, view.ring(), false)
-                        .or(() -> NaiveReplicas.after(view)
+                        .or(() -> ringsAfter
+                                .computeIfAbsent(view, NaiveReplicas::after)
                                 .filter(after -> count(after, key) >= count(view.ring(), key))
                                 .flatMap(after -> check(attempt, key, after, true)))
                 : Optional.empty();
     }
 
     private Optional<Anomaly> check(Attempt attempt, Key key, TokenRing ring, boolean afterwards) {
-        for (var replicas : replicaGroups(attempt, ring, NaiveReplicas.of(replication, ring, key.token()))) {
+        for (var replicas : replicaGroups(attempt, ring, replicas(ring, key))) {
             int required = required(attempt.request().level(), replicas.size());
             if (attempt.replicas().stream().filter(replicas::contains).count() < required) {
                 var name = Clients.name(key);
@@ -55,7 +72,7 @@ public record ConsistencyLevelCheck(ReplicationStrategy replication) {
      * writes need not.
      */
     private int count(TokenRing ring, Key key) {
-        return NaiveReplicas.of(replication, ring, key.token()).size();
+        return replicas(ring, key).size();
     }
 
     /** Returns the groups of replicas that must each meet the level: one per datacenter for datacenter-aware levels. */
@@ -90,5 +107,9 @@ public record ConsistencyLevelCheck(ReplicationStrategy replication) {
             case ALL -> replicas;
             default -> replicas / 2 + 1;
         };
+    }
+
+    private List<NodeId> replicas(TokenRing ring, Key key) {
+        return placements.computeIfAbsent(ring, NaiveReplicas::in).of(replication, key.token());
     }
 }

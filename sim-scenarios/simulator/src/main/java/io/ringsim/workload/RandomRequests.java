@@ -47,7 +47,7 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
      */
     RandomRequests(Workload workload, int client, double[] keys, Randomness random, Clock clock) {
         this.workload = workload;
-        this.keys = keys.clone();
+        this.keys = keys;
         this.random = random;
         this.clock = clock;
         this.number = client;

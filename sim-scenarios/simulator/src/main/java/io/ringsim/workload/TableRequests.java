@@ -140,6 +140,11 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
         return Optional.empty();
     }
 
+    /** Returns a query for the value rows of the key with the given index. It skips the markers, which keep growing. */
+    public PartitionQuery values(int key) {
+        return PartitionQuery.slice(table, keys.get(key), ALL_NAMES, Integer.MAX_VALUE);
+    }
+
     /** Returns a query for the key's value rows. The request number selects one of several equivalent query forms. */
     private PartitionQuery values(Key key, long number) {
         return switch ((int) (number % WAYS_TO_READ)) {
