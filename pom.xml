@@ -80,6 +80,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <rocksdb.version>9.8.4</rocksdb.version>
+    <uplot.version>1.6.30</uplot.version>
     <scala.version>2.13.18</scala.version>
     <scalecube.version>2.7.10</scalecube.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -403,6 +404,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-math3</artifactId>
         <version>${commons-math.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

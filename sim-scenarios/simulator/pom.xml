@@ -28,6 +28,10 @@
       <artifactId>ringsim-planner</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+    </dependency>
+    <dependency>
       <!-- jackson-databind comes from ringsim-node. Declared here, it could replace the version that Akka requires. -->
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jdk8</artifactId>

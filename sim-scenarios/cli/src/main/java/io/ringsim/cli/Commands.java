@@ -15,6 +15,7 @@ import io.ringsim.cli.plan.PlanCommand;
 import io.ringsim.cli.plan.ReplicasCommand;
 import io.ringsim.cli.plan.RingCommand;
 import io.ringsim.cli.plan.TokenCommand;
+import io.ringsim.cli.run.CompareCommand;
 import io.ringsim.cli.run.DiffCommand;
 import io.ringsim.cli.run.ExplainCommand;
 import io.ringsim.cli.run.ReplayCommand;
@@ -74,6 +75,7 @@ public final class Commands {
     private static final List<Class<?>> ALL = List.of(
             RunCommand.class,
             ReplayCommand.class,
+            CompareCommand.class,
             DiffCommand.class,
             ShrinkCommand.class,
             TraceCommand.class,

@@ -1,5 +1,9 @@
 package io.ringsim.experiment;
 
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.input.Suggestion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,6 +15,9 @@ import java.util.stream.Stream;
  * @param patterns names with or without the unit, in which {@code *} matches any text; empty for the default
  */
 public record MetricSelection(List<String> patterns) {
+    /** The default table has at most this many columns for operations, for steps and for levels. */
+    private static final int MAX_OF_A_KIND = 2;
+
     public MetricSelection {
         patterns = List.copyOf(patterns);
     }
@@ -27,8 +34,53 @@ public record MetricSelection(List<String> patterns) {
 
     /** Returns the selected metrics, or by default the few that fit a table. */
     public List<RunMetric> orMain(List<RunMetric> metrics) {
-        return (patterns.isEmpty() ? new MetricSelection(List.of("*.duration", "streamed", "run_time")) : this)
-                .orAll(metrics);
+        if (!patterns.isEmpty()) {
+            return orAll(metrics);
+        }
+        var main = new ArrayList<>(fewOr("([^.]+|step\\.rolling-.*)\\.duration", 1, "run_time", metrics));
+        main.addAll(fewOr("clients\\.during\\..*\\.p99", 1, "clients\\.p99", metrics));
+        main.addAll(fewOr("clients\\.level\\..*\\.error_rate", 2, "clients\\.error_rate", metrics));
+        main.addAll(named("streamed", metrics));
+        return main;
+    }
+
+    /** Returns the detailed metrics if there are at least {@code min} and not too many, and otherwise the overall metric. */
+    private static List<RunMetric> fewOr(String detailed, int min, String overall, List<RunMetric> metrics) {
+        var found = named(detailed, metrics);
+        return found.size() >= min && found.size() <= MAX_OF_A_KIND ? found : named(overall, metrics);
+    }
+
+    private static List<RunMetric> named(String regex, List<RunMetric> metrics) {
+        return metrics.stream().filter(metric -> metric.name().matches(regex)).toList();
+    }
+
+    /** Returns the selected metrics, or by default about a screenful. */
+    public List<RunMetric> orOverview(List<RunMetric> metrics) {
+        return patterns.isEmpty()
+                ? named(
+                        "[^.]+(\\.duration|\\.peak)?|clients\\.[^.]+|clients\\.(workload|level|during)\\..*\\.(p99|error_rate)",
+                        metrics)
+                : orAll(metrics);
+    }
+
+    /**
+     * Checks that each pattern matches a metric.
+     *
+     * @throws io.ringsim.input.BadInput otherwise
+     */
+    public void requireAmong(List<RunMetric> metrics) {
+        var problems = new Problems();
+        String examples = new MetricSelection(List.of())
+                .orMain(metrics).stream().map(RunMetric::name).collect(Collectors.joining(", "));
+        var names = metrics.stream().map(RunMetric::name).toList();
+        unmatched(metrics)
+                .forEach(pattern -> problems.error(
+                        Source.of("--metric", ""),
+                        "'" + pattern + "' matches no metric",
+                        Suggestion.closest(pattern, names)
+                                .map(name -> "did you mean " + name + "?")
+                                .orElse("use for example " + examples + "; '*' selects all")));
+        problems.throwIfAny();
     }
 
     /** Returns the patterns that match none of the metrics. */

@@ -46,7 +46,10 @@ public record RunMetric(String name, Unit unit) {
 
     /** Returns a value as a decimal number without an exponent, for CSV. */
     public static String plain(double value) {
-        return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+        return BigDecimal.valueOf(value)
+                .round(new MathContext(15))
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     private static String time(double seconds) {

@@ -31,7 +31,7 @@ public final class VariantResult {
         var samples = new LinkedHashMap<RunMetric, SummaryStatistics>();
         runs().forEach(run -> {
             totals.add(run);
-            RunMetrics.of(run)
+            metricsOf(run)
                     .forEach((metric, value) -> samples.computeIfAbsent(metric, any -> new SummaryStatistics())
                             .addValue(value));
         });
@@ -45,6 +45,11 @@ public final class VariantResult {
     /** Returns the results in seed order. */
     public Stream<RunResult> runs() {
         return seeds.stream().map(results::apply);
+    }
+
+    /** Returns the metrics of one of the runs. */
+    public Map<RunMetric, Double> metricsOf(RunResult run) {
+        return RunMetrics.of(run, folder.scenario());
     }
 
     public SweepResult totals() {

@@ -92,6 +92,7 @@ class InterruptTest {
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(process.exitValue()).as(Files.readString(started)).isEqualTo(130);
         assertThat(Files.readString(folder.resolve("stdout"))).contains("endless: 2 seeds, 2 undecided");
+        assertThat(folder.resolve("out/endless/.results")).isEmptyDirectory();
         assertThat(RunFolder.read(folder.resolve("out/endless/1")).result().reason())
                 .isEqualTo("interrupted");
     }

@@ -63,6 +63,27 @@ class PluginOptionTest {
     }
 
     @Test
+    void thePluginsFailureDetectorIsVariedAgainstTheBuiltInOne(@TempDir Path folder) {
+        var jar = buildJar(folder);
+        String[] sweep = {
+            "run",
+            SCENARIO,
+            "--plugin=" + jar,
+            "--out=" + folder,
+            "--seeds=1..2",
+            "--vary=model.failure_detector=phi-accrual,{name: fixed-timeout, timeout: 4s},{name: fixed-timeout, timeout: 12s}"
+        };
+
+        assertThat(exits(1, sweep).out())
+                .containsPattern("phi-accrual +2 failed")
+                .containsPattern("timeout: 4s} +2 failed")
+                .containsPattern("timeout: 12s} +2 passed");
+        assertThat(exits(1, sweep).err()).contains("reusing 6 of 6 results");
+        tool("jar", "uf", jar, "-C", EXAMPLE.toString(), "pom.xml");
+        assertThat(exits(1, sweep).err()).contains("not reusing 6 results");
+    }
+
+    @Test
     void aFileThatIsNotAPluginJarIsBadInput(@TempDir Path folder) {
         var plain = folder.resolve("plain.jar").toString();
         tool("jar", "cf", plain, "-C", EXAMPLE.toString(), "pom.xml");

@@ -3,10 +3,12 @@ package io.ringsim.report;
 import static io.ringsim.report.Markup.element;
 
 import io.ringsim.report.Markup.Element;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Builds a self-contained HTML page that loads no external resources. */
 public final class HtmlPage {
+    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot";
     private static final String STYLES = "default-src 'none'; style-src 'unsafe-inline'";
 
     /** The initial buffer size, in characters: about the length of a small run's report, including the player. */
@@ -22,6 +24,14 @@ public final class HtmlPage {
     /** Returns a page that may run inline scripts. */
     static String withScript(String title, String css, List<? extends Markup> body) {
         return page(title, css, STYLES + "; script-src 'unsafe-inline'", body);
+    }
+
+    /** Returns a page that ends with a script, which can use the charting library uPlot. */
+    public static String withCharts(String title, String css, List<? extends Markup> body, String script) {
+        var all = new ArrayList<Markup>(body);
+        all.add(element("script").add(new Markup.Verbatim(StyleSheet.read(UPLOT + ".iife.min.js"))));
+        all.add(element("script").add(new Markup.Verbatim(script)));
+        return withScript(title, StyleSheet.read(UPLOT + ".min.css") + css, all);
     }
 
     /** Returns a page whose inline script may connect to the server that served the page. */

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Runs with different seeds differ in timings and sizes from the start, so the command also shows the first event"
-                    + " that differs in anything else. Use this to compare a failing seed with a passing one.",
+                    + " that differs in anything else. Use this to compare a failing seed with a passing one. To compare metrics, use ringsim compare.",
             "",
             "Exit codes: 0 the runs are equal; 1 they differ; 4 they differ although scenario and seed are the same.",
             "",

@@ -7,7 +7,6 @@ import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.MetricSelection;
 import io.ringsim.experiment.RunMetric;
-import io.ringsim.experiment.RunMetrics;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.report.Csv;
 import io.ringsim.report.Json;
@@ -138,7 +137,7 @@ final class ExperimentPrinter {
                         keys.stream(),
                         metrics.stream().map(RunMetric::column))));
         forEachRun((variant, run) -> {
-            var values = RunMetrics.of(run);
+            var values = variant.metricsOf(run);
             shell.out()
                     .print(new Csv(cells(
                             Stream.of(
@@ -179,7 +178,7 @@ final class ExperimentPrinter {
     private String line(VariantResult variant, RunResult run) {
         return unclosed(RunJson.compact(run)) + ",\"variant\":"
                 + Json.compact(variant.folder().variant().values()) + ",\"metrics\":"
-                + Json.compact(byColumn(RunMetrics.of(run))) + "}";
+                + Json.compact(byColumn(variant.metricsOf(run))) + "}";
     }
 
     private static String unclosed(String object) {

@@ -4,6 +4,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.experiment.VariantFolder;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.RunFolder;
+import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -27,17 +28,17 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
     }
 
     /**
-     * Runs a seed again to record its events, unless it has a run folder. After an interrupt, saves only the result so
-     * that the user does not have to wait.
+     * Runs a seed again to record its events, unless it has a run folder. After an interrupt nothing runs again, so
+     * that the user does not have to wait; an interrupted run is saved without events.
      */
     void save(VariantFolder variant, RunResult result) {
         if (variant.holds(result)) {
             FolderFiles.pointLatest(out, variant.run(result.seed()));
-        } else if (isInterrupted.getAsBoolean()) {
+        } else if (StoredRun.isPartial(result)) {
             try (var folder = open(variant, result.seed())) {
                 folder.finish(result);
             }
-        } else {
+        } else if (!isInterrupted.getAsBoolean()) {
             run(variant, result.seed(), RunListener.until(isInterrupted));
         }
     }

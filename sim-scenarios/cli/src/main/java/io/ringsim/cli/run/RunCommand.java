@@ -1,14 +1,17 @@
 package io.ringsim.cli.run;
 
 import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
+import io.ringsim.experiment.ExperimentPage;
 import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.MetricSelection;
 import io.ringsim.experiment.ResultStore;
+import io.ringsim.experiment.RunMetrics;
 import io.ringsim.experiment.VariantFolder;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.scenario.Scenario;
@@ -58,6 +61,10 @@ import picocli.CommandLine.Option;
         })
 public final class RunCommand implements Callable<Integer> {
 
+    /** The description of the {@code --metric} option. */
+    static final String METRIC =
+            "The metrics to show, for example bootstrap.duration or 'clients.*.p99'. '*' selects all.";
+
     private static final String LOG = "ringsim.log";
 
     private final Shell shell;
@@ -68,11 +75,7 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private SweepOptions sweep = new SweepOptions();
 
-    @Option(
-            names = "--metric",
-            paramLabel = "NAME",
-            split = ",",
-            description = "The metrics to compare, for example bootstrap.duration or 'clients.*.p99'. '*' selects all.")
+    @Option(names = "--metric", paramLabel = "NAME", split = ",", description = METRIC)
     private List<String> metrics = new ArrayList<>();
 
     @Option(
@@ -117,6 +120,12 @@ public final class RunCommand implements Callable<Integer> {
         ProgressStyle style = ProgressStyle.of(progress, shell.terminal());
         sweep.check(isSweep);
         var selection = new MetricSelection(metrics);
+        if (!metrics.isEmpty()) {
+            selection.requireAmong(variants.stream()
+                    .flatMap(variant -> RunMetrics.possibleIn(variant.scenario()).stream())
+                    .distinct()
+                    .toList());
+        }
 
         if (dryRun) {
             new DryRun(shell, output.format())
@@ -136,6 +145,10 @@ public final class RunCommand implements Callable<Integer> {
                                     .toList());
             var printer = new ExperimentPrinter(shell, output.format(), isVerbose, result, selection);
             printer.print(isSweep);
+            if (!result.variants().isEmpty() && (isSweep || variants.size() > 1)) {
+                Path page = ExperimentPage.write(Path.of(out), result, selection);
+                (output.format() == Format.TEXT ? shell.out() : shell.err()).print("Report " + page + "\n");
+            }
 
             return interrupt.isRequested() ? ExitCode.INTERRUPTED : exitCode(result);
         }

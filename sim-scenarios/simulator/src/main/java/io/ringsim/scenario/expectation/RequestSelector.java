@@ -5,7 +5,8 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.Observations.StepTimes;
-import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.log.RequestGroup.Dimension;
 import io.ringsim.workload.MeasuredRequest;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The requests to which a {@link ClientThreshold} applies: those that are in all of the given groups. */
-record RequestSelector(SortedMap<Dimension, String> groups) {
+public record RequestSelector(SortedMap<Dimension, String> groups) {
     private static final List<Dimension> DIMENSIONS =
             Stream.of(Dimension.values()).filter(by -> by != Dimension.ERROR).toList();
 
@@ -39,7 +40,7 @@ record RequestSelector(SortedMap<Dimension, String> groups) {
         }
     }
 
-    RequestSelector {
+    public RequestSelector {
         groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
     }
 
@@ -54,7 +55,8 @@ record RequestSelector(SortedMap<Dimension, String> groups) {
     /** Reads the selector, and reports an error if no request of the scenario can match it. */
     static RequestSelector read(ExpectationKeys entry) {
         var groups = new TreeMap<Dimension, String>();
-        var possible = possible(entry.known());
+        var possible = possible(
+                entry.known().ring(), entry.known().workloads(), entry.known().datacenters());
         for (var by : DIMENSIONS) {
             entry.keys()
                     .read(
@@ -100,15 +102,22 @@ record RequestSelector(SortedMap<Dimension, String> groups) {
         return label;
     }
 
-    private static List<Possible> possible(ScenarioSymbols known) {
+    /** Returns the workloads, request types, levels or datacenters that the requests of a scenario can have. */
+    public static Stream<String> names(Dimension by, Scenario scenario, List<String> datacenters) {
+        return possible(scenario.ring(), scenario.workloads(), datacenters).stream()
+                .map(one -> one.of(by))
+                .distinct();
+    }
+
+    private static List<Possible> possible(RingSpec ring, List<Workload> workloads, List<String> datacenters) {
         var all = new ArrayList<Possible>();
-        if (known.ring().hosts().isPresent()) {
+        if (ring.hosts().isPresent()) {
             for (var type : List.of(RequestType.WRITE, RequestType.READ, RequestType.SCAN, RequestType.SCHEMA)) {
                 all.add(new Possible(Workload.DEFAULT_NAME, type, ConsistencyLevel.QUORUM, HostsSpec.DATACENTER));
             }
         }
-        for (var workload : known.workloads()) {
-            for (var datacenter : workload.datacenter().map(List::of).orElseGet(known::datacenters)) {
+        for (var workload : workloads) {
+            for (var datacenter : workload.datacenter().map(List::of).orElse(datacenters)) {
                 for (var type : RequestType.values()) {
                     workload.levelsOf(type)
                             .forEach(level -> all.add(new Possible(workload.name(), type, level, datacenter)));

@@ -1,0 +1,176 @@
+package io.ringsim.cli.run;
+
+import io.ringsim.cli.terminal.Arguments;
+import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.data.Amounts;
+import io.ringsim.experiment.MetricSelection;
+import io.ringsim.experiment.RunComparison;
+import io.ringsim.experiment.RunMetric;
+import io.ringsim.report.Csv;
+import io.ringsim.report.RunFolder;
+import io.ringsim.report.RunJson;
+import io.ringsim.report.StoredRun;
+import io.ringsim.scenario.log.RunResult;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code compare} command. */
+@Command(
+        name = "compare",
+        description = "Shows the metrics of two stored runs side by side, and the settings that differ.",
+        footer = {
+            "",
+            "A difference between two single runs may be due to the seed. For confidence intervals, use run --vary with --seeds.",
+            "",
+            "Example:",
+            "  ringsim compare out/bootstrap/1 out/bootstrap/2"
+        })
+public final class CompareCommand implements Callable<Integer> {
+    private static final int SETTINGS_SHOWN = 30;
+
+    private final Shell shell;
+
+    @Parameters(index = "0", paramLabel = "RUN", description = "The baseline: a run folder, such as out/bootstrap/42.")
+    private String first = "";
+
+    @Parameters(index = "1", paramLabel = "RUN", description = "The run folder to compare with it, such as out/latest.")
+    private String second = "";
+
+    @Option(names = "--metric", paramLabel = "NAME", split = ",", description = RunCommand.METRIC)
+    private List<String> metrics = new ArrayList<>();
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    CompareCommand(Shell shell) {
+        this.shell = shell;
+    }
+
+    record Side(String folder, String scenario, long seed, RunResult.Verdict outcome, String reason) {
+        Side(StoredRun run) {
+            this(
+                    run.folder().toString(),
+                    run.result().scenario(),
+                    run.result().seed(),
+                    run.result().outcome(),
+                    run.result().reason());
+        }
+
+        String text() {
+            return folder + ": " + RunJson.word(outcome) + (reason.isEmpty() ? "" : ", " + reason);
+        }
+    }
+
+    /** One compared value: the outcome, a setting or a metric. */
+    record Row(
+            String kind,
+            String name,
+            Optional<?> first,
+            Optional<?> second,
+            Optional<Double> change,
+            Optional<Double> changePercent) {
+        Row(String kind, String name, Optional<String> first, Optional<String> second) {
+            this(kind, name, first, second, Optional.empty(), Optional.empty());
+        }
+    }
+
+    record Document(String schema, Side first, Side second, List<Row> settings, List<Row> metrics) {}
+
+    @Override
+    public Integer call() {
+        StoredRun one = RunFolder.read(Arguments.read("RUN", first, Path::of));
+        StoredRun other = RunFolder.read(Arguments.read("RUN", second, Path::of));
+        var comparison = RunComparison.of(one, other, this::select);
+        shell.out()
+                .print(
+                        output.format() == Format.TEXT
+                                ? text(new Side(one), new Side(other), comparison)
+                                : data(new Side(one), new Side(other), comparison));
+        return ExitCode.OK;
+    }
+
+    private List<RunMetric> select(List<RunMetric> available) {
+        var selection = new MetricSelection(metrics);
+        selection.requireAmong(available);
+        return output.format() == Format.TEXT ? selection.orOverview(available) : selection.orAll(available);
+    }
+
+    private static String text(Side one, Side other, RunComparison comparison) {
+        var settings = new TextTable("Setting", "A", "B");
+        comparison.settings().stream()
+                .limit(SETTINGS_SHOWN)
+                .forEach(setting -> settings.row(
+                        setting.key(),
+                        setting.first().orElse("-"),
+                        setting.second().orElse("-")));
+        int more = comparison.settings().size() - SETTINGS_SHOWN;
+        var table = new TextTable("Metric", ">A", ">B", ">Change", ">");
+        for (var change : comparison.metrics()) {
+            var metric = change.metric();
+            table.row(
+                    metric.name(),
+                    change.first().map(metric::format).orElse("-"),
+                    change.second().map(metric::format).orElse("-"),
+                    signed(change.absolute(), metric::format),
+                    signed(change.percent(), percent -> Amounts.decimal(percent, 1) + "%"));
+        }
+        return "A  " + one.text() + "\nB  " + other.text() + "\n\n"
+                + (comparison.settings().isEmpty() ? "The settings are equal.\n" : settings)
+                + (more > 0 ? "... and " + more + " more; --format csv lists all of them\n" : "") + "\n" + table;
+    }
+
+    private static String signed(Optional<Double> change, Function<Double, String> format) {
+        return change.filter(value -> value != 0)
+                .map(value -> (value < 0 ? "-" : "+") + format.apply(Math.abs(value)))
+                .orElse("");
+    }
+
+    private String data(Side one, Side other, RunComparison comparison) {
+        var settings = comparison.settings().stream()
+                .map(setting -> new Row("setting", setting.key(), setting.first(), setting.second()))
+                .toList();
+        var changes = comparison.metrics().stream()
+                .map(change -> new Row(
+                        "metric",
+                        change.metric().column(),
+                        change.first(),
+                        change.second(),
+                        change.absolute(),
+                        change.percent()))
+                .toList();
+        var outcome = new Row(
+                "run", "outcome", Optional.of(RunJson.word(one.outcome())), Optional.of(RunJson.word(other.outcome())));
+        var rows = Stream.of(List.of(outcome), settings, changes)
+                .flatMap(List::stream)
+                .toList();
+        if (output.format() != Format.CSV) {
+            return output.format().json(new Document("ringsim/compare/1", one, other, settings, changes), rows);
+        }
+        var csv = new Csv("kind", "name", "first", "second", "change", "change_percent");
+        rows.forEach(row -> csv.row(
+                row.kind(),
+                row.name(),
+                cell(row.first()),
+                cell(row.second()),
+                cell(row.change()),
+                cell(row.changePercent())));
+        return csv.toString();
+    }
+
+    private static Optional<String> cell(Optional<?> value) {
+        return value.map(any -> any instanceof Double number ? RunMetric.plain(number) : any.toString());
+    }
+}

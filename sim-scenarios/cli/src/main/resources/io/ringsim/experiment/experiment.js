@@ -1,0 +1,248 @@
+// Plots the metrics of an experiment. The input is ExperimentPage.Plots.
+(() => {
+  'use strict';
+  const { keys, metrics, shown, variants } = JSON.parse(document.getElementById('data').textContent);
+  const root = document.getElementById('plots');
+  const SEED = -1;
+  const HEIGHT = 270;
+  const COLOURS = 6;
+  const DASHES = [[], [7, 4], [2, 3]];
+  const FONT = '12px system-ui, sans-serif';
+  // For each unit, the larger units of an axis and their sizes.
+  const UNITS = {
+    seconds: [['s', 1], ['min', 60], ['h', 3600]],
+    milliseconds: [['ms', 1], ['s', 1000]],
+    bytes: ['B', 'KiB', 'MiB', 'GiB', 'TiB'].map((name, power) => [name, 1024 ** power]),
+    percent: [['%', 1]],
+    count: [['', 1]],
+  };
+
+  // One key is on the axis, one has a line for each value, and every other key is fixed at one value.
+  const view = {
+    axis: keys.length ? 0 : SEED,
+    line: 1,
+    fixed: keys.map(key => key.values[0]),
+    metrics: [...Array(shown).keys()],
+  };
+  let charts = [];
+
+  const css = name => getComputedStyle(root).getPropertyValue('--' + name).trim();
+  const colour = line => css('line-' + (line % COLOURS));
+  const round = value => String(Number(value.toPrecision(5)));
+
+  function add(parent, tag, properties = {}) {
+    return parent.appendChild(Object.assign(document.createElement(tag), properties));
+  }
+
+  function addSelect(parent, id, label, options, selected, choose) {
+    const select = add(add(parent, 'label', { textContent: label }), 'select', { id });
+    options.forEach(([value, textContent]) => add(select, 'option', { textContent, selected: value === selected }));
+    select.onchange = () => {
+      choose(options[select.selectedIndex][0]);
+      render();
+      document.getElementById(id).focus();
+    };
+  }
+
+  function addControls() {
+    const bar = add(root, 'div', { className: 'controls' });
+    const all = keys.map((key, index) => [index, key.name]);
+    const others = all.filter(([index]) => index !== view.axis);
+    if (!others.some(([index]) => index === view.line)) view.line = others[0]?.[0];
+    if (all.length) addSelect(bar, 'axis', 'Horizontal axis', [...all, [SEED, 'seed']], view.axis, key => (view.axis = key));
+    if (others.length > 1) addSelect(bar, 'line', 'One colour for each', others, view.line, key => (view.line = key));
+    for (const [index, name] of others.filter(([key]) => key !== view.line)) {
+      const values = keys[index].values.map(value => [value, value]);
+      addSelect(bar, 'key-' + index, name, values, view.fixed[index], value => (view.fixed[index] = value));
+    }
+    const more = metrics.map((metric, index) => [index, metric.name]).filter(([index]) => !view.metrics.includes(index));
+    addSelect(bar, 'metric', 'Add a plot', [[null, 'Choose a metric'], ...more], null, index => view.metrics.unshift(index));
+  }
+
+  /** Returns the labels of the horizontal axis and their positions. Values that grow by a factor get a log scale. */
+  function horizontalAxis() {
+    if (view.axis === SEED) {
+      const labels = [...new Set(variants.flatMap(variant => variant.runs.map(run => run.seed)))];
+      return { name: 'seed', labels, positions: labels.map(seed => Number(BigInt(seed) - BigInt(labels[0]))) };
+    }
+    const { name, values, numbers } = keys[view.axis];
+    if (!numbers.length) return { name, labels: values, positions: [...values.keys()], isCategorical: true };
+    const sorted = [...numbers].sort((a, b) => a - b);
+    const isLog = sorted[0] > 0 && sorted.length > 2 && sorted.slice(1).every((value, i) => value >= 1.9 * sorted[i]);
+    return { name: name + (isLog ? ' (log scale)' : ''), labels: values, positions: isLog ? numbers.map(Math.log) : numbers, isJoined: true };
+  }
+
+  const lineOf = variant => keys[view.line]?.values.indexOf(variant.values[view.line]) ?? 0;
+  const isVisible = variant => variant.values.every((value, key) => key === view.axis || key === view.line || value === view.fixed[key]);
+
+  function pointsOf(metric, axis) {
+    const position = new Map(axis.labels.map((label, index) => [label, axis.positions[index]]));
+    const lines = keys[view.line]?.values.length ?? 1;
+    return variants.flatMap((variant, index) => {
+      const mean = variant.means[metric];
+      if (!mean || !isVisible(variant)) return [];
+      const line = lineOf(variant);
+      if (view.axis === SEED) {
+        return variant.runs.filter(run => metric in run.values).map(run => ({
+          x: position.get(run.seed), y: run.values[metric], margin: 0, line, passed: run.outcome === 'passed',
+          label: [...variant.values, 'seed ' + run.seed].join(', '), outcome: run.outcome, link: run.link ?? '#variant-' + index,
+        }));
+      }
+      const shift = axis.isCategorical ? ((line - (lines - 1) / 2) * 0.4) / lines : 0;
+      return {
+        x: position.get(variant.values[view.axis]) + shift, y: mean.mean, margin: mean.ci95 ?? 0, line, passed: variant.passed,
+        label: variant.values.join(', '), text: mean.text, outcome: variant.outcomes, link: '#variant-' + index,
+      };
+    }).sort((a, b) => a.x - b.x);
+  }
+
+  /** Returns the positions of the labels that have room. */
+  function ticks(chart, axis) {
+    let free = -Infinity;
+    const step = view.axis === SEED && axis.labels.length > 30 ? 10 ** Math.floor(Math.log10(axis.labels.length / 3)) : 0;
+    return [...axis.positions].sort((a, b) => a - b).filter(position => {
+      const label = axis.labels[axis.positions.indexOf(position)];
+      const half = axis.isCategorical ? 14 : label.length * 3.5 + 5;
+      const centre = chart.valToPos(position, 'x');
+      if (centre - half < free || (step && label % step)) return false;
+      free = centre + half;
+      return true;
+    });
+  }
+
+  /** Breaks the name of a category into at most three lines. */
+  function wrap(label, pixels) {
+    const width = Math.max(4, Math.floor(pixels / 7));
+    const lines = label.match(new RegExp(`.{1,${width}}(?:[ /-]|$)|.{1,${width}}`, 'g')) ?? [];
+    return (lines.length > 3 ? [lines[0], '…', lines.at(-1)] : lines).join('\n');
+  }
+
+  function drawMarks(chart, points, bands, size) {
+    const { ctx, bbox } = chart;
+    const pixel = uPlot.pxRatio;
+    const top = value => chart.valToPos(Math.min(Math.max(0, value / size), chart.scales.y.max), 'y', true);
+    const segment = (x1, y1, x2, y2) => { ctx.moveTo(x1, y1); ctx.lineTo(x2, y2); };
+    ctx.save();
+    ctx.setLineDash([]);
+    ctx.lineWidth = 1.5 * pixel;
+    for (const { mean, ci95 = 0, line } of bands) {
+      ctx.fillStyle = colour(line);
+      ctx.globalAlpha = 0.18;
+      ctx.fillRect(bbox.left, top(mean + ci95), bbox.width, top(mean - ci95) - top(mean + ci95));
+      ctx.globalAlpha = 1;
+      ctx.fillRect(bbox.left, top(mean), bbox.width, pixel);
+    }
+    const radius = (points.length > 200 ? 1.5 : 3.5) * pixel;
+    const arm = 5 * pixel;
+    for (const point of points) {
+      const [x, y] = [chart.valToPos(point.x, 'x', true), top(point.y)];
+      ctx.strokeStyle = ctx.fillStyle = colour(point.line);
+      ctx.beginPath();
+      ctx.arc(x, y, radius, 0, 2 * Math.PI);
+      ctx.fill();
+      if (point.margin) {
+        const ends = [top(point.y - point.margin), top(point.y + point.margin)];
+        ctx.beginPath();
+        segment(x, ends[0], x, ends[1]);
+        ends.forEach(end => segment(x - arm, end, x + arm, end));
+        ctx.stroke();
+      }
+      if (!point.passed) {
+        ctx.strokeStyle = css('bad');
+        ctx.beginPath();
+        ctx.arc(x, y, radius + 4 * pixel, 0, 2 * Math.PI);
+        ctx.stroke();
+      }
+    }
+    ctx.restore();
+  }
+
+  function plot(figure, metric, axis) {
+    const { name, unit } = metrics[metric];
+    const points = pointsOf(metric, axis);
+    const bands = variants.filter(variant => view.axis === SEED && isVisible(variant) && variant.means[metric])
+      .map(variant => ({ ...variant.means[metric], line: lineOf(variant) }));
+    const highest = Math.max(0, ...points.map(point => point.y + point.margin), ...bands.map(band => band.mean + (band.ci95 ?? 0)));
+    const [unitName, size] = UNITS[unit].findLast(([, one]) => highest >= 3 * one) ?? UNITS[unit][0];
+    add(figure, 'h3', { textContent: name + (unitName && ` (${unitName})`) });
+    if (!points.length) {
+      const textContent = bands.length
+        ? `Mean: ${bands.map(band => band.text).join('; ')}. To plot each seed, run the sweep again with --metric ${name}.`
+        : 'No run of these variants has this metric.';
+      add(figure, 'p', { textContent });
+      return [];
+    }
+    const lines = [...new Set(points.map(point => point.line))];
+    const tables = lines.map(line => points.filter(point => point.line === line))
+      .map(own => [own.map(point => point.x), own.map(point => point.y / size)]);
+    const [first, last] = [Math.min(...axis.positions), Math.max(...axis.positions)];
+    const padding = axis.isCategorical ? 0.5 : (last - first) * 0.08 || 1;
+    const room = (figure.clientWidth - 70) / axis.labels.length;
+    const labels = axis.labels.map(label => (axis.isCategorical ? wrap(label, room) : label));
+    const rule = { stroke: css('rule'), width: 1 };
+    const style = { stroke: css('soft'), font: FONT, labelFont: FONT, grid: rule, ticks: rule };
+    const chart = new uPlot({
+      width: figure.clientWidth,
+      height: HEIGHT,
+      legend: { show: false },
+      cursor: { x: false, y: false, points: { show: false }, drag: { x: false, y: false } },
+      scales: { x: { time: false, range: () => [first - padding, last + padding] }, y: { range: [0, (highest / size) * 1.08 || 1] } },
+      axes: [
+        {
+          ...style,
+          label: axis.name,
+          size: 14 + 18 * Math.max(...labels.map(label => label.split('\n').length)),
+          splits: self => ticks(self, axis),
+          values: (self, splits) => splits.map(position => labels[axis.positions.indexOf(position)]),
+        },
+        { ...style, size: 58, values: (self, splits) => splits.map(round) },
+      ],
+      series: [{}, ...lines.map(line => ({
+        stroke: colour(line), width: axis.isJoined ? 2 : 0, dash: DASHES[Math.floor(line / COLOURS) % DASHES.length], points: { show: false },
+      }))],
+      hooks: { draw: [self => drawMarks(self, points, bands, size)] },
+    }, uPlot.join(tables), figure);
+    const caption = add(figure, 'figcaption');
+    chart.over.onpointermove = chart.over.onpointerdown = ({ offsetX, offsetY }) => {
+      const distance = point => Math.hypot(chart.valToPos(point.x, 'x') - offsetX, chart.valToPos(point.y / size, 'y') - offsetY);
+      const near = points.reduce((best, point) => (distance(point) < distance(best) ? point : best));
+      caption.textContent = `${near.label}: ${near.text ?? round(near.y / size) + ' ' + unitName}, `;
+      const link = add(caption, 'a', { href: near.link, textContent: near.outcome });
+      chart.over.onclick = click => click.pointerType === 'touch' || link.click();
+    };
+    return chart;
+  }
+
+  function addLegend() {
+    const legend = add(root, 'p', { className: 'lines' });
+    keys[view.line]?.values.forEach((value, line) => {
+      const style = ['solid', 'dashed', 'dotted'][Math.floor(line / COLOURS) % DASHES.length];
+      add(legend, 'span', { textContent: `${keys[view.line].name} ${value}`, style: `--mark: 3px ${style} ${colour(line)}` });
+    });
+    const marks = view.axis === SEED
+      ? 'Each point is one run. The line is the mean, and the band its 95% confidence interval.'
+      : 'Each point is the mean of a variant. With two or more seeds, the bar is its 95% confidence interval.';
+    const failures = variants.every(variant => variant.passed) ? '' : ' A red ring marks failed or undecided runs.';
+    add(root, 'p', { className: 'note', textContent: marks + failures + ' Click a point to open its runs.' });
+  }
+
+  function render() {
+    const scrolled = scrollY;
+    charts.forEach(chart => chart.destroy());
+    root.replaceChildren();
+    addControls();
+    addLegend();
+    const axis = horizontalAxis();
+    const grid = add(root, 'div', { className: 'plots' });
+    const figures = view.metrics.map(() => add(grid, 'figure'));
+    charts = view.metrics.flatMap((metric, index) => plot(figures[index], metric, axis));
+    queueMicrotask(() => scrollTo(scrollX, scrolled)); // uPlot sizes its charts in a microtask
+  }
+
+  const openVariant = () => document.getElementById(location.hash.slice(1))?.setAttribute('open', '');
+  addEventListener('hashchange', openVariant);
+  addEventListener('resize', () => charts.some(chart => chart.width !== chart.root.parentNode.clientWidth) && render());
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', render);
+  openVariant();
+  render();
+})();
