@@ -1,0 +1,140 @@
+package io.ringsim.sim;
+
+import java.util.Comparator;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import io.ringsim.input.Problems;
+import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.file.ScenarioReader;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+import io.ringsim.input.Source;
+
+class BackgroundTrafficTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final String RING = """
+        ring: { datacenters: { dc1: { racks: [r1], nodes: 3, num_tokens: 16 } } }
+        keyspaces:
+          shop:
+            replication: { class: SimpleStrategy, replication_factor: 3 }
+            tables:
+              orders: { data_per_node: 1GiB, reads: 6k/s, writes: 1k/s }
+              probe: { rows: 50, row: 100B }
+        """;
+    private static final String JOIN = "timeline: [{ at: 5s, do: bootstrap, node: n4 }]\n";
+
+    private static RunResult run(String rest) {
+        var scenario = ScenarioReader.read(Source.of("load.yaml", "ringsim: 1\n" + RING + rest), Path.of("."), List.of(), new Problems());
+        return new RingRunner().run(scenario, 1, RunListener.SILENT);
+    }
+
+    private static RunResult passing(String rest) {
+        var run = run(rest);
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        return run;
+    }
+
+    /** Runs the ring for a minute, and returns the utilization of a resource of n1. */
+    private static double utilization(SimulatedRing ring, NodeResource resource) {
+        long before = ring.node("n1").demandNanos(resource);
+        ring.runFor(MINUTE);
+        return (double) (ring.node("n1").demandNanos(resource) - before) / MINUTE.toNanos();
+    }
+
+    private static Duration streamingTime(RunResult run) {
+        return run.operations().get(0).sessions().stream().map(session -> session.ended().minus(session.started())).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    @Test
+    void writesGrowTheTableOnEveryReplica() {
+        try (var ring = RequestLatencyTest.start(RING)) {
+            long before = ring.node("n2").disk().bytes();
+            ring.runFor(MINUTE);
+
+            assertThat(ring.node("n2").disk().bytes() - before).isCloseTo(60 * 1000 * 1024L, withinPercentage(1));
+        }
+    }
+
+    @Test
+    void theOtherReplicasTakeTheReadsOfAStoppedNodeAndDeliverItsHintsLater() {
+        try (var ring = RequestLatencyTest.start(RING)) {
+            ring.node("n3").crash();
+            assertThat(utilization(ring, NodeResource.CPU)).isCloseTo(7000 * 200e-6 / 8, withinPercentage(3));
+
+            ring.node("n3").restart();
+            ring.runFor(MINUTE.multipliedBy(2));
+            assertThat(ring.node("n3").disk().bytes()).isCloseTo(ring.node("n1").disk().bytes(), withinPercentage(0.1));
+        }
+    }
+
+    @Test
+    void aNodeWithoutAQuorumServesNothing() {
+        try (var ring = RequestLatencyTest.start(RING)) {
+            ring.isolate("n1");
+
+            assertThat(utilization(ring, NodeResource.CPU)).isLessThan(0.005);
+        }
+    }
+
+    @Test
+    void compactionUsesTheDiskUpToItsThrottle() {
+        var large = RING.replace("1GiB", "500GiB");
+        double throttled;
+        try (var ring = RequestLatencyTest.start(large + "model: { compaction_throughput: 1MiB/s }")) {
+            throttled = utilization(ring, NodeResource.DISK);
+        }
+        try (var ring = RequestLatencyTest.start(large + "model: { compaction_throughput: 4MiB/s }")) {
+            assertThat(utilization(ring, NodeResource.DISK) - throttled).isCloseTo(3 / 400.0 + 3 / 300.0, withinPercentage(5));
+        }
+    }
+
+    @Test
+    void bothKindsOfTablesSurviveOperationsAndFaults() {
+        var run = passing("""
+            workload: { rate: 2/s }
+            timeline:
+              - { at: 5s, do: bootstrap, node: n4, retry: 10s }
+              - { when: "n4 streams", fault: crash, node: n2, restart_after: 15s }
+              - { at: 6m, do: cleanup, node: n1 }
+              - { at: 7m, do: repair, node: n1 }
+              - { at: 9m, do: decommission, node: n3 }
+            expect: [{ acknowledged_writes_lost: 0 }]
+            """);
+
+        assertThat(run.nodes().get(3).load()).isGreaterThan((1L << 30) + 500 * 1000 * 1024L);
+    }
+
+    @Test
+    void aStreamIsLimitedByItsCpuCost() {
+        var run = passing(JOIN + "model: { cpu: { per_streamed_mib: 100ms } }");
+
+        long most = run.operations().get(0).sessions().stream().mapToLong(RunResult.SessionRun::bytesReceived).max().orElseThrow();
+        assertThat(streamingTime(run).toMillis()).isCloseTo(100 * (most >> 20), withinPercentage(5));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"cpu: { cores: 1, per_request: 1ms } | CPU", "disk: { iops: 1000 } | DISK", "network: { bandwidth: 1MiB/s } | NETWORK_OUT"})
+    void loadBeyondTheCapacityEndsInTimeouts(String model, NodeResource resource) {
+        var run = passing("workload: { rate: 5/s, for: 1m }\nmodel: { " + model + " }");
+
+        assertThat(run.clients().orElseThrow().reads().succeeded()).isLessThan(30);
+        assertThat(run.resources()).filteredOn(use -> use.resource() == resource).singleElement().satisfies(use -> {
+            assertThat(use.peak()).isGreaterThan(2);
+            assertThat(use.saturated()).isGreaterThan(Duration.ofSeconds(55));
+        });
+    }
+
+    @Test
+    void writesThatFillTheDiskFailTheRun() {
+        var run = run("workload: { rate: 5/s, for: 1m }\nmodel: { disk: { capacity: 1050MiB } }");
+
+        assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+        assertThat(run.reason()).containsIgnoringCase("no space left");
+    }
+}
