@@ -18,3 +18,7 @@ model:
 workload: { rate: 2/s, for: 15m }
 timeline:
   - { at: 10m, do: bootstrap, node: n13 }
+vary:
+  model.stream_throughput_outbound: [12MiB/s, 24MiB/s, 48MiB/s, 96MiB/s]
+  ring.datacenters.dc1.num_tokens: [4, 16, 256]
+seeds: 1..3

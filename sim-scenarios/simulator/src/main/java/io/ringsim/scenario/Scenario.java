@@ -4,6 +4,7 @@ import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.ring.NodeId;
 import io.ringsim.sim.MembershipKind;
+import io.ringsim.sim.ServiceCosts;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -168,6 +169,16 @@ public record Scenario(
     /** Returns whether complete hosts run the nodes. The timeline then consists of {@link HostStep}s. */
     public boolean hasHosts() {
         return ring.hosts().isPresent();
+    }
+
+    /** Returns a warning for plans if the scenario has load that only a run takes into account. */
+    public Optional<String> unplannedLoad() {
+        boolean hasTraffic = keyspaces.stream()
+                .flatMap(keyspace -> keyspace.tables().stream())
+                .anyMatch(table -> !table.traffic().isIdle());
+        return hasTraffic || model.costs().perMebibyte().compareTo(ServiceCosts.DEFAULTS.perMebibyte()) > 0
+                ? Optional.of("a plan leaves out background traffic and CPU time, so a run can take longer")
+                : Optional.empty();
     }
 
     /**

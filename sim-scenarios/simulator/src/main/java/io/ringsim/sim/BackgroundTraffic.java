@@ -3,6 +3,7 @@ package io.ringsim.sim;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.network.simulated.CutLinks;
 import io.ringsim.network.simulated.LatencySampler;
@@ -77,6 +78,7 @@ final class BackgroundTraffic implements NetworkObserver {
     private final Map<TableId, Map<NodeId, Replica>> replicas = new HashMap<>();
     private final Map<NodeId, Double> pendingCompaction = new HashMap<>();
     private Optional<Topology> routed = Optional.empty();
+    private Optional<String> failure = Optional.empty();
     private int partitions;
     private long seconds;
     private boolean isStopped;
@@ -99,6 +101,10 @@ final class BackgroundTraffic implements NetworkObserver {
 
     boolean isActive() {
         return !isStopped;
+    }
+
+    Optional<String> failure() {
+        return failure;
     }
 
     void start() {
@@ -225,7 +231,7 @@ final class BackgroundTraffic implements NetworkObserver {
             replica.unflushed += writes * rowBytes;
             work.toCompact += writes * rowBytes * tiers(node.sizedDisk(), table.id());
             if (seconds % SECONDS_PER_FLUSH == 0) {
-                work.toCompact += (double) flush(node.sizedDisk(), table.id(), share.ranges, replica);
+                work.toCompact += (double) flush(node, table.id(), share.ranges, replica);
             }
         }
         for (int i = 0; stored + delivered > 0 && i < topology.serving().size(); i++) {
@@ -257,11 +263,16 @@ final class BackgroundTraffic implements NetworkObserver {
     }
 
     /** Grows the table, and returns the bytes that streams and cleanups have written since the previous flush. */
-    private long flush(SizedDisk disk, TableId table, Coverage ranges, Replica replica) {
+    private long flush(SimulatedNode node, TableId table, Coverage ranges, Replica replica) {
+        var disk = node.sizedDisk();
         long bytes =
                 Math.min((long) replica.unflushed, disk.free(settings.storage().capacity()));
         if (bytes > 0 && !ranges.isEmpty() && !disk.faults().isReadOnly()) {
             disk.grow(newRowsOf(table), ranges, bytes);
+        }
+        if (bytes < (long) replica.unflushed && !disk.faults().isFull() && failure.isEmpty()) {
+            failure = Optional.of(node + " had no space left for the writes to " + table + " at "
+                    + Amounts.timestamp(ring.now()) + "; raise model.disk.capacity or lower writes");
         }
         replica.unflushed %= 1;
         long before = replica.rewritten;

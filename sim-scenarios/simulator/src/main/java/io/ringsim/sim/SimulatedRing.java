@@ -418,6 +418,12 @@ public final class SimulatedRing implements AutoCloseable {
         traffic.stop();
     }
 
+    /** {@return a description of the first disk that background writes filled, or empty if all of them fitted} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<String> backgroundFailure() {
+        return traffic.failure();
+    }
+
     /** Pauses the node's process and holds back its messages; returns the action that resumes it. */
     Runnable pause(SimulatedNode node) {
         var since = now();

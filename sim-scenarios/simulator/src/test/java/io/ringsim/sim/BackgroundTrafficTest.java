@@ -1,20 +1,21 @@
 package io.ringsim.sim;
 
-import java.util.Comparator;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.ringsim.input.Problems;
-import io.ringsim.scenario.run.RingRunner;
-import io.ringsim.scenario.log.RunListener;
-import io.ringsim.scenario.log.RunResult;
-import io.ringsim.scenario.file.ScenarioReader;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.run.RingRunner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackgroundTrafficTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -30,7 +31,8 @@ class BackgroundTrafficTest {
     private static final String JOIN = "timeline: [{ at: 5s, do: bootstrap, node: n4 }]\n";
 
     private static RunResult run(String rest) {
-        var scenario = ScenarioReader.read(Source.of("load.yaml", "ringsim: 1\n" + RING + rest), Path.of("."), List.of(), new Problems());
+        var scenario = ScenarioReader.read(
+                Source.of("load.yaml", "ringsim: 1\n" + RING + rest), Path.of("."), List.of(), new Problems());
         return new RingRunner().run(scenario, 1, RunListener.SILENT);
     }
 
@@ -48,7 +50,10 @@ class BackgroundTrafficTest {
     }
 
     private static Duration streamingTime(RunResult run) {
-        return run.operations().get(0).sessions().stream().map(session -> session.ended().minus(session.started())).max(Comparator.naturalOrder()).orElseThrow();
+        return run.operations().get(0).sessions().stream()
+                .map(session -> session.ended().minus(session.started()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     @Test
@@ -69,7 +74,8 @@ class BackgroundTrafficTest {
 
             ring.node("n3").restart();
             ring.runFor(MINUTE.multipliedBy(2));
-            assertThat(ring.node("n3").disk().bytes()).isCloseTo(ring.node("n1").disk().bytes(), withinPercentage(0.1));
+            assertThat(ring.node("n3").disk().bytes())
+                    .isCloseTo(ring.node("n1").disk().bytes(), withinPercentage(0.1));
         }
     }
 
@@ -90,7 +96,8 @@ class BackgroundTrafficTest {
             throttled = utilization(ring, NodeResource.DISK);
         }
         try (var ring = RequestLatencyTest.start(large + "model: { compaction_throughput: 4MiB/s }")) {
-            assertThat(utilization(ring, NodeResource.DISK) - throttled).isCloseTo(3 / 400.0 + 3 / 300.0, withinPercentage(5));
+            assertThat(utilization(ring, NodeResource.DISK) - throttled)
+                    .isCloseTo(3 / 400.0 + 3 / 300.0, withinPercentage(5));
         }
     }
 
@@ -114,25 +121,37 @@ class BackgroundTrafficTest {
     void aStreamIsLimitedByItsCpuCost() {
         var run = passing(JOIN + "model: { cpu: { per_streamed_mib: 100ms } }");
 
-        long most = run.operations().get(0).sessions().stream().mapToLong(RunResult.SessionRun::bytesReceived).max().orElseThrow();
+        long most = run.operations().get(0).sessions().stream()
+                .mapToLong(RunResult.SessionRun::bytesReceived)
+                .max()
+                .orElseThrow();
         assertThat(streamingTime(run).toMillis()).isCloseTo(100 * (most >> 20), withinPercentage(5));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"cpu: { cores: 1, per_request: 1ms } | CPU", "disk: { iops: 1000 } | DISK", "network: { bandwidth: 1MiB/s } | NETWORK_OUT"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "cpu: { cores: 1, per_request: 1ms } | CPU",
+                "disk: { iops: 1000 } | DISK",
+                "network: { bandwidth: 1MiB/s } | NETWORK_OUT"
+            })
     void loadBeyondTheCapacityEndsInTimeouts(String model, NodeResource resource) {
         var run = passing("workload: { rate: 5/s, for: 1m }\nmodel: { " + model + " }");
 
         assertThat(run.clients().orElseThrow().reads().succeeded()).isLessThan(30);
-        assertThat(run.resources()).filteredOn(use -> use.resource() == resource).singleElement().satisfies(use -> {
-            assertThat(use.peak()).isGreaterThan(2);
-            assertThat(use.saturated()).isGreaterThan(Duration.ofSeconds(55));
-        });
+        assertThat(run.resources())
+                .filteredOn(use -> use.resource() == resource)
+                .singleElement()
+                .satisfies(use -> {
+                    assertThat(use.peak()).isGreaterThan(2);
+                    assertThat(use.saturated()).isGreaterThan(Duration.ofSeconds(55));
+                });
     }
 
     @Test
     void writesThatFillTheDiskFailTheRun() {
-        var run = run("workload: { rate: 5/s, for: 1m }\nmodel: { disk: { capacity: 1050MiB } }");
+        var run = run(JOIN + "model: { disk: { capacity: 1050MiB } }");
 
         assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
         assertThat(run.reason()).containsIgnoringCase("no space left");

@@ -1,36 +1,36 @@
 package io.ringsim.sim;
 
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import io.ringsim.data.Bytes;
-import io.ringsim.data.Cell;
-import io.ringsim.client.ConsistencyLevel;
-import java.time.Duration;
-import io.ringsim.data.Key;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import io.ringsim.data.Mutation;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.ringsim.data.Partition;
-import io.ringsim.data.PartitionQuery;
-import java.nio.file.Path;
-import io.ringsim.input.Problems;
-import io.ringsim.runtime.Randomness;
-import io.ringsim.client.RequestListener;
-import io.ringsim.data.Row;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.scenario.generate.ScenarioRing;
-import io.ringsim.runtime.SimulationSettings;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import io.ringsim.data.TableId;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.RequestListener;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Cell;
+import io.ringsim.data.Key;
+import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
+import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Row;
+import io.ringsim.data.TableId;
+import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.client.ReadOutcome;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.generate.ScenarioRing;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the latencies of requests through whole nodes with theory, and background traffic with real requests. */
 class RequestLatencyTest {
@@ -53,9 +53,11 @@ class RequestLatencyTest {
         """;
 
     static SimulatedRing start(String yaml) {
-        var scenario = ScenarioReader.read(Source.of("load.yaml", "ringsim: 1\n" + yaml), Path.of("."), List.of(), new Problems());
+        var scenario = ScenarioReader.read(
+                Source.of("load.yaml", "ringsim: 1\n" + yaml), Path.of("."), List.of(), new Problems());
         var ring = ScenarioRing.of(scenario, 1);
-        return SimulatedRing.start(ring.design(), ring.settings(), SimulationSettings.defaults().seed(1));
+        return SimulatedRing.start(
+                ring.design(), ring.settings(), SimulationSettings.defaults().seed(1));
     }
 
     @Test
@@ -71,13 +73,21 @@ class RequestLatencyTest {
               cpu: { per_request: 0s }
             """)) {
             var key = ring.keys(PROBE).get(0);
-            var replicas = ring.design().keyspaces().get(0).replication().replicas(ring.design().ring(), key.token());
-            var coordinator = ring.nodes().stream().filter(node -> !replicas.contains(node.id())).findFirst().orElseThrow();
+            var replicas = ring.design()
+                    .keyspaces()
+                    .get(0)
+                    .replication()
+                    .replicas(ring.design().ring(), key.token());
+            var coordinator = ring.nodes().stream()
+                    .filter(node -> !replicas.contains(node.id()))
+                    .findFirst()
+                    .orElseThrow();
 
-            var latencies = measure(ring, () -> 2_000_000, () -> write(coordinator, key));
+            var latencies = measure(ring, REQUESTS, () -> 2_000_000, () -> write(coordinator, key));
 
             for (double quantile : List.of(0.1, 0.5, 0.9, 0.99)) {
-                assertThat(at(latencies, quantile)).isCloseTo(100_000 * medianOfThreeRoundTrips(quantile), withinPercentage(5));
+                assertThat(at(latencies, quantile))
+                        .isCloseTo(100_000 * medianOfThreeRoundTrips(quantile), withinPercentage(5));
             }
         }
     }
@@ -94,7 +104,8 @@ class RequestLatencyTest {
 
     /** Lower utilizations run with {@code -Dringsim.utilizations=0.3,0.5,0.7}. */
     static DoubleStream utilizations() {
-        return Stream.of(System.getProperty("ringsim.utilizations", "0.7").split(",")).mapToDouble(Double::parseDouble);
+        return Stream.of(System.getProperty("ringsim.utilizations", "0.7").split(","))
+                .mapToDouble(Double::parseDouble);
     }
 
     @ParameterizedTest
@@ -103,12 +114,11 @@ class RequestLatencyTest {
         var real = underLoad(utilization, 1);
         var sampled = underLoad(utilization, 0.05);
 
-        System.out.println(at(real,.5)+" "+at(sampled,.5)+" "+at(real,.99)+" "+at(sampled,.99));
         assertThat(at(sampled, 0.5)).isCloseTo(at(real, 0.5), withinPercentage(15));
         assertThat(at(sampled, 0.99)).isCloseTo(at(real, 0.99), withinPercentage(15));
     }
 
-    /** Loads the disks with 80 % reads and 20 % writes, of which the given share are real requests. */
+    /** Loads the disks with 200,000 requests, 80 % reads and 20 % writes, of which the given share are real requests. */
     private static long[] underLoad(double utilization, double realShare) {
         double rate = utilization * 3700;
         double background = rate * (1 - realShare);
@@ -118,11 +128,16 @@ class RequestLatencyTest {
             var nodes = List.copyOf(ring.nodes());
             var latencies = measure(
                     ring,
+                    (int) (REQUESTS * realShare),
                     () -> (long) (random.nextExponential() * 1e9 / (rate * realShare)),
                     () -> random.withProbability(0.2)
                             ? write(random.pick(nodes), random.pick(keys))
-                            : random.pick(nodes).read(PartitionQuery.all(PROBE, random.pick(keys)), ConsistencyLevel.QUORUM));
-            double used = nodes.stream().mapToLong(node -> node.demandNanos(NodeResource.DISK)).average().orElseThrow();
+                            : random.pick(nodes)
+                                    .read(PartitionQuery.all(PROBE, random.pick(keys)), ConsistencyLevel.QUORUM));
+            double used = nodes.stream()
+                    .mapToLong(node -> node.demandNanos(NodeResource.DISK))
+                    .average()
+                    .orElseThrow();
             assertThat(used / (double) ring.now().toNanos()).isCloseTo(utilization, withinPercentage(3));
             return latencies;
         }
@@ -134,16 +149,19 @@ class RequestLatencyTest {
     }
 
     /** Returns the sorted latencies in nanoseconds. */
-    private static long[] measure(SimulatedRing ring, LongSupplier gapNanos, Supplier<ClientRequest<?>> send) {
+    private static long[] measure(
+            SimulatedRing ring, int count, LongSupplier gapNanos, Supplier<ClientRequest<?>> send) {
         var open = new ArrayDeque<ClientRequest<?>>();
-        var latencies = new long[REQUESTS];
-        for (int ended = 0; ended < REQUESTS; ) {
+        var latencies = new long[count];
+        for (int ended = 0; ended < count; ) {
             ring.runFor(Duration.ofNanos(gapNanos.getAsLong()));
             open.add(send.get());
-            while (ended < REQUESTS && open.element().isDone()) {
+            while (ended < count && open.element().isDone()) {
                 var request = open.remove();
-                assertThat(((RequestListener.Outcome) request.outcome().orElseThrow()).result()).isSameAs(RequestListener.Result.OK);
-                latencies[ended++] = request.ended().orElseThrow().minus(request.began()).toNanos();
+                assertThat(((RequestListener.Outcome) request.outcome().orElseThrow()).result())
+                        .isSameAs(RequestListener.Result.OK);
+                latencies[ended++] =
+                        request.ended().orElseThrow().minus(request.began()).toNanos();
             }
         }
         Arrays.sort(latencies);

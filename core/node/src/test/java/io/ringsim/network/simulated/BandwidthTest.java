@@ -33,29 +33,29 @@ class BandwidthTest {
     }
 
     @Test
-void aSmallMessageWaitsForOneSegmentOfALargeMessageToAnotherNode() {
- world.attach(N1, N2, NetworkWorld.N3);
+    void aSmallMessageWaitsForOneSegmentOfALargeMessageToAnotherNode() {
+        world.attach(N1, N2, NetworkWorld.N3);
 
- send(N1, N2, 1_000_000);
- send(N1, NetworkWorld.N3, 100);
- world.run();
+        send(N1, N2, 1_000_000);
+        send(N1, NetworkWorld.N3, 100);
+        world.run();
 
- assertThat(world.calls.get(0).bytes()).isEqualTo(100);
- assertThat(world.calls.get(0).at()).isLessThan(Duration.ofMillis(70));
-}
+        assertThat(world.calls.get(0).bytes()).isEqualTo(100);
+        assertThat(world.calls.get(0).at()).isLessThan(Duration.ofMillis(70));
+    }
 
-@Test
-void aLargeMessageGetsTheBandwidthThatBackgroundTrafficLeaves() {
- world.attach(N1, N2);
- world.network.setBackground(N1, Letter.POST, List.of(new SimulatedNetwork.MessageRate(500, 1000)), List.of());
+    @Test
+    void aLargeMessageGetsTheBandwidthThatBackgroundTrafficLeaves() {
+        world.attach(N1, N2);
+        world.network.setBackground(N1, Letter.POST, List.of(new SimulatedNetwork.MessageRate(500, 1000)), List.of());
 
- send(N1, N2, 500_000);
- world.run();
+        send(N1, N2, 500_000);
+        world.run();
 
- assertThat(world.calls.get(0).at()).isBetween(Duration.ofMillis(1000), Duration.ofMillis(1010));
-}
+        assertThat(world.calls.get(0).at()).isBetween(Duration.ofMillis(1000), Duration.ofMillis(1010));
+    }
 
-@Test
+    @Test
     void theSlowerInterfaceIsTheLimit() {
         world.attach(N1, N2);
         world.network.limit(N2, RATE, RATE / 10);

@@ -228,6 +228,7 @@ final class PlanOptions {
                         "the scenario already defines its data",
                         "omit the option");
             }
+            loaded.scenario().flatMap(Scenario::unplannedLoad).ifPresent(notes::add);
             return loaded.scenarioRing().get().design().sizes().stream()
                     .map(table -> new TableSize(table.id(), table.bytes(), table.sstables()))
                     .toList();

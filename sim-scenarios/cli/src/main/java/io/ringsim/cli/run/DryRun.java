@@ -115,6 +115,10 @@ final class DryRun {
                 case CSV -> csv(experiment.variants().get(0).values().keySet(), plans);
                 case JSON, NDJSON -> json(seed, plans);
             }
+            plans.keySet().stream()
+                    .flatMap(variant -> variant.scenario().unplannedLoad().stream())
+                    .distinct()
+                    .forEach(shell::printErr);
             if (experiment.isSweep()) {
                 shell.printErr(experiment.first().name() + ": the sweep has " + Amounts.count(experiment.runs(), "run")
                         + "; the plans are those of seed " + seed);

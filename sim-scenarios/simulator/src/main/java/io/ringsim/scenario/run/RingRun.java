@@ -797,7 +797,10 @@ final class RingRun implements AutoCloseable {
                 .filter(RunResult.ExpectationRun::failsRun)
                 .map(expectation -> expectation.name() + ": " + expectation.detail())
                 .findFirst();
-        return testFailure.or(invariants::firstViolation).or(() -> unmet);
+        return testFailure
+                .or(ring::backgroundFailure)
+                .or(invariants::firstViolation)
+                .or(() -> unmet);
     }
 
     private Optional<String> untriggeredStep() {
