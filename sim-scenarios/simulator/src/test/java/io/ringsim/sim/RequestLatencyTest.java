@@ -28,11 +28,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the latencies of requests through whole nodes with theory, and background traffic with real requests. */
+@Tag("seeds")
 class RequestLatencyTest {
     private static final int REQUESTS = 200_000;
     private static final TableId PROBE = new TableId("shop", "probe");
