@@ -10,7 +10,7 @@ timeline:
   - { at: 1s, do: crash, node: n1 }
   - { at: 1s, fault: bootstrap, node: n1 }
   - { at: 1s, do: decommission }
-  - { when: "n1 is UP", do: decommission, node: n1 }
+  - { when: "n1 is OK", do: decommission, node: n1 }
   - { when: soon, do: decommission, node: n1 }
   - { when: "n1 has received 130%", do: decommission, node: n1 }
   - { at: -1s, do: decommission, node: n1 }

@@ -5,6 +5,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +41,33 @@ public final class Keys {
         return Optional.empty();
     }
 
+    /** Returns a new reader in which the key has the given value, at the position of its current value. */
+    public Keys with(String key, String text) {
+        var entries = new LinkedHashMap<>(mapping.entries());
+        entries.put(key, new Yaml.Entry(placeOf(key), new Yaml.Scalar(placeOfValue(key), text, false, false, false)));
+        return copy(entries);
+    }
+
+    /** Returns a new reader without the given keys. */
+    public Keys without(List<String> keys) {
+        var entries = new LinkedHashMap<>(mapping.entries());
+        keys.forEach(entries::remove);
+        return copy(entries);
+    }
+
+    private Keys copy(Map<String, Yaml.Entry> entries) {
+        var copy = new Keys(new Yaml.Mapping(mapping.place(), entries), path, problems);
+        copy.requested.addAll(requested);
+        return copy;
+    }
+
     public String path() {
         return path;
+    }
+
+    /** Returns the key's value without making the key known to {@link #finish}. */
+    public Optional<Yaml> peek(String key) {
+        return Optional.ofNullable(mapping.entries().get(key)).map(Yaml.Entry::value);
     }
 
     public SourceSpan place() {

@@ -85,12 +85,17 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
 
     /** Returns the JSON Schema of the mapping. */
     public String json() {
-        var properties = keys.entrySet().stream()
-                .map(key -> "\"" + key.getKey() + "\": " + type(key.getValue()))
-                .collect(Collectors.joining(", "));
+        var properties = properties();
         var schema = "{ \"type\": \"object\", \"additionalProperties\": false, \"properties\": { " + properties
                 + " }, \"required\": " + texts(required);
         return schema + (rules.isEmpty() ? "" : ", \"allOf\": " + list(rules.stream())) + " }";
+    }
+
+    /** Returns the members of the schema's {@code properties} object, without braces. */
+    public String properties() {
+        return keys.entrySet().stream()
+                .map(key -> "\"" + key.getKey() + "\": " + type(key.getValue()))
+                .collect(Collectors.joining(", "));
     }
 
     private static String type(String type) {

@@ -68,6 +68,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     private final RunRecord record = new RunRecord();
     private final SortedMap<Duration, List<String>> hostsLog = new TreeMap<>();
     private Optional<KeyHistory> keyHistory = Optional.empty();
+    private final LogLines lines = new LogLines(this::log);
     private boolean hasHosts;
     private Duration now = Duration.ZERO;
     private int reports;
@@ -151,10 +152,9 @@ public final class RunFolder implements RunListener, AutoCloseable {
         now = event.at();
         record.onEvent(event);
         event(EventJson.line(event));
-        if (LogLine.isLogged(event)) {
-            var line = LogLine.of(event);
-            log(line);
-            addToHostsLog(now, line);
+        lines.add(event);
+        if (hasHosts && LogLine.isLogged(event)) {
+            addToHostsLog(now, LogLine.of(event));
         }
     }
 
@@ -193,12 +193,13 @@ public final class RunFolder implements RunListener, AutoCloseable {
         }
         finished = true;
         result.nodes().forEach(node -> event(EventJson.line(result.virtualTime(), EventJson.AT_END, node)));
+        lines.flush();
         log(LogLine.verdict(result));
         closeStreams();
         if (hasHosts) {
             addToHostsLog(result.virtualTime(), LogLine.verdict(result));
-            var lines = hostsLog.values().stream().flatMap(List::stream);
-            FolderFiles.write(folder.resolve(HOSTS_LOG), lines.collect(Collectors.joining("\n", "", "\n")));
+            var merged = hostsLog.values().stream().flatMap(List::stream);
+            FolderFiles.write(folder.resolve(HOSTS_LOG), merged.collect(Collectors.joining("\n", "", "\n")));
         }
         var run = record.with(result, folder);
         FolderFiles.write(folder.resolve(STREAMS), StreamsCsv.of(result));

@@ -1,6 +1,5 @@
 package io.ringsim.scenario;
 
-import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,14 +8,15 @@ import java.util.Optional;
  * condition; {@link io.ringsim.scenario.condition.Conditions} lists them.
  */
 public interface Condition {
-    NodeId node();
+    /** Returns the node or the group of nodes, as written in a scenario file. */
+    String subject();
 
     /** Returns the text that follows the node name in a scenario file, such as {@code is NORMAL}. */
     String description();
 
     /** Returns the condition as written in a scenario file. */
     default String text() {
-        return node() + " " + description();
+        return subject() + " " + description();
     }
 
     boolean holds(Observations run);
@@ -29,5 +29,18 @@ public interface Condition {
     /** Returns the reason why the condition can never become true in this timeline, or empty if it can. */
     default Optional<String> problem(List<Step> timeline) {
         return Optional.empty();
+    }
+
+    /** Returns whether the condition depends on the failure detectors. It is then evaluated after every event. */
+    default boolean isAboutLiveness() {
+        return false;
+    }
+
+    /**
+     * Returns whether a step that has no other trigger starts to wait for this condition now. Otherwise {@code n1 is up}
+     * would fire at the start of every run.
+     */
+    default boolean isArmed(Observations run) {
+        return true;
     }
 }

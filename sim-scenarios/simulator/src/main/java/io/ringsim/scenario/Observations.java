@@ -6,6 +6,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RunningOperation;
+import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,11 @@ public interface Observations {
     }
 
     SimulatedRing ring();
+
+    /** Returns the node, or empty if it does not exist yet. */
+    default Optional<SimulatedNode> find(NodeId node) {
+        return ring().nodes().stream().filter(any -> any.id().equals(node)).findFirst();
+    }
 
     /** Returns the clients of each workload. */
     List<RingClients> clients();

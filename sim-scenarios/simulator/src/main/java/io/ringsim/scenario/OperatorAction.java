@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.input.Units;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
@@ -8,6 +9,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.yaml.InlineYaml;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,8 @@ public sealed interface OperatorAction extends Step.Action {
     NodeId node();
 
     /** The names of all operations, as written in scenario files. */
-    List<String> NAMES = Stream.concat(Stream.of("bootstrap", "replace", "resume"), RequestForms.names().stream())
+    List<String> NAMES = Stream.concat(
+                    Stream.of("bootstrap", "replace", "resume", "restart"), RequestForms.names().stream())
             .toList();
 
     /** Writes the YAML keys of this action, except {@code do:} and {@code node:}. */
@@ -234,6 +237,35 @@ public sealed interface OperatorAction extends Step.Action {
             boolean hasResumable =
                     timeline.stream().anyMatch(step -> RESUMABLE.stream().anyMatch(name -> matches(step, name, node)));
             return hasResumable ? Optional.empty() : Optional.of("no step runs a resumable operation on " + node);
+        }
+    }
+
+    /**
+     * An orderly restart.
+     *
+     * @param downtime the time between the stop and the start of the process
+     */
+    record DrainAndRestart(NodeId node, Duration downtime) implements OperatorAction {
+        public static final Duration DEFAULT_DOWNTIME = Duration.ofSeconds(10);
+
+        @Override
+        public String name() {
+            return "restart";
+        }
+
+        @Override
+        public Optional<Request> request(Map<NodeId, List<Token>> joiners) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void write(InlineYaml step, RingSpec ring) {
+            step.put("down", Units.formatDuration(downtime));
+        }
+
+        @Override
+        public boolean leadsTo(NodeState state) {
+            return false;
         }
     }
 }

@@ -255,20 +255,23 @@ public record Scenario(
     /** Returns the nodes that are down at time zero, such as the dead nodes of an imported ring. */
     public SortedSet<NodeId> initiallyDown() {
         var first =
-                timeline.stream().filter(step -> startsBy(step, Duration.ZERO)).toList();
+                timed().stream().filter(step -> startsBy(step, Duration.ZERO)).toList();
         return downAfter(first, Duration.ZERO);
     }
 
-    /**
-     * Returns the nodes that are down when the step starts: those that an earlier step crashed and that have not
-     * restarted.
-     */
+    /** Returns the nodes that are down when the step starts: those that an earlier step crashed and that have not restarted. */
     public SortedSet<NodeId> downAt(Step step) {
-        var time = step.start() instanceof Step.At at ? at.time() : Duration.ofSeconds(Long.MAX_VALUE);
-        var before = timeline.subList(0, timeline.indexOf(step)).stream()
+        var steps = timed();
+        int index = timeline.indexOf(step);
+        var time = steps.get(index).start() instanceof Step.At at ? at.time() : Duration.ofSeconds(Long.MAX_VALUE);
+        var before = steps.subList(0, index).stream()
                 .filter(earlier -> !(earlier.start() instanceof Step.At) || startsBy(earlier, time))
                 .toList();
         return downAfter(before, time);
+    }
+
+    private List<Step> timed() {
+        return new StepOrder(timeline).withKnownTimes();
     }
 
     private static boolean startsBy(Step step, Duration time) {

@@ -4,6 +4,7 @@ import io.ringsim.check.Check;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
@@ -16,6 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The symbol table of the scenario parser: the nodes, tokens and keyspaces declared so far. Later references are
@@ -30,6 +34,7 @@ public final class ScenarioSymbols {
     private final List<String> checks = new ArrayList<>(Check.titles());
     private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
     private List<String> keyspaces = List.of();
+    private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
     private boolean hasClients;
     private List<Workload> workloads = List.of();
 
@@ -111,14 +116,109 @@ public final class ScenarioSymbols {
             Optional<NodeId> node = nodes.keySet().stream()
                     .filter(known -> known.value().equals(name))
                     .findFirst();
-            if (node.isEmpty()) {
+            if (node.isEmpty() && isGroup(name)) {
+                Keys.error(
+                        problems,
+                        value.place(),
+                        key + " takes one node, but " + name + " is a group of nodes",
+                        "use the name of a node");
+            } else if (node.isEmpty()) {
                 Keys.error(problems, value.place(), "unknown node " + name, nodeRemedy(name));
             }
             return node;
         });
     }
 
+    /** Records the location of a node that is not an initial member. */
+    public void locate(NodeId node, Location location) {
+        joiners.put(node, location);
+    }
+
+    /** Returns the location of every node, in order of declaration. */
+    public Map<NodeId, Location> locations() {
+        var all = new LinkedHashMap<NodeId, Location>();
+        ring.nodes().forEach(node -> all.put(node.node(), node.location()));
+        all.putAll(joiners);
+        return all;
+    }
+
+    /** Returns the racks that each group name stands for. A datacenter hides a rack of the same name. */
+    private Map<String, List<Location>> groups() {
+        var racks = Stream.concat(
+                        ring.datacenters().stream()
+                                .flatMap(dc -> dc.racks().stream().map(rack -> new Location(dc.name(), rack))),
+                        joiners.values().stream())
+                .distinct()
+                .toList();
+        var groups = new TreeMap<>(racks.stream().collect(Collectors.groupingBy(Location::rack)));
+        racks.forEach(rack -> groups.put(qualified(rack), List.of(rack)));
+        groups.putAll(racks.stream().collect(Collectors.groupingBy(Location::datacenter)));
+        groups.put("all", racks);
+        return groups;
+    }
+
+    private static String qualified(Location rack) {
+        return rack.datacenter() + "/" + rack.rack();
+    }
+
+    /** Returns whether the name is {@code all}, a datacenter or a rack, and not also the name of a node. */
+    public boolean isGroup(String name) {
+        return groups().containsKey(name)
+                && nodes.keySet().stream().noneMatch(node -> node.value().equals(name));
+    }
+
+    /**
+     * Resolves nodes, datacenters, racks and {@code all} to their nodes, including those that join later. Reports an error
+     * and returns empty if a target matches no node, or if two targets overlap.
+     */
+    public Optional<List<NodeId>> targets(Yaml value, String key) {
+        if (value instanceof Yaml.Sequence list && list.items().isEmpty()) {
+            problems.error(value.place(), "the node list is empty", "use " + key + ": n3, or " + key + ": [n3, n4]");
+        }
+        var all = new ArrayList<NodeId>();
+        boolean isValid = true;
+        for (var item : Keys.items(value, key, problems)) {
+            var matched = target(item, key);
+            var twice = matched.stream().filter(all::contains).findFirst();
+            twice.ifPresent(node -> problems.error(item.place(), node + " is listed twice", "list each node once"));
+            isValid &= !matched.isEmpty() && twice.isEmpty();
+            all.addAll(matched);
+        }
+        return isValid && !all.isEmpty() ? Optional.of(List.copyOf(all)) : Optional.empty();
+    }
+
+    /** Resolves a single target. Reports an error if the result is empty. */
+    public List<NodeId> target(Yaml value, String key) {
+        if (!(value instanceof Yaml.Scalar name) || !isGroup(name.text())) {
+            return node(value, key).stream().toList();
+        }
+        var racks = groups().getOrDefault(name.text(), List.of());
+        if (!name.text().equals("all")
+                && racks.stream().map(Location::datacenter).distinct().count() > 1) {
+            problems.error(
+                    value.place(),
+                    "several datacenters have a rack " + name.text(),
+                    racks.stream().map(ScenarioSymbols::qualified).collect(Collectors.joining(" or ", "use ", "")));
+            return List.of();
+        }
+        var matched = locations().entrySet().stream()
+                .filter(node -> racks.contains(node.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (matched.isEmpty()) {
+            problems.error(value.place(), name.text() + " has no nodes", "add nodes to it, or choose another target");
+        }
+        return matched;
+    }
+
     String nodeRemedy(String name) {
+        var groups = groups().keySet();
+        var stem = name.replaceAll("[0-9]", "");
+        if (name.contains("/")
+                || groups.stream()
+                        .anyMatch(group -> group.replaceAll("[0-9]", "").equalsIgnoreCase(stem))) {
+            return "use a node, or one of " + String.join(", ", groups);
+        }
         var names = new ArrayList<String>();
         nodes.keySet().forEach(node -> names.add(node.value()));
         return names.size() <= 12 || Suggestion.closest(name, names).isPresent()

@@ -1,11 +1,14 @@
 package io.ringsim.scenario;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The dependencies among the steps of a timeline. Steps are identified by their index. */
 public final class StepOrder {
@@ -80,5 +83,41 @@ public final class StepOrder {
     /** Returns a time before which the step cannot start, or empty if it depends on a cycle or an unknown step. */
     public Optional<Duration> earliestStart(int index) {
         return Optional.ofNullable(earliest.get(index));
+    }
+
+    /** Returns the steps, with a fixed time for each that starts with a step that has a fixed time. */
+    public List<Step> withKnownTimes() {
+        var timed = new ArrayList<>(steps);
+        for (int i = 0; i < timed.size(); i++) {
+            if (timed.get(i).start() instanceof Step.With with
+                    && with.guard().isEmpty()
+                    && timed.get(awaitedBy(i).orElseThrow().from()).start() instanceof Step.At at) {
+                timed.set(i, timed.get(i).with(new Step.At(at.time().plus(with.delay()))));
+            }
+        }
+        return timed;
+    }
+
+    /** Returns the steps with the given ascending indexes. A step that depends only on omitted steps inherits their trigger. */
+    public List<Step> only(List<Integer> indexes) {
+        var kept = new TreeSet<>(indexes);
+        return indexes.stream()
+                .map(index -> steps.get(index).with(inheritedStart(index, kept)))
+                .toList();
+    }
+
+    private Step.Start inheritedStart(int index, SortedSet<Integer> kept) {
+        var parts = partsOf(index);
+        boolean isFirstPart = kept.subSet(Math.min(parts.from(), index), index).isEmpty();
+        int source = isFirstPart ? parts.from() : index;
+        while (earliest.containsKey(source) && steps.get(source).start() instanceof Step.Relative relative) {
+            var awaited = awaitedBy(source).orElseThrow();
+            var whole = isFirstPart || !relative.step().equals(Step.PREVIOUS) ? partsOf(awaited.from()) : awaited;
+            if (!kept.subSet(whole.from(), whole.to()).isEmpty()) {
+                break;
+            }
+            source = whole.from();
+        }
+        return steps.get(source).start();
     }
 }

@@ -46,7 +46,9 @@ final class ByteConservation {
         this.initial = initial;
         this.initialRing = ring.design().ring();
         this.initialTokens = new TreeSet<>(initialRing.tokens());
-        var begun = ring.operations().stream().filter(RunningOperation::isBegun).toList();
+        var begun = ring.operations().stream()
+                .filter(any -> any.isBegun() && !any.isRestart())
+                .toList();
         var streaming = begun.stream().filter(any -> !any.is(Cleanup.class)).toList();
         this.operations = begun.size();
         // only a second operation, a rebuild or a repair can bring a range to a node that has it already

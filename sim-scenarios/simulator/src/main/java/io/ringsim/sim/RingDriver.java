@@ -50,4 +50,7 @@ public interface RingDriver {
 
     /** Describes the active faults. */
     List<String> activeFaults();
+
+    /** Starts an orderly restart. */
+    RunningOperation restart(SimulatedNode node, Duration downtime);
 }

@@ -38,4 +38,12 @@ public interface RingListener {
      */
     @API(status = API.Status.INTERNAL)
     default void onProcessChanged(Duration now, SimulatedNode node) {}
+
+    /** Called when an orderly restart reaches its next {@linkplain RunningOperation#step step}.
+     *
+     * @param now the virtual time
+     * @param restart the operation
+     */
+    @API(status = API.Status.INTERNAL)
+    default void onRestartStep(Duration now, RunningOperation restart) {}
 }

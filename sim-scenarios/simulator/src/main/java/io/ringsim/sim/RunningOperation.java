@@ -48,6 +48,16 @@ public final class RunningOperation {
         return new RunningOperation(ring, request.name(), request.node(), Optional.of(request));
     }
 
+    static RunningOperation restartOf(SimulatedRing ring, NodeId node) {
+        return new RunningOperation(ring, OrderlyRestart.NAME, node, Optional.empty());
+    }
+
+    /** {@return whether this is an orderly restart} */
+    @API(status = API.Status.INTERNAL)
+    public boolean isRestart() {
+        return name.equals(OrderlyRestart.NAME);
+    }
+
     /**
      * Creates an operation that was rejected before it reached a node.
      *
@@ -190,7 +200,7 @@ public final class RunningOperation {
 
     /** {@return whether the operation can change replica placement, which is true of all but repair and cleanup} */
     public boolean movesRanges() {
-        return !is(Repair.class) && !is(Cleanup.class);
+        return !is(Repair.class) && !is(Cleanup.class) && !isRestart();
     }
 
     /** {@return whether this is a completed repair of all the node's data} */

@@ -20,12 +20,17 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.spi.Membership;
 import io.ringsim.storage.sized.SizedDisk;
+import io.ringsim.workload.NodeTimelines;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +41,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Methods that start an operation or a request return immediately; run the ring to make progress. Not thread-safe.
  */
 public final class SimulatedNode {
+    /** Cassandra's {@code Gossiper.waitToSettle} waits 5 s, and then for three polls in a row without a change. */
+    private static final Duration SETTLE_WAIT = Duration.ofSeconds(5);
+
+    private static final Duration SETTLE_POLL = Duration.ofSeconds(1);
+    private static final int SETTLE_POLLS = 3;
+
+    /** The peers that the process marks up, by their {@link #index}. */
+    private final BitSet peersUp = new BitSet();
+
+    private final int index;
     private final SimulatedRing ring;
     private final NodeId id;
     private final Location location;
@@ -50,6 +65,9 @@ public final class SimulatedNode {
     private @Nullable Runnable pause;
     private boolean startsAgain;
     private boolean isMember;
+    private boolean hasJoined;
+    private boolean isOpenToClients = true;
+    private boolean isSettled = true;
     private boolean isEvicted;
     private Duration clockAhead = Duration.ZERO;
 
@@ -57,6 +75,7 @@ public final class SimulatedNode {
         this.cpu = cpu;
         this.ring = ring;
         this.id = id;
+        this.index = ring.nodes().size();
         this.location = location;
         this.tokens = List.copyOf(tokens);
         this.disk = disk;
@@ -386,6 +405,23 @@ public final class SimulatedNode {
         ring.perform(run -> run.step(fault("restart")), () -> ring.start(this));
     }
 
+    /**
+     * Starts an orderly restart: the node stops accepting clients, drains, stops, and starts again. The operation
+     * completes when the node {@linkplain #isUp is up}. It is refused if the node is not a member, or runs another operation.
+     *
+     * @param downtime the virtual time between the stop and the start of the process
+     * @return the running operation
+     * @throws IllegalArgumentException if the downtime is negative
+     * @throws IllegalStateException if the node is not running
+     */
+    public RunningOperation drainAndRestart(Duration downtime) {
+        if (downtime.isNegative()) {
+            throw new IllegalArgumentException("the downtime must not be negative, but is " + downtime);
+        }
+        process();
+        return ring.route(run -> run.restart(this, downtime), () -> ring.restart(this, downtime));
+    }
+
     /** {@return the node's current or most recent operation, or empty if it has had none} */
     public Optional<RunningOperation> operation() {
         return Optional.ofNullable(operation);
@@ -441,6 +477,9 @@ public final class SimulatedNode {
 
     String nextProcessName() {
         starts++;
+        peersUp.clear();
+        isOpenToClients = true;
+        isSettled = !hasJoined;
         return id + "-" + starts;
     }
 
@@ -461,9 +500,81 @@ public final class SimulatedNode {
     }
 
     void become(Mode next) {
+        if (mode == Mode.STARTING && next != Mode.STARTING && !isSettled) {
+            pollGossip(SETTLE_WAIT, SETTLE_POLLS + 1);
+        }
         mode = next;
+        hasJoined |= next == Mode.NORMAL;
         isMember = next == Mode.NORMAL || (isMember && !next.hasLeft());
         isEvicted &= next != Mode.JOINING;
+    }
+
+    private void pollGossip(Duration delay, int pollsLeft) {
+        int start = starts;
+        int peers = peersUp.cardinality();
+        ring.simulation().events().schedule(delay.toNanos(), () -> {
+            if (starts == start) {
+                int left = peersUp.cardinality() == peers ? pollsLeft - 1 : SETTLE_POLLS;
+                isSettled = left == 0;
+                if (!isSettled) {
+                    pollGossip(SETTLE_POLL, left);
+                }
+            }
+        });
+    }
+
+    void onMembershipEvent(Membership.Event event) {
+        if (event instanceof Membership.PeersUp up) {
+            up.peers().forEach(peer -> peersUp.set(ring.node(peer).index));
+        } else if (event instanceof Membership.PeersDown down) {
+            down.peers().forEach(peer -> peersUp.clear(ring.node(peer).index));
+        }
+    }
+
+    void openToClients(boolean isOpen) {
+        isOpenToClients = isOpen;
+    }
+
+    private boolean isServing() {
+        return isRunning() && NodeTimelines.Role.of(mode) == NodeTimelines.Role.SERVING;
+    }
+
+    /** {@return whether workloads use the node as a coordinator} After a restart, gossip must settle first. */
+    public boolean acceptsClients() {
+        return isServing() && isOpenToClients && isSettled;
+    }
+
+    /** {@return whether the node accepts clients, and every other running member marks it up} */
+    public boolean isUp() {
+        return acceptsClients() && !isPaused() && observers().allMatch(peer -> peer.peersUp.get(index));
+    }
+
+    /**
+     * {@return whether every other running member marks the node down}
+     *
+     * @param ignored the members whose marks do not count; if no member remains, the node must have stopped
+     */
+    @API(status = API.Status.INTERNAL)
+    public boolean isDown(Collection<NodeId> ignored) {
+        return observers().noneMatch(peer -> peer.peersUp.get(index) && !ignored.contains(peer.id))
+                && (!isRunning() || observers().anyMatch(peer -> !ignored.contains(peer.id)));
+    }
+
+    private Stream<SimulatedNode> observers() {
+        return ring.nodes().stream()
+                .filter(peer -> peer.index != index && peer.isServing() && peer.isPresent() && !peer.isPaused());
+    }
+
+    /** {@return whether the node has not been decommissioned, removed or replaced} */
+    @API(status = API.Status.INTERNAL)
+    public boolean isPresent() {
+        return !isEvicted && mode != Mode.DECOMMISSIONED;
+    }
+
+    /** {@return whether the node has joined and not left, even if it is down or drained} */
+    @API(status = API.Status.INTERNAL)
+    public boolean ownsTokens() {
+        return hasJoined && isPresent();
     }
 
     boolean isMember() {

@@ -470,15 +470,20 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     /** Kills the node's process as a power loss does, and fails its operations with the given reason. */
-    private void endProcess(SimulatedNode node, String reason) {
+    void stopProcess(SimulatedNode node) {
         network.detach(node.id());
         wiring.crashed(node.id());
         diskObserver.ifPresent(observer -> observer.crashed(node.id()));
         node.disk().crash();
         system.tell(new Guardian.Stop(node.process()));
         node.stopped();
-        workloads.crashed(node.id());
+        workloads.stopped(node.id());
         streams.processEnded(node.id());
+    }
+
+    private void endProcess(SimulatedNode node, String reason) {
+        stopProcess(node);
+        workloads.crashed(node.id());
         for (var operation : List.copyOf(unfinished.keySet())) {
             if (node.equals(unfinished.get(operation))) {
                 operation.markInterrupted();
@@ -558,20 +563,40 @@ public final class SimulatedRing implements AutoCloseable {
     RunningOperation operate(SimulatedNode node, Request request) {
 
         var operation = RunningOperation.of(this, request);
-        var process = node.process();
+        send(node, request, outcome -> end(operation, outcome));
+        track(node, operation);
+        return operation;
+    }
+
+    RunningOperation restart(SimulatedNode node, Duration downtime) {
+        var refusal = OrderlyRestart.refusal(node);
+        if (refusal.isPresent()) {
+            return RunningOperation.refused(OrderlyRestart.NAME, node.id(), this, refusal.get());
+        }
+        var operation = RunningOperation.restartOf(this, node.id());
+        track(node, operation);
+        simulation.events().schedule(0, new OrderlyRestart(this, node, downtime, operation)::begin);
+        return operation;
+    }
+
+    void onRestartStep(RunningOperation restart) {
+        listeners.forEach(listener -> listener.onRestartStep(now(), restart));
+    }
+
+    private void track(SimulatedNode node, RunningOperation operation) {
         if (node.operation().filter(last -> !last.isDone()).isEmpty()) {
             node.operating(operation);
         }
         operations.add(operation);
         unfinished.put(operation, node);
-        ask(
-                Outcome.class,
-                replyTo -> process.tell(new Node.Operate(request, replyTo)),
-                outcome -> end(operation, outcome));
-        return operation;
     }
 
-    private void end(RunningOperation operation, Outcome outcome) {
+    void send(SimulatedNode node, Request request, Consumer<Outcome> onOutcome) {
+        var process = node.process();
+        ask(Outcome.class, replyTo -> process.tell(new Node.Operate(request, replyTo)), onOutcome);
+    }
+
+    void end(RunningOperation operation, Outcome outcome) {
         if (unfinished.remove(operation) != null) {
             operation.end(outcome, now());
             operation.evicted().map(id -> nodes.get(id)).ifPresent(SimulatedNode::evict);
@@ -628,6 +653,7 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     private void onMembershipEvent(NodeId node, Membership.Event membershipEvent) {
+        node(node).onMembershipEvent(membershipEvent);
         listeners.forEach(listener -> listener.onMembershipEvent(now(), node, membershipEvent));
     }
 

@@ -245,7 +245,10 @@ final class Workloads {
         serving.forEach(node -> members.add(node.id()));
         ring.operations().stream().filter(Workloads::willBeResumed).forEach(join -> members.add(join.node()));
         var all = List.copyOf(members);
-        return serving.stream().map(node -> contact(node, all)).toList();
+        return serving.stream()
+                .filter(SimulatedNode::acceptsClients)
+                .map(node -> contact(node, all))
+                .toList();
     }
 
     /**
@@ -268,6 +271,12 @@ final class Workloads {
                 node.clockAhead());
     }
 
+    /** Called when a node's process ends, for any reason. */
+    void stopped(NodeId node) {
+        wasUnresponsive(node, ring.now());
+        timelines.stopped(ring.now(), node);
+    }
+
     /** Records that the node was unresponsive from the given time until now. */
     void wasUnresponsive(NodeId node, Duration since) {
         running.forEach(clients -> clients.recordUnresponsive(node, since, ring.now()));
@@ -281,8 +290,7 @@ final class Workloads {
      * period, unless a disk fault or a pause holds it up.
      */
     void crashed(NodeId node) {
-        wasUnresponsive(node, ring.now());
-        timelines.stopped(ring.now(), node);
+
         if (settings.engine().sync() instanceof SyncMode.Periodic periodic
                 && ring.node(node).disk() instanceof RowsNodeDisk disk) {
             var period = periodic.period();

@@ -10,11 +10,13 @@ import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.expectation.ReplicasAgree;
 import io.ringsim.scenario.expectation.WritesLost;
 import io.ringsim.scenario.fault.Heal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Keeps each step together with the later steps that recover from it: a partition with its heal, a crash with its
@@ -32,18 +34,23 @@ final class Recoveries {
         var dropped = before.timeline().stream()
                 .filter(step -> count(candidate, step) < count(before, step))
                 .toList();
-        return candidate.withTimeline(candidate.timeline().stream()
-                .filter(cause -> dropped.stream()
-                        .noneMatch(recovery -> mayFollow(recovery, cause) && recovers(recovery, cause, before)))
-                .toList());
+        var steps = candidate.timeline();
+        return candidate.withTimeline(new StepOrder(steps)
+                .only(IntStream.range(0, steps.size())
+                        .filter(cause -> dropped.stream()
+                                .noneMatch(recovery -> mayFollow(recovery, steps.get(cause))
+                                        && recovers(recovery, steps.get(cause), before)))
+                        .boxed()
+                        .toList()));
     }
 
-    /** Counts the steps that are the given one, whose tokens or duration a reduction may have changed. */
+    /** Counts the steps that are the given one, whose tokens, duration or relative trigger a reduction may have changed. */
     private static long count(Scenario scenario, Step step) {
         return scenario.timeline().stream()
-                .filter(other -> other.start().equals(step.start())
-                        && other.action().name().equals(step.action().name())
-                        && subject(other).equals(subject(step)))
+                .filter(other ->
+                        (step.start() instanceof Step.Relative || other.start().equals(step.start()))
+                                && other.action().name().equals(step.action().name())
+                                && subject(other).equals(subject(step)))
                 .count();
     }
 
@@ -73,7 +80,9 @@ final class Recoveries {
             return fault.restartAfter().isEmpty()
                     && dead(recovery).filter(fault.crashed()::contains).isPresent();
         }
-        return action instanceof OperatorAction operation && continues(operation, cause);
+        return action instanceof OperatorAction operation
+                && !(operation instanceof OperatorAction.DrainAndRestart)
+                && continues(operation, cause);
     }
 
     /** Returns whether the operation finishes an earlier one: it resumes, forces or repeats it. */

@@ -10,6 +10,7 @@ import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.RingSpec.Datacenter;
 import io.ringsim.scenario.RingSpec.Node;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.StepOrder;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.Workload;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +45,7 @@ enum Reduction {
         }
         return switch (this) {
             case CLIENTS -> fewerClients(scenario);
-            case STEPS -> without(scenario.timeline(), scenario::withTimeline);
+            case STEPS -> fewerSteps(scenario);
             case FAULTS -> smallerFaults(scenario);
             case NODES -> fewerNodes(scenario);
             case TOKENS -> fewerTokens(scenario);
@@ -67,6 +69,13 @@ enum Reduction {
             }
         }
         return candidates;
+    }
+
+    private static List<Scenario> fewerSteps(Scenario scenario) {
+        var order = new StepOrder(scenario.timeline());
+        return without(
+                IntStream.range(0, scenario.timeline().size()).boxed().toList(),
+                kept -> scenario.withTimeline(order.only(kept)));
     }
 
     private static List<Scenario> fewerClients(Scenario scenario) {

@@ -5,6 +5,7 @@ import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.file.ScenarioWriter;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Makes a reduced scenario valid again by dropping the steps and expectations that refer to removed parts. The scenario
@@ -51,7 +53,8 @@ final class ValidScenario {
                     step.ifPresent(steps::add);
                     expectation.ifPresent(expectations::add);
                 }
-                left = left.withTimeline(without(left.timeline(), steps))
+                var indexes = IntStream.range(0, left.timeline().size()).boxed().toList();
+                left = left.withTimeline(new StepOrder(left.timeline()).only(without(indexes, steps)))
                         .withExpect(without(left.expect(), expectations));
             }
         }

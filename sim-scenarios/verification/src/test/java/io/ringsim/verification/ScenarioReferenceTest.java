@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 class ScenarioReferenceTest {
     private static final List<String> MAPPINGS =
             List.of("ring", "datacenter", "import", "keyspace", "table", "model", "workload", "hosts");
+    private static final List<String> STEP_KEYS =
+            List.of("name", "at", "when", "after", "with", "wait", "repeat", "every", "pause", "if_present", "retry");
     private static final List<String> SECTIONS = Stream.concat(
                     MAPPINGS.stream(), Stream.of("step", "host_step", "expectation"))
             .toList();
@@ -58,7 +60,7 @@ class ScenarioReferenceTest {
     private void steps(String type, String subject, JsonNode types) {
         var steps = types.get(type).get("oneOf").valueStream().toList();
         var common = rows(steps);
-        common.keySet().retainAll(List.of("at", "when", "retry"));
+        common.keySet().retainAll(STEP_KEYS);
         table("## " + type + "\n\n" + subject + " has an operation (`do`) or a `fault`, and these keys:", common);
         for (var verb : List.of("do", "fault")) {
             var name = "/properties/" + verb + "/const";
@@ -71,7 +73,8 @@ class ScenarioReferenceTest {
                         .filter(step -> step.at(name).equals(kind))
                         .toList();
                 var rows = rows(forms);
-                rows.keySet().removeAll(List.of(verb, "at", "when", "retry"));
+                rows.keySet().removeAll(STEP_KEYS);
+                rows.remove(verb);
                 table(
                         "### " + (type.equals("step") ? "" : "hosts, ") + verb + ": " + kind.asText() + "\n\n"
                                 + description(

@@ -59,7 +59,7 @@ public final class RunRecorder {
             onSessionEnded(at, ended);
         } else if (event instanceof RunEvent.MessageSent message) {
             onMessage(at, message);
-        } else if (event instanceof RunEvent.FaultStarted fault) {
+        } else if (event instanceof RunEvent.FaultStarted fault && fault.tookEffect()) {
             faults.add(new Fault(
                     fault.fault(), fault.whom(), fault.detail(), at, isInstantaneous(fault) ? at : Recording.OPEN));
         } else if (event instanceof RunEvent.FaultEnded fault) {
@@ -78,7 +78,7 @@ public final class RunRecorder {
 
     /** Returns whether the fault is instantaneous. No end event is emitted for such a fault. */
     private static boolean isInstantaneous(RunEvent.FaultStarted event) {
-        return event.fault().startsWith("corrupt") || event.detail().endsWith("was not running");
+        return event.fault().startsWith("corrupt");
     }
 
     private void onRequests(long at, RunEvent.RequestsCounted event) {

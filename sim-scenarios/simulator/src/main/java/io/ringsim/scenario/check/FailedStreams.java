@@ -21,7 +21,7 @@ final class FailedStreams {
 
     /** The single-node faults. Their detail text starts with the node's name. */
     private static final Set<String> NODE_FAULTS =
-            new TreeSet<>(List.of("crash", "pause", "slow-disk", "stuck-disk", "hung-disk", "disk-full"));
+            new TreeSet<>(List.of("crash", "restart", "pause", "slow-disk", "stuck-disk", "hung-disk", "disk-full"));
 
     private static final List<String> VERB_FAULTS = List.of("drop-message", "delay-message", "duplicate-message");
 

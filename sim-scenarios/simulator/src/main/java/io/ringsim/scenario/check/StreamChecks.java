@@ -4,7 +4,9 @@ import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunLog;
+import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.SimulatedRing;
+import java.util.ArrayList;
 
 /** Checks the streaming invariants at the end of a run. */
 public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
@@ -12,9 +14,17 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
         var sessions = log.sessions();
         var settings = scenario.model().streaming();
         var ended = sessions.ended();
+        var causes = new ArrayList<>(log.faults());
+        ring.operations().stream()
+                .filter(operation -> operation.isRestart() && operation.isBegun())
+                .forEach(restart -> causes.add(new RunResult.FaultRun(
+                        restart.name(),
+                        restart.node().value(),
+                        restart.started(),
+                        restart.ended().orElseGet(ring::now))));
         invariants.report(
                 Check.STREAMS_FAIL_ONLY_AFTER_FAULTS,
-                CheckResult.of(ended.size(), FailedStreams.withoutCause(ended, log.faults())));
+                CheckResult.of(ended.size(), FailedStreams.withoutCause(ended, causes)));
         invariants.report(
                 Check.STREAMS_TIME_OUT,
                 settings.socketTimeout().isZero()

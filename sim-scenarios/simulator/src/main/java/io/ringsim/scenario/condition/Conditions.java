@@ -18,13 +18,25 @@ public final class Conditions {
      * Parses the part of a condition that follows the node name.
      *
      * @param text the whole condition, including the node name, for the error message
+     * @return a function from the nodes that the subject matches to the condition
      */
-    public static Function<NodeId, Condition> read(String words, String text) {
+    public static Function<List<NodeId>, Condition> read(String subject, String words, String text) {
+        var kind = UpOrDownMark.read(words, List.of()).orElseGet(() -> kind(words, text));
+        return nodes -> {
+            var each = nodes.stream()
+                    .map(UpOrDownMark.read(words, nodes).orElse(kind))
+                    .toList();
+            return each.get(0).subject().equals(subject) ? each.get(0) : new EveryNode(subject, each);
+        };
+    }
+
+    private static Function<NodeId, Condition> kind(String words, String text) {
         return KINDS.stream()
                 .flatMap(kind -> kind.apply(words).stream())
                 .findFirst()
-                .orElseThrow(() -> new MalformedText(
-                        "'" + text + "' is not a valid condition",
-                        "use \"n7 is NORMAL\", \"n7 streams\" or \"n7 has received 30%\""));
+                .orElseThrow(
+                        () -> new MalformedText(
+                                "'" + text + "' is not a valid condition",
+                                "use \"n7 is NORMAL\", \"n7 is up\", \"n7 is down\", \"n7 streams\" or \"n7 has received 30%\""));
     }
 }

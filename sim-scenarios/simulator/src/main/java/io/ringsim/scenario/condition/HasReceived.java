@@ -25,6 +25,11 @@ public record HasReceived(NodeId node, double fraction) implements Condition {
     }
 
     @Override
+    public String subject() {
+        return node.value();
+    }
+
+    @Override
     public String description() {
         return HAS_RECEIVED + Units.formatFraction(fraction);
     }

@@ -24,6 +24,11 @@ public record InState(NodeId node, NodeState state) implements Condition {
     }
 
     @Override
+    public String subject() {
+        return node.value();
+    }
+
+    @Override
     public String description() {
         return IS + state;
     }

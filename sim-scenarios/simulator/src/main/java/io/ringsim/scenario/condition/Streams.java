@@ -15,6 +15,11 @@ public record Streams(NodeId node) implements Condition {
     }
 
     @Override
+    public String subject() {
+        return node.value();
+    }
+
+    @Override
     public String description() {
         return "streams";
     }

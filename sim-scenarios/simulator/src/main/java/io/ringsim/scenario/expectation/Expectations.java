@@ -1,10 +1,13 @@
 package io.ringsim.scenario.expectation;
 
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,39 @@ public final class Expectations {
     /** Returns the key schema of each kind. */
     public static List<MappingSchema> shapes() {
         return KINDS.values().stream().map(ExpectationKind::keys).toList();
+    }
+
+    /** Parses an entry of {@code expect:}. One that names a group of nodes yields an expectation for each node. */
+    public static List<Expectation> readAll(Keys keys, ScenarioSymbols known, List<Step> timeline) {
+        var all = new ArrayList<Expectation>();
+        int errors = known.problems().errors().size();
+        for (var entry : perNode(keys, known, timeline)) {
+            if (known.problems().errors().size() == errors) {
+                read(entry, known, timeline).ifPresent(all::add);
+            }
+        }
+        return all;
+    }
+
+    private static List<Keys> perNode(Keys keys, ScenarioSymbols known, List<Step> timeline) {
+        for (var key : keys.present(List.of(ReachesState.KEY, OperationEnds.KEY, BytesOut.KEY, BytesIn.KEY))) {
+            var text = keys.value(key).orElseThrow() instanceof Yaml.Scalar scalar
+                    ? scalar.text().strip()
+                    : "";
+            var target = text.substring(text.lastIndexOf(' ') + 1);
+            if (known.isGroup(target)) {
+                var operation =
+                        text.substring(0, text.length() - target.length()).replace("rolling-", "");
+                var nodes = known.target(keys.with(key, target).value(key).orElseThrow(), key);
+                var operated = nodes.stream()
+                        .filter(node -> timeline.stream()
+                                .anyMatch(step -> OperatorAction.matches(step, operation.strip(), node)))
+                        .toList();
+                return (operated.isEmpty() ? nodes : operated)
+                        .stream().map(node -> keys.with(key, operation + node)).toList();
+            }
+        }
+        return List.of(keys);
     }
 
     /** Parses an expectation. Reports errors and returns empty if it is invalid or can never match. */

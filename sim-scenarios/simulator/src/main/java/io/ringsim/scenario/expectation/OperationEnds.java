@@ -115,6 +115,9 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
                 return new Finding(name, true, false, describe(attempt, run)).since(attempt.ended());
             }
         }
+        if (attempts.isEmpty() && run.planned(operation, node) == 0) {
+            return new Finding(name, true, false, "left out, because " + node + " was not in the ring");
+        }
         boolean isOpen = attempts.size() < run.planned(operation, node)
                 || attempts.stream()
                         .anyMatch(attempt -> !attempt.isDone() && !TimeLimits.isLate(took(attempt, run), within));

@@ -23,7 +23,7 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     static final FaultKind KIND = new FaultKind(
             NAME,
             MappingSchema.EMPTY
-                    .requiredKey("node", "word")
+                    .requiredKey("node", "nodes")
                     .optionalKey("ahead", "time")
                     .optionalKey("behind", "time")
                     .optionalKey("for", "time")

@@ -19,7 +19,7 @@ public record CorruptTransfer(NodeId node, int files) implements Fault {
     static final FaultKind KIND = new FaultKind(
             NAME,
             MappingSchema.EMPTY
-                    .requiredKey("node", "word")
+                    .requiredKey("node", "nodes")
                     .optionalKey("files", "{ \"$ref\": \"#/$defs/count\", \"minimum\": 1, \"maximum\": 1000000 }"),
             CorruptTransfer::read,
             CorruptTransfer::generate);

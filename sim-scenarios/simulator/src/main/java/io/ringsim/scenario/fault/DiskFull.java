@@ -15,7 +15,7 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Faul
     static final String NAME = "disk-full";
     static final FaultKind KIND = new FaultKind(
             NAME,
-            MappingSchema.EMPTY.requiredKey("node", "word").optionalKey("for", "time"),
+            MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("for", "time"),
             DiskFull::read,
             DiskFull::generate);
 

@@ -7,6 +7,7 @@ import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.StepOrder;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
@@ -35,13 +36,38 @@ public final class FaultDraw {
      * @param target the node to prefer as the target
      */
     public FaultDraw(
-            Scenario scenario, Duration duration, Duration maxDuration, Optional<NodeId> target, Randomness random) {
+            Scenario scenario,
+            Duration at,
+            Duration duration,
+            Duration maxDuration,
+            Optional<NodeId> target,
+            Randomness random) {
         this.scenario = scenario;
         this.duration = duration;
         this.maxDuration = maxDuration;
         this.target = target;
         this.random = random;
-        this.nodes = scenario.nodes();
+        var alive = aliveAt(scenario, at);
+        this.nodes = alive.size() < 2 ? scenario.nodes() : alive; // a link has two ends
+    }
+
+    /** Returns the nodes, without those that have crashed for good by the given time. */
+    private static List<NodeId> aliveAt(Scenario scenario, Duration time) {
+        var alive = new ArrayList<>(scenario.nodes());
+        var steps = new StepOrder(scenario.timeline()).withKnownTimes();
+        for (var step : steps) {
+            if (step.start() instanceof Step.At at
+                    && at.time().compareTo(time) <= 0
+                    && step.action() instanceof Crash crash
+                    && crash.restartAfter().isEmpty()) {
+                crash.nodes().stream()
+                        .filter(node -> steps.stream()
+                                .noneMatch(other -> OperatorAction.matches(other, "replace", node)
+                                        || other.action().equals(new Restart(node))))
+                        .forEach(alive::remove);
+            }
+        }
+        return alive;
     }
 
     Duration time() {

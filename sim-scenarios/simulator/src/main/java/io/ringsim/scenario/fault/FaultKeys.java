@@ -35,19 +35,7 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
     }
 
     private Optional<List<NodeId>> nodes(String key) {
-        var named = keys.list(key);
-        var nodes = new ArrayList<NodeId>();
-        named.forEach(value -> known.node(value, key).ifPresent(node -> {
-            if (nodes.contains(node)) {
-                Keys.error(known.problems(), value.place(), node + " is listed twice", "list each node once");
-            }
-            nodes.add(node);
-        }));
-        if (named.isEmpty()
-                && keys.value(key).filter(Yaml.Sequence.class::isInstance).isPresent()) {
-            keys.error(key, "the node list is empty", "use " + key + ": n3, or " + key + ": [n3, n4]");
-        }
-        return nodes.isEmpty() || nodes.size() < named.size() ? Optional.empty() : Optional.of(nodes);
+        return keys.value(key).flatMap(value -> known.targets(value, key));
     }
 
     /** Writes a node or a list of nodes. Writes nothing for an empty list. */
@@ -129,26 +117,41 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
         return Optional.of(new Links(groups, oneWay));
     }
 
-    /** Parses the node groups. Reports errors and returns empty if a node is unknown. */
+    /** Parses the node groups, where {@code all} means all other nodes. Reports errors and returns empty if a node is unknown. */
     private Optional<List<List<NodeId>>> groups(String key) {
         var groups = new ArrayList<List<NodeId>>();
         var seen = new ArrayList<NodeId>();
         boolean allKnown = true;
+        int rest = -1;
         for (Yaml item : keys.list(key)) {
             var group = new ArrayList<NodeId>();
+            if (rest < 0 && item instanceof Yaml.Scalar side && side.text().equals("all") && known.isGroup("all")) {
+                rest = groups.size();
+                groups.add(group);
+                continue;
+            }
             for (Yaml member : Keys.items(item, key, known.problems())) {
-                var node = known.node(member, key);
-                allKnown &= node.isPresent();
-                node.ifPresent(id -> {
-                    if (seen.contains(id)) {
-                        Keys.error(
-                                known.problems(), member.place(), id + " is listed twice", "put each node on one side");
-                    }
-                    seen.add(id);
-                    group.add(id);
-                });
+                var matched = known.target(member, key);
+                allKnown &= !matched.isEmpty();
+                matched.stream()
+                        .filter(seen::contains)
+                        .findFirst()
+                        .ifPresent(id -> Keys.error(
+                                known.problems(),
+                                member.place(),
+                                id + " is listed twice",
+                                "put each node on one side"));
+                seen.addAll(matched);
+                group.addAll(matched);
             }
             groups.add(group);
+        }
+        if (rest >= 0) {
+            groups.set(
+                    rest,
+                    known.locations().keySet().stream()
+                            .filter(node -> !seen.contains(node))
+                            .toList());
         }
         return allKnown ? Optional.of(groups) : Optional.empty();
     }

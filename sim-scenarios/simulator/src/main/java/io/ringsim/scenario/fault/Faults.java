@@ -3,14 +3,15 @@ package io.ringsim.scenario.fault;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.plugin.PluginKind;
-import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultPlugin;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.sim.SimulatedNode;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,14 +93,17 @@ public final class Faults {
      *
      * @throws IllegalArgumentException if the step is invalid
      */
-    public static Fault parse(String text, List<NodeId> nodes, Model model) {
+    public static Fault parse(String text, Collection<SimulatedNode> nodes, Model model) {
         var problems = new Problems();
         Optional<Fault> fault = Yaml.read(Source.of("step", text), problems)
                 .flatMap(yaml -> Keys.of(yaml, "the step", problems))
                 .filter(step -> step.require("fault", "use { fault: crash, node: n3 }"))
                 .flatMap(step -> {
                     var known = new ScenarioSymbols(problems);
-                    nodes.forEach(node -> known.addNode(node, step.place()));
+                    nodes.forEach(node -> {
+                        known.addNode(node.id(), step.place());
+                        known.locate(node.id(), node.location());
+                    });
                     step.present(List.of("at", "when"))
                             .forEach(key -> step.error(key, key + " is not allowed", "use the delay"));
                     var read = step.text("fault").flatMap(name -> read(name, step, known, model));

@@ -26,7 +26,7 @@ public record HungDisk(NodeId node, int changes, Duration duration) implements F
     static final FaultKind KIND = new FaultKind(
             NAME,
             MappingSchema.EMPTY
-                    .requiredKey("node", "word")
+                    .requiredKey("node", "nodes")
                     .requiredKey("for", "time")
                     .optionalKey("after_changes", "{ \"$ref\": \"#/$defs/count\", \"maximum\": 1000000 }"),
             HungDisk::read,

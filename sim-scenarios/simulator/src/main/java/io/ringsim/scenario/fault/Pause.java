@@ -18,7 +18,7 @@ public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
     static final String NAME = "pause";
     static final FaultKind KIND = new FaultKind(
             NAME,
-            MappingSchema.EMPTY.requiredKey("node", "word").optionalKey("for", "time"),
+            MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("for", "time"),
             Pause::read,
             Pause::generate);
 

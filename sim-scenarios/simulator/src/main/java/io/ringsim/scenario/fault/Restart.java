@@ -14,7 +14,7 @@ import java.util.Optional;
 public record Restart(NodeId node) implements Fault {
     static final String NAME = "restart";
     static final FaultKind KIND =
-            new FaultKind(NAME, MappingSchema.EMPTY.requiredKey("node", "word"), Restart::read, null);
+            new FaultKind(NAME, MappingSchema.EMPTY.requiredKey("node", "nodes"), Restart::read, null);
 
     static Optional<Restart> read(FaultKeys step) {
         return step.node().map(Restart::new);

@@ -26,7 +26,7 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
     static final FaultKind KIND = new FaultKind(
             NAME,
             MappingSchema.EMPTY
-                    .requiredKey("node", "word")
+                    .requiredKey("node", "nodes")
                     .optionalKey("for", "time")
                     .optionalKey("factor", "{ \"type\": \"number\", \"exclusiveMinimum\": 1 }")
                     .optionalKey("rate", "finite_rate")

@@ -16,7 +16,7 @@ public record StuckDisk(NodeId node, Duration duration) implements Fault {
     static final String NAME = "stuck-disk";
     static final FaultKind KIND = new FaultKind(
             NAME,
-            MappingSchema.EMPTY.requiredKey("node", "word").requiredKey("for", "time"),
+            MappingSchema.EMPTY.requiredKey("node", "nodes").requiredKey("for", "time"),
             StuckDisk::read,
             StuckDisk::generate);
 

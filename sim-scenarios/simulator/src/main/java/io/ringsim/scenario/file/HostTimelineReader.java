@@ -14,6 +14,7 @@ import io.ringsim.scenario.Step;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
+import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class HostTimelineReader {
 
     private final HostsSpec hosts;
     private final Problems problems;
+    private final SortedSet<String> labels = new TreeSet<>();
 
     // The state of the hosts after the steps that have been validated so far.
     private final SortedSet<Integer> started = new TreeSet<>();
@@ -66,6 +68,7 @@ final class HostTimelineReader {
     private static MappingSchema shape(String verb, String name) {
         return MappingSchema.EMPTY
                 .requiredKey(verb, "{ \"const\": \"" + name + "\" }")
+                .optionalKey("name", "word")
                 .requiredKey("at", "time");
     }
 
@@ -88,6 +91,24 @@ final class HostTimelineReader {
             return Optional.empty();
         }
         var verb = verbs.get(0);
+        for (var key : List.of("when", "after", "with", "repeat")) {
+            if (keys.peek(key).isPresent()) {
+                keys.error(key, key + " is not available in a scenario with hosts", "use at: 10s for each step");
+                return Optional.empty();
+            }
+        }
+        if (keys.peek("do").orElse(null) instanceof Yaml.Scalar word
+                && word.text().endsWith("restart")) {
+            keys.error(
+                    "do",
+                    "hosts have no do: " + word.text(),
+                    "use do: stop, which drains the host, and then do: start");
+            return Optional.empty();
+        }
+        var label = keys.text("name");
+        if (label.isPresent() && !labels.add(label.get())) {
+            keys.error("name", "a step named " + label.get() + " is already defined", "give each step a unique name");
+        }
         keys.require("at", "use at: 10s");
         var at = keys.read("at", Units::time);
         var kind = keys.read(verb, name -> named(name, kinds(verb), "hosts have no " + verb + ": " + name));
@@ -101,8 +122,8 @@ final class HostTimelineReader {
                 ? keys.read("retry", HostsReader::positive)
                 : Optional.<Duration>empty();
         keys.finish();
-        return at.flatMap(time ->
-                action.map(known -> new Entry(time, new Step(new Step.At(time), known, retry), keys.place())));
+        return at.flatMap(time -> action.map(
+                known -> new Entry(time, new Step(new Step.At(time), known, retry, label, false), keys.place())));
     }
 
     private static Map<String, Enum<?>> kinds(String verb) {
@@ -134,15 +155,20 @@ final class HostTimelineReader {
         if (items.isEmpty()) {
             keys.error("host", "the step names no host", "use host: host1, or host: [host1, host2]");
         }
-        var targets = items.stream()
-                .flatMap(item ->
-                        Keys.read(item, "host", name -> named(name, names, "there is no host " + name), problems)
-                                .stream())
-                .toList();
+        boolean isAll = keys.peek("host").orElse(null) instanceof Yaml.Scalar word
+                && word.text().equals("all");
+        var targets =
+                isAll
+                        ? List.copyOf(hosts.numbers())
+                        : items.stream()
+                                .flatMap(item -> Keys.read(
+                                        item, "host", name -> named(name, names, "there is no host " + name), problems)
+                                        .stream())
+                                .toList();
         var length = kind.hasLength() && keys.require("for", "use for: 30s")
                 ? keys.read("for", HostsReader::positive)
                 : Optional.of(Duration.ZERO);
-        return length.filter(any -> !targets.isEmpty() && targets.size() == items.size())
+        return length.filter(any -> isAll || (!targets.isEmpty() && targets.size() == items.size()))
                 .map(time -> new Control(kind, targets, time));
     }
 

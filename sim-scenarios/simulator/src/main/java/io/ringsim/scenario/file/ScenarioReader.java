@@ -169,14 +169,13 @@ public final class ScenarioReader {
         var expect = new ArrayList<Expectation>();
         for (Yaml item : keys.list("expect")) {
             Keys.of(item, "expect", problems)
-                    .flatMap(entry -> Expectations.read(entry, known, timeline))
-                    .ifPresent(expect::add);
+                    .ifPresent(entry -> expect.addAll(Expectations.readAll(entry, known, timeline)));
         }
         keys.finish();
         checkCapacity(keys, keyspaces, model);
-        timelineReader.check(timeline, steps, workloads);
+        timelineReader.check(timeline, workloads);
         if (!(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership")) {
-            timelineReader.checkMessages(timeline, steps, membership);
+            timelineReader.checkMessages(membership);
         }
         return new Scenario(
                 name,

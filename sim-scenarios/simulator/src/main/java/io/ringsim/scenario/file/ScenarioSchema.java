@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
-import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.yaml.MappingSchema;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -25,6 +25,14 @@ import java.util.stream.Stream;
 public final class ScenarioSchema {
     private static final String NAME = "scenario.schema.json";
 
+    private static final MappingSchema STEP_KEYS =
+            StepSequence.KEYS.optionalKey("when", "condition").optionalKey("if_present", "flag");
+
+    /** A step has exactly one of these. {@code when} may accompany {@code after} and {@code with}. */
+    private static final String TRIGGERS = """
+            [ { "required": ["at"] }, { "required": ["after"] }, { "required": ["with"] },
+              { "required": ["when"], "not": %s } ]""".formatted(MappingSchema.anyOf("after", "with"));
+
     private ScenarioSchema() {}
 
     /** Returns the schema as indented JSON, with a description for every key. */
@@ -35,19 +43,24 @@ public final class ScenarioSchema {
                     .readTree(new String(template.readAllBytes(), StandardCharsets.UTF_8)
                             .replace(
                                     "\"OPERATIONS\"",
-                                    all(RequestForms.ALL.stream().map(ScenarioSchema::operation)))
+                                    all(Stream.concat(
+                                            RequestForms.ALL.stream().map(ScenarioSchema::operation), restarts())))
+                            .replace("\"STEP_KEYS\": {}", STEP_KEYS.properties())
+                            .replace("\"TRIGGERS\"", TRIGGERS)
                             .replace("\"FAULTS\"", all(faults()))
                             .replace(
                                     "\"BUILT_IN_STEPS\"",
                                     MappingSchema.enumOf(Stream.concat(
-                                                    Faults.shapes().keySet().stream(), OperatorAction.NAMES.stream())
+                                                    Faults.shapes().keySet().stream(),
+                                                    TimelineReader.OPERATIONS.stream())
+                                            .distinct()
                                             .toList()))
                             .replace("\"HOSTS\"", HostsReader.SHAPE.json())
                             .replace("\"HOST_STEPS\"", all(HostTimelineReader.shapes()))
                             .replace("\"MODEL\"", ModelReader.SHAPE.json())
                             .replace("\"DRAWN_FAULTS\"", "\"" + String.join("\", \"", Faults.randomKinds()) + "\"")
                             .replace("\"EXPECTATIONS\"", all(Expectations.shapes().stream()))
-                            .replace("(NAMES)", "(" + String.join("|", OperatorAction.NAMES) + ")"));
+                            .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")"));
             var descriptions = new Properties();
             descriptions.load(texts);
             describe(schema, "scenario", descriptions);
@@ -70,7 +83,8 @@ public final class ScenarioSchema {
         for (var key : keys.properties()) {
             var own = path + "." + key.getKey();
             var ofStep = key.getKey().matches("do|fault") ? step : step + "." + key.getKey();
-            var text = descriptions.getProperty(ofStep, descriptions.getProperty(own));
+            var text = descriptions.getProperty(
+                    key.getKey() + ":" + step, descriptions.getProperty(ofStep, descriptions.getProperty(own)));
             if (text != null) {
                 ((ObjectNode) key.getValue()).put("description", text);
             }
@@ -87,13 +101,23 @@ public final class ScenarioSchema {
         return shapes.map(MappingSchema::json).collect(Collectors.joining(",\n        "));
     }
 
+    private static Stream<MappingSchema> restarts() {
+        var keys = MappingSchema.EMPTY.optionalKey("down", "time").optionalKey("retry", "time");
+        return Stream.of(
+                step("do", "restart").requiredKey("node", "nodes").and(keys),
+                step("do", TimelineReader.ROLLING_RESTART)
+                        .optionalKey("node", "nodes")
+                        .optionalKey("by", MappingSchema.enumOf(List.of("node", "rack")))
+                        .and(keys));
+    }
+
     private static Stream<MappingSchema> faults() {
         return Faults.shapes().entrySet().stream()
                 .map(fault -> step("fault", fault.getKey()).and(fault.getValue()));
     }
 
     private static MappingSchema operation(RequestForm form) {
-        var step = step("do", form.name()).requiredKey("node", "word").optionalKey("retry", "time");
+        var step = step("do", form.name()).requiredKey("node", "nodes").optionalKey("retry", "time");
         if (form.isRunByAnotherNode()) {
             step = step.optionalKey("by", "word");
         }
@@ -109,9 +133,8 @@ public final class ScenarioSchema {
     private static MappingSchema step(String verb, String name) {
         return MappingSchema.EMPTY
                 .requiredKey(verb, "{ \"const\": \"" + name + "\" }")
-                .optionalKey("at", "time")
-                .optionalKey("when", "condition")
-                .where(MappingSchema.exactlyOne("at", "when"));
+                .and(STEP_KEYS)
+                .where("{ \"oneOf\": " + TRIGGERS + " }");
     }
 
     private static String type(RequestForm.Field field) {

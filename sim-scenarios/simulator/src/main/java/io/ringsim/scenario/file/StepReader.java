@@ -7,6 +7,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
 import io.ringsim.workload.Workload;
+import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Overrides;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
@@ -18,14 +19,15 @@ public final class StepReader {
     private StepReader() {}
 
     /**
-     * Returns the action of a step.
+     * Returns the actions of a step: one for each node if the step targets a group.
      *
      * @param keys the keys of the step without {@code at}, in YAML flow style without braces
      * @param overrides values that replace those of the keys, such as {@code for=10s}
      * @param nodes the nodes that exist now
      * @throws IllegalArgumentException if the step is invalid
      */
-    public static Step.Action read(String keys, List<String> overrides, Scenario scenario, List<RingSpec.Node> nodes) {
+    public static List<Step.Action> read(
+            String keys, List<String> overrides, Scenario scenario, List<RingSpec.Node> nodes) {
         var problems = new Problems();
         var step = Yaml.read(Source.of("step", "{ at: 0s, " + keys + " }"), problems)
                 .map(root -> Overrides.apply(root, overrides, problems));
@@ -39,10 +41,16 @@ public final class StepReader {
         nodes.forEach(node -> known.addNode(node.node(), step.orElseThrow().place()));
         var reader = new TimelineReader(known, new RingReader(known, scenario.profile()), scenario.model());
         var items = List.of(step.orElseThrow());
+        Keys.of(items.get(0), "step", problems)
+                .ifPresent(item -> item.present(List.of("name", "repeat", "if_present"))
+                        .forEach(key -> item.error(
+                                key,
+                                key + " is available only in a timeline",
+                                "use a variable, a loop or a condition in the test")));
         var steps = reader.read(items);
-        reader.checkMessages(steps, items, scenario.membership());
+        reader.checkMessages(scenario.membership());
         requireValid(keys, problems);
-        return steps.get(0).action();
+        return steps.stream().map(Step::action).toList();
     }
 
     /** Throws an {@link IllegalStateException} if a step alters the keyspace of a workload. */

@@ -7,6 +7,7 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Step;
 import io.ringsim.yaml.InlineYaml;
+import java.time.Duration;
 
 /** Formats a step as an item of {@code timeline:}, in YAML flow style. */
 public final class StepText {
@@ -24,7 +25,7 @@ public final class StepText {
         } else if (step.start() instanceof Step.Relative relative) {
             yaml.text(relative instanceof Step.After ? "after" : "with", relative.step());
             if (!relative.delay().isZero()) {
-                yaml.put("delay", Units.formatDuration(relative.delay()));
+                yaml.put("wait", Units.formatDuration(relative.delay()));
             }
         }
         step.start().guard().ifPresent(condition -> yaml.put("when", "\"" + condition.text() + "\""));
@@ -43,5 +44,11 @@ public final class StepText {
             yaml.put("if_present", "true");
         }
         return yaml.toString();
+    }
+
+    /** Returns the keys of an action, as {@link StepReader} reads them. */
+    public String keysOf(Step.Action action) {
+        var text = of(new Step(new Step.At(Duration.ZERO), action));
+        return text.substring(text.indexOf(',') + 1, text.lastIndexOf('}')).strip();
     }
 }

@@ -2,6 +2,7 @@ package io.ringsim.scenario.file;
 
 import io.ringsim.input.FormValues;
 import io.ringsim.input.MalformedText;
+import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.operation.Alter;
@@ -10,6 +11,7 @@ import io.ringsim.operation.RequestForms;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads {@code timeline:}. Steps that add nodes are read first, because other steps and expectations may refer to those
@@ -37,6 +40,13 @@ import java.util.TreeMap;
  */
 final class TimelineReader {
     private static final Duration SHORTEST_RETRY = Duration.ofSeconds(1);
+
+    static final String ROLLING_RESTART = "rolling-restart";
+    static final List<String> OPERATIONS = Stream.concat(OperatorAction.NAMES.stream(), Stream.of(ROLLING_RESTART))
+            .toList();
+
+    /** The entries that have been read, by the position of their item. */
+    private final Map<SourceSpan, List<Step>> entries = new LinkedHashMap<>();
 
     private final ScenarioSymbols known;
     private final RingReader rings;
@@ -61,19 +71,89 @@ final class TimelineReader {
                 joining.put(step, replace(step));
             }
         }
-        var steps = new ArrayList<Step>();
-        for (Keys step : keys) {
-            Optional<Step.Start> start = start(step);
-            Optional<? extends Step.Action> action =
-                    joining.containsKey(step) ? joining.getOrDefault(step, Optional.empty()) : action(step);
+        var sequence = new StepSequence(keys, known.problems());
+        for (Keys item : keys) {
+            var guard = item.read("when", text -> condition(text, item)).flatMap(condition -> condition);
+            var step = StepSequence.actionKeys(item);
             Optional<Duration> retry = step.has("do") ? step.read("retry", TimelineReader::retry) : Optional.empty();
-            var name = step.text("name");
-            step.finish();
-            if (start.isPresent() && action.isPresent()) {
-                steps.add(new Step(start.get(), action.get(), retry, name, false));
+            if (joining.containsKey(item)) {
+                step.finish();
+                if (item.has("repeat")) {
+                    item.error("repeat", "a node can join only once", "write one step for each new node");
+                }
+                sequence.add(
+                        item,
+                        guard,
+                        joining.get(item)
+                                .map(join ->
+                                        new StepSequence.Actions(List.of(List.of(join)), join.name(), retry, false)));
+            } else {
+                sequence.add(item, guard, actions(step, retry));
             }
         }
+        if (joining.containsValue(Optional.empty())) {
+            return sequence.entries();
+        }
+        var steps = sequence.finish();
+        for (int i = 0; i < steps.size() && sequence.isValid(); i++) {
+            entries.computeIfAbsent(sequence.placeOf(i), any -> new ArrayList<>())
+                    .add(steps.get(i));
+        }
         return steps;
+    }
+
+    /** Reads the action of a step once for each node that the step targets. */
+    private Optional<StepSequence.Actions> actions(Keys written, Optional<Duration> retry) {
+        boolean isRolling = is(written, "do", ROLLING_RESTART);
+        boolean byRack =
+                isRolling && written.read("by", TimelineReader::isByRack).orElse(false);
+        boolean ifPresent =
+                written.peek("node").isPresent() && written.bool("if_present").orElse(false);
+        var step = written.peek("node").isPresent()
+                ? written.without(List.of("if_present"))
+                : isRolling ? written.with("node", "all") : written;
+        var target = step.peek("node");
+        var names = target.stream()
+                .flatMap(value -> value instanceof Yaml.Sequence list ? list.items().stream() : Stream.of(value))
+                .map(value -> value instanceof Yaml.Scalar name ? name.text() : "")
+                .toList();
+        boolean hasGroup = names.stream().anyMatch(known::isGroup);
+        boolean isList = target.orElse(null) instanceof Yaml.Sequence && (ifPresent || !is(step, "fault", "crash"));
+        var perNode = hasGroup || isList
+                ? known.targets(target.orElseThrow(), "node").orElse(List.of()).stream()
+                        .map(node -> step.with("node", node.value()))
+                        .toList()
+                : List.of(step);
+        var locations = known.locations();
+        var batches = new LinkedHashMap<Object, List<Step.Action>>();
+        int errors = known.problems().errors().size();
+        for (var one : perNode) {
+            var action = action(one);
+            one.finish();
+            if (action.isEmpty() || known.problems().errors().size() > errors) {
+                return Optional.empty();
+            }
+            Object batch = action.get() instanceof OperatorAction operation && !is(step, "do", "restart")
+                    ? byRack ? locations.get(operation.node()) : operation.node()
+                    : "together";
+            batches.computeIfAbsent(batch, any -> new ArrayList<>()).add(action.get());
+        }
+        return batches.values().stream()
+                .findFirst()
+                .map(first -> new StepSequence.Actions(
+                        List.copyOf(batches.values()),
+                        ((isRolling ? ROLLING_RESTART : first.get(0).name()) + " "
+                                        + (written.peek("node").isPresent() ? String.join(" ", names) : ""))
+                                .strip(),
+                        retry,
+                        ifPresent || hasGroup));
+    }
+
+    private static boolean isByRack(String text) {
+        if (!text.equals("node") && !text.equals("rack")) {
+            throw new MalformedText("'" + text + "' is neither node nor rack", "use by: node or by: rack");
+        }
+        return text.equals("rack");
     }
 
     private static Duration retry(String text) {
@@ -108,6 +188,13 @@ final class TimelineReader {
         if (node.isEmpty()) {
             return Optional.empty();
         }
+        if (known.isGroup(node.get().value())) {
+            step.error(
+                    "node",
+                    node.get() + " is a group of nodes",
+                    "give the joining node an unused name, and use dc and rack");
+            return Optional.empty();
+        }
         if (known.isMember(node.get())) {
             step.error("node", node.get() + " is already a member of the ring", "give the joining node an unused name");
             return Optional.empty();
@@ -115,6 +202,7 @@ final class TimelineReader {
         if (!known.addNode(node.get(), step.placeOfValue("node"))) {
             return Optional.empty();
         }
+        location.ifPresent(place -> known.locate(node.get(), place));
         List<Token> tokens = rings.tokens(step, node.get(), known.ring().partitioner());
         int count = tokens.isEmpty()
                 ? rings.numTokens(step, location.map(this::defaultTokens).orElse(1))
@@ -148,6 +236,7 @@ final class TimelineReader {
         if (!node.equals(dead) && !known.addNode(node.get(), step.placeOfValue("node"))) {
             return Optional.empty();
         }
+        known.locate(node.get(), place.get());
         return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), place.get()));
     }
 
@@ -233,7 +322,7 @@ final class TimelineReader {
     private Optional<? extends Fault> fault(Keys step) {
         Optional<String> name = step.text("fault");
         if (name.isPresent()
-                && OperatorAction.NAMES.contains(name.get())
+                && OPERATIONS.contains(name.get())
                 && !Faults.names().contains(name.get())) {
             step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + name.get());
             step.forEach((key, value) -> {});
@@ -246,6 +335,10 @@ final class TimelineReader {
         Optional<String> name = step.text("do");
         if (name.isEmpty()) {
             return Optional.empty();
+        }
+        if (name.get().equals("restart") || name.get().equals(ROLLING_RESTART)) {
+            var down = step.read("down", Units::time).orElse(OperatorAction.DrainAndRestart.DEFAULT_DOWNTIME);
+            return node(step).map(node -> new OperatorAction.DrainAndRestart(node, down));
         }
         if (!OperatorAction.NAMES.contains(name.get())) {
             step.error("do", "operation '" + name.get() + "' is not known", operationRemedy(name.get()));
@@ -292,49 +385,35 @@ final class TimelineReader {
     }
 
     private static String operationRemedy(String name) {
-        return Faults.names().contains(name) ? "use fault: " + name : Suggestion.remedy(name, OperatorAction.NAMES);
+        return Faults.names().contains(name) ? "use fault: " + name : Suggestion.remedy(name, OPERATIONS);
     }
 
-    private Optional<Step.Start> start(Keys step) {
-        List<String> kinds = step.present(List.of("at", "when"));
-        if (kinds.size() != 1) {
-            Keys.error(
-                    known.problems(),
-                    step.place(),
-                    kinds.isEmpty() ? "the step has neither at nor when" : "the step has both at and when",
-                    "use at: 10s or when: \"n7 is NORMAL\"");
-            return Optional.empty();
-        }
-        if (kinds.get(0).equals("at")) {
-            return step.read("at", Units::time).map(Step.At::new);
-        }
-        return step.read("when", text -> condition(text, step)).flatMap(start -> start);
-    }
-
-    private Optional<Step.Start> condition(String text, Keys step) {
+    private Optional<Condition> condition(String text, Keys step) {
         String[] formValues = text.strip().split("\\s+", -1);
         String rest = String.join(" ", List.of(formValues).subList(1, formValues.length));
-        var condition = Conditions.read(rest, text);
+
         Yaml subject = new Yaml.Scalar(step.placeOfValue("when"), formValues[0], false, false, false);
-        return known.node(subject, "when").map(condition).map(Step.When::new);
+        var condition = Conditions.read(formValues[0], rest, text);
+        return known.targets(subject, "when").map(condition);
     }
 
     /**
      * Reports an error for each step that waits for a state that no other step causes, or that alters the workload's
      * keyspace.
      */
-    void check(List<Step> timeline, List<Yaml> items, List<Workload> workloads) {
-        int imported = timeline.size() - items.size();
-        for (int i = Math.max(0, imported); i < timeline.size() && imported >= 0; i++) {
-            Step step = timeline.get(i);
-            Yaml item = items.get(i - imported);
+    void check(List<Step> timeline, List<Workload> workloads) {
+        for (var item : entries.entrySet()) {
+            Step step = item.getValue().get(0);
             problem(step, timeline)
                     .ifPresent(problem -> Keys.error(
-                            known.problems(), item.place(), problem, "correct the node name, or add the missing step"));
+                            known.problems(),
+                            item.getKey(),
+                            problem,
+                            "correct the node name, or add the missing step"));
             if (altersWorkloadKeyspace(step, workloads)) {
                 Keys.error(
                         known.problems(),
-                        item.place(),
+                        item.getKey(),
                         "the workload's keyspace cannot be altered, because reads are checked against its initial replication",
                         "alter another keyspace, or remove the workload");
             }
@@ -345,11 +424,10 @@ final class TimelineReader {
      * Warns of message faults that cannot match. They are not errors, because the lock file of a scenario with several
      * profiles has one profile and all steps.
      */
-    void checkMessages(List<Step> timeline, List<Yaml> items, MembershipKind membership) {
-        int imported = timeline.size() - items.size();
-        for (int i = Math.max(0, imported); i < timeline.size() && imported >= 0; i++) {
-            var place = items.get(i - imported).place();
-            if (timeline.get(i).action() instanceof VerbFault fault) {
+    void checkMessages(MembershipKind membership) {
+        for (var item : entries.entrySet()) {
+            var place = item.getKey();
+            if (item.getValue().get(0).action() instanceof VerbFault fault) {
                 fault.verb()
                         .membership()
                         .filter(sender -> sender != membership)
@@ -373,8 +451,14 @@ final class TimelineReader {
     }
 
     private static Optional<String> problem(Step step, List<Step> timeline) {
-        Optional<String> never =
-                step.start() instanceof Step.When when ? when.condition().problem(timeline) : Optional.empty();
-        return never.or(() -> step.action().problem(timeline));
+        // A step on several nodes is valid if it can affect one of them.
+        var parts = step.name().isEmpty()
+                ? Stream.of(step)
+                : timeline.stream().filter(other -> other.name().equals(step.name()));
+        boolean isIdle = parts.allMatch(part -> part.action().problem(timeline).isPresent());
+        return step.start()
+                .guard()
+                .flatMap(condition -> condition.problem(timeline))
+                .or(() -> step.action().problem(timeline).filter(any -> isIdle));
     }
 }

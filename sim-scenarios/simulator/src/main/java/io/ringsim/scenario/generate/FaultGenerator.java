@@ -69,6 +69,7 @@ final class FaultGenerator {
             var max = longest.compareTo(left) < 0 ? longest : left;
             var faultDraw = new FaultDraw(
                     scenario,
+                    begin,
                     pickDuration(shortest.compareTo(max) < 0 ? shortest : max, max),
                     left,
                     during.map(During::node),

@@ -258,6 +258,11 @@ public sealed interface RunEvent {
      */
     @JsonTypeName("fault")
     record FaultStarted(Duration at, String fault, String detail, String whom) implements RunEvent {
+        /** Returns false if the target was in no state to be affected. */
+        public boolean tookEffect() {
+            return !detail.matches(".* (was not running|was already paused|did not exist yet)");
+        }
+
         @Override
         public Optional<String> logText() {
             return Optional.of("fault: " + fault + " " + detail);

@@ -2,8 +2,8 @@ package io.ringsim.scenario.log;
 
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
-import io.ringsim.operation.Operation.Step;
 import io.ringsim.operation.Operation.Streaming;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
@@ -13,6 +13,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
@@ -48,6 +49,7 @@ public final class RunLog implements RingListener {
     private final TreeSet<String> plans = new TreeSet<>();
     private final List<RunResult.FaultRun> faults = new ArrayList<>();
     private final List<NodeId> movers = new ArrayList<>();
+    private final List<Step> leftOut = new ArrayList<>();
     private boolean hasChanges;
 
     public RunLog(RunListener listener, SimulatedRing ring) {
@@ -97,7 +99,7 @@ public final class RunLog implements RingListener {
             events.accept(stateChanged(now, ring.node(changed.node()), changed.mode()));
             hasChanges = true;
         } else if (event instanceof Node.OperationProgressed moved) {
-            if (moved.event() instanceof Step step) {
+            if (moved.event() instanceof Operation.Step step) {
                 events.accept(new RunEvent.StepReached(now, moved.node(), moved.operation(), step.text()));
                 hasChanges = true;
             } else if (moved.event() instanceof Streaming streams) {
@@ -113,6 +115,11 @@ public final class RunLog implements RingListener {
     @Override
     public void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
         gossip.onMembershipEvent(now, node, event);
+    }
+
+    @Override
+    public void onRestartStep(Duration now, RunningOperation restart) {
+        events.accept(new RunEvent.StepReached(now, restart.node(), restart.name(), restart.step()));
     }
 
     private static RunEvent stateChanged(Duration now, SimulatedNode node, Mode mode) {
@@ -150,6 +157,20 @@ public final class RunLog implements RingListener {
     public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
         events.accept(new RunEvent.OperationEnded(
                 now, entry.operation().node(), entry.word(), Expectation.Outcome.of(outcome), outcome.reason()));
+    }
+
+    /** Records that a step on a group of nodes has left out one of them. */
+    public void leaveOut(Step step) {
+        leftOut.add(step);
+        events.accept(new RunEvent.StepReached(
+                ring.now(),
+                step.node().orElseThrow(),
+                step.action().name(),
+                "left out, because the node is not in the ring"));
+    }
+
+    public List<Step> leftOut() {
+        return List.copyOf(leftOut);
     }
 
     public void faultBegan(Duration now, Fault fault, String detail) {

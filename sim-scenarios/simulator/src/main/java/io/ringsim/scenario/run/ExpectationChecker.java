@@ -162,8 +162,11 @@ final class ExpectationChecker implements Observations {
     @Override
     public long planned(String operation, NodeId node) {
         return scenario.timeline().stream()
-                .filter(step -> OperatorAction.matches(step, operation, node))
-                .count();
+                        .filter(step -> OperatorAction.matches(step, operation, node))
+                        .count()
+                - log.leftOut().stream()
+                        .filter(step -> OperatorAction.matches(step, operation, node))
+                        .count();
     }
 
     @Override

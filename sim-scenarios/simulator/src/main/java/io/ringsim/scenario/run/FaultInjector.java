@@ -18,7 +18,6 @@ import io.ringsim.scenario.fault.StuckDisk;
 import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.InjectedFault;
-import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -176,7 +175,7 @@ final class FaultInjector implements FaultContext {
         if (++scheduled > SCHEDULED_MAX) {
             throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
         }
-        return Faults.parse(step, ring.nodes().stream().map(SimulatedNode::id).toList(), model);
+        return Faults.parse(step, ring.nodes(), model);
     }
 
     /** Throws if the handle of a fault cannot end it. */

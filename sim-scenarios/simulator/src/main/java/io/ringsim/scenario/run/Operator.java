@@ -51,6 +51,9 @@ final class Operator {
             ring.add(bootstrap.node(), bootstrap.location(), joiners.getOrDefault(bootstrap.node(), List.of()));
         }
         var node = ring.node(operation.node());
+        if (operation instanceof OperatorAction.DrainAndRestart restart) {
+            return node.drainAndRestart(restart.downtime());
+        }
         return operation.request(joiners).map(node::operate).orElseGet(node::resumeOperation);
     }
 
@@ -63,6 +66,9 @@ final class Operator {
         if (operation instanceof OperatorAction.Requested requested
                 && requested.request().isRunByAnotherNode()) {
             return members.filter(ring -> !ring.isMember(operation.node())).isPresent();
+        }
+        if (operation instanceof OperatorAction.DrainAndRestart) {
+            return find(operation.node()).filter(node -> !node.isPresent()).isPresent();
         }
         var mode = find(operation.node()).map(SimulatedNode::mode);
         boolean joins = operation instanceof OperatorAction.Bootstrap || operation instanceof OperatorAction.Replace;

@@ -89,6 +89,11 @@ record PluginDriver(Optional<FaultInjector> faults) implements RingDriver {
     }
 
     @Override
+    public RunningOperation restart(SimulatedNode node, Duration downtime) {
+        throw cannot("start an operation");
+    }
+
+    @Override
     public RingClients startClients(Workload workload, List<Token> joining) {
         throw cannot("start clients");
     }

@@ -11,6 +11,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.ActorFailed;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
@@ -34,6 +35,7 @@ import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RunningOperation;
+import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.sim.UnreadableDisk;
 import io.ringsim.storage.StoreNotOpened;
@@ -144,7 +146,7 @@ final class RingRun implements AutoCloseable {
         this.sources = new StrictSources(
                 ring, invariants, start.settings().operations().consistentRangeMovement());
 
-        this.timeline = new StepScheduler(scenario.timeline(), checker, agenda, settling, this::act);
+        this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
         ring.listen(log);
         ring.listen(sources);
         ring.listen(quarantines);
@@ -352,7 +354,9 @@ final class RingRun implements AutoCloseable {
             timeline.poll();
             operations.checkEnded(); // those that were rejected at once
             for (var mover : log.takeMovers()) {
-                if (faults.isFaultFreeFor(gossipLag()) && !quarantines.mayBeQuarantined(mover)) {
+                if (faults.isFaultFreeFor(gossipLag())
+                        && !hasRestartedRecently()
+                        && !quarantines.mayBeQuarantined(mover)) {
                     invariants.checkAlways(Invariant.pendingRangesAreKnown(mover));
                 } else {
                     invariants.skip(Check.PENDING_RANGES_ARE_KNOWN, "a recent fault may have delayed gossip");
@@ -405,8 +409,15 @@ final class RingRun implements AutoCloseable {
                 }));
     }
 
+    private boolean hasRestartedRecently() {
+        var since = ring.now().minus(gossipLag());
+        return ring.operations().stream()
+                .anyMatch(any ->
+                        any.isRestart() && any.ended().orElseGet(ring::now).compareTo(since) >= 0);
+    }
+
     private boolean wantsAttention() {
-        return afterTurn() || log.hasNewEvents() || ring.endedOperations() > ended;
+        return afterTurn() || log.hasNewEvents() || ring.endedOperations() > ended || timeline.hasLivenessTrigger();
     }
 
     /** Counts a turn of an actor, and reports progress every few thousand turns; returns whether it did. */
@@ -470,7 +481,16 @@ final class RingRun implements AutoCloseable {
 
     /** Returns whether a state change is still spreading, or a restarted node is still starting up. */
     private boolean mayStillTrigger() {
-        return isGossipSpreading() || settling.isAnyNodeRestarting();
+        return isGossipSpreading() || settling.isAnyNodeRestarting() || mayStillBeMarked();
+    }
+
+    /** Returns whether a step waits for the failure detectors, and they have not had their time yet. */
+    private boolean mayStillBeMarked() {
+        var detection = RingHealth.detectionTime(scenario.model()).multipliedBy(2);
+        return timeline.conditions().stream().anyMatch(Condition::isAboutLiveness)
+                && settling.undisturbedSince()
+                        .filter(since -> since.plus(detection).compareTo(ring.now()) < 0)
+                        .isEmpty();
     }
 
     private Optional<String> limitReached() {
@@ -544,6 +564,9 @@ final class RingRun implements AutoCloseable {
         }
         invariants.check(Invariant.acknowledgedWritesAreDurable(workloadClients));
         invariants.check(Invariant.repairsReachReplicas(workloadClients));
+        if (!hasCoordinator()) {
+            ring.runUntil(() -> hasCoordinator() || isInterrupted(), MIN_GOSSIP_LAG);
+        }
         var finishing = ring.now();
         workloadClients.finish();
         ring.runUntil(() -> workloadClients.isDone() || isInterrupted(), RunClients.FINISHING_MAX);
@@ -597,6 +620,10 @@ final class RingRun implements AutoCloseable {
 
     private void checkClients(RunClients workloadClients) {
         workloadClients.report(invariants);
+    }
+
+    private boolean hasCoordinator() {
+        return ring.nodes().stream().anyMatch(SimulatedNode::acceptsClients);
     }
 
     private boolean isInterrupted() {

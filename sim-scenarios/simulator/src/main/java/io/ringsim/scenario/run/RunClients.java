@@ -5,8 +5,10 @@ import io.ringsim.check.CheckTally;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.log.RunLog;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The clients of one workload, and the consistency check of their responses. */
 final class RunClients {
@@ -60,12 +63,17 @@ final class RunClients {
      * node streams from a dead node.
      */
     static Optional<Duration> firstFault(Scenario scenario) {
-        return scenario.timeline().stream()
-                .filter(step -> step.action() instanceof Fault
-                        && !(step.action() instanceof Crash crash
-                                && crash.restartAfter().isEmpty()))
-                .map(step -> step.start() instanceof Step.At at ? at.time() : Duration.ZERO)
+        var order = new StepOrder(scenario.timeline());
+        return IntStream.range(0, scenario.timeline().size())
+                .filter(i -> mayMissWrites(scenario.timeline().get(i).action()))
+                .mapToObj(i -> order.earliestStart(i).orElseThrow())
                 .min(Comparator.naturalOrder());
+    }
+
+    private static boolean mayMissWrites(Step.Action action) {
+        return action instanceof Crash crash
+                ? crash.restartAfter().isPresent()
+                : action instanceof Fault || action instanceof OperatorAction.DrainAndRestart;
     }
 
     /** Returns whether crashes are the only faults, so that all messages between running nodes are delivered. */

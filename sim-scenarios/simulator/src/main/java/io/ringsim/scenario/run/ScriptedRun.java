@@ -13,6 +13,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.file.StepReader;
+import io.ringsim.scenario.file.StepText;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.InjectedFault;
@@ -118,8 +119,14 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
 
     @Override
     public InjectedFault step(String keys) {
-        var action = read(keys);
+        var actions = read(keys);
         beforeStep();
+        var parts = actions.stream().map(this::inject).toList();
+        return new InjectedFault(ring, delay -> parts.forEach(part -> end(part, delay)));
+    }
+
+    private Injection inject(Step.Action action) {
+        var keys = new StepText(scenario().ring()).keysOf(action);
         var at = ring.now();
         int index = scenario().timeline().size();
         var before = run.faults().active();
@@ -130,7 +137,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
                 .toList();
         var injection = new Injection(keys, index, at, action, started);
         injections.add(injection);
-        return new InjectedFault(ring, delay -> end(injection, delay));
+        return injection;
     }
 
     /** Ends a fault after a delay, and records its duration in its step. */
@@ -139,7 +146,8 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         beforeStep();
         var lasted = ring.now().plus(delay).minus(injection.at());
         var key = injection.action() instanceof Crash ? "restart_after" : "for";
-        var limited = read(injection.keys(), key + "=" + Units.formatDuration(lasted.isZero() ? INSTANT : lasted));
+        var limited = read(injection.keys(), key + "=" + Units.formatDuration(lasted.isZero() ? INSTANT : lasted))
+                .get(0);
         for (var fault : injection.started()) {
             if (run.faults().active().contains(fault)) {
                 run.amend(timeline -> timeline.set(injection.index(), new Step(new Step.At(injection.at()), limited)));
@@ -169,7 +177,8 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         var place = location.map(
                 in -> ", dc: " + YamlText.quoted(in.datacenter()) + ", rack: " + YamlText.quoted(in.rack()));
         var join = (OperatorAction.Bootstrap)
-                read("do: bootstrap, node: " + YamlText.quoted(node.value()) + place.orElse(""));
+                read("do: bootstrap, node: " + YamlText.quoted(node.value()) + place.orElse(""))
+                        .get(0);
         var plugins = scenario().model().plugins();
         boolean asksForToken =
                 scenario().profile() == Profile.V0_6 && plugins.tokenAllocator().isEmpty();
@@ -200,6 +209,14 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
     }
 
     @Override
+    public RunningOperation restart(SimulatedNode node, Duration downtime) {
+        beforeStep();
+        var operation = node.drainAndRestart(downtime);
+        run.started(new OperatorAction.DrainAndRestart(node.id(), downtime), operation);
+        return operation;
+    }
+
+    @Override
     public RingClients startClients(Workload workload, List<Token> joining) {
         for (var other : scenario().workloads()) {
             workload.conflictWith(other).ifPresent(conflict -> {
@@ -215,7 +232,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         return run.faults().active().stream().map(Object::toString).toList();
     }
 
-    private Step.Action read(String keys, String... overrides) {
+    private List<Step.Action> read(String keys, String... overrides) {
         var nodes = ring.nodes().stream()
                 .map(node -> new RingSpec.Node(
                         node.id(), node.location(), node.tokens().size(), node.tokens()))

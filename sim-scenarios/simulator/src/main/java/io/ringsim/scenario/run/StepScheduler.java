@@ -1,9 +1,12 @@
 package io.ringsim.scenario.run;
 
 import io.ringsim.scenario.Condition;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
+import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,12 +32,14 @@ final class StepScheduler {
     private final List<Step> steps;
     private final StepOrder order;
     private final Observations run;
+    private final RunLog log;
     private final RunSchedule agenda;
     private final SettlingTracker settling;
     private final Function<Step, StepProgress> execute;
     private final SortedSet<Integer> awaitingSteps = new TreeSet<>();
     private final SortedMap<Integer, Condition> awaitingConditions = new TreeMap<>();
     private final SortedMap<Integer, StepProgress> running = new TreeMap<>();
+    private final BitSet armed = new BitSet();
     private final BitSet begun = new BitSet();
     private final BitSet finished = new BitSet();
 
@@ -44,12 +49,14 @@ final class StepScheduler {
     StepScheduler(
             List<Step> steps,
             Observations run,
+            RunLog log,
             RunSchedule agenda,
             SettlingTracker settling,
             Function<Step, StepProgress> execute) {
         this.steps = steps;
         this.order = new StepOrder(steps);
         this.run = run;
+        this.log = log;
         this.agenda = agenda;
         this.settling = settling;
         this.execute = execute;
@@ -97,7 +104,17 @@ final class StepScheduler {
     }
 
     private boolean holds(int index) {
-        return steps.get(index).start().guard().orElseThrow().holds(run);
+        var start = steps.get(index).start();
+        var condition = start.guard().orElseThrow();
+        armed.set(index, armed.get(index) || start instanceof Step.Relative || condition.isArmed(run));
+        return armed.get(index) && condition.holds(run);
+    }
+
+    /** Returns whether a condition such as {@code n1 is up} has become true. Does not run the simulation. */
+    boolean hasLivenessTrigger() {
+        return !awaitingConditions.isEmpty()
+                && awaitingConditions.entrySet().stream()
+                        .anyMatch(entry -> entry.getValue().isAboutLiveness() && holds(entry.getKey()));
     }
 
     /** Schedules a step if the steps that it waits for have started or finished. Returns whether they have. */
@@ -114,9 +131,24 @@ final class StepScheduler {
     private void start(int index) {
         var step = steps.get(index);
         begun.set(index);
+        if (step.ifPresent() && !isPresent(step)) {
+            log.leaveOut(step);
+            finished.set(index);
+            return;
+        }
         var progress = execute.apply(step);
         running.put(index, progress);
         record(order.partsOf(index).from(), step, progress);
+    }
+
+    /** A fault can also target a node that is still joining. */
+    private boolean isPresent(Step step) {
+        return step.node()
+                .flatMap(run::find)
+                .filter(node -> step.action() instanceof Fault || step.action() instanceof OperatorAction.Resume
+                        ? node.isPresent()
+                        : node.ownsTokens())
+                .isPresent();
     }
 
     /** Records a step that a test or an interactive user has started now. */
@@ -146,7 +178,12 @@ final class StepScheduler {
                                                         .orElseThrow()
                                                         .from())
                                                 .label()))
-                .findFirst();
+                .findFirst()
+                .or(() -> begun.stream()
+                        .filter(index ->
+                                !started.containsKey(order.partsOf(index).from()))
+                        .mapToObj(index -> steps.get(index).label() + " found none of its nodes in the ring")
+                        .findFirst());
     }
 
     /** Returns the steps that have started, in that order. A step that is still in progress ends now. */

@@ -1,0 +1,53 @@
+package io.ringsim.scenario.condition;
+
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Condition;
+import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.Step;
+import io.ringsim.sim.SimulatedNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** True when a condition is true for every node of a group, except those that do not exist yet or have left. */
+record EveryNode(String subject, List<Condition> each) implements Condition {
+    @Override
+    public String description() {
+        return each.get(0).description();
+    }
+
+    @Override
+    public boolean holds(Observations run) {
+        return all(run, one -> one.holds(run));
+    }
+
+    @Override
+    public boolean isImminent(Observations run) {
+        return all(run, one -> one.isImminent(run));
+    }
+
+    private boolean all(Observations run, Predicate<Condition> test) {
+        return each.stream()
+                        .allMatch(test.or(one -> run.find(new NodeId(one.subject()))
+                                .filter(SimulatedNode::isPresent)
+                                .isEmpty()))
+                && each.stream().anyMatch(test);
+    }
+
+    @Override
+    public boolean isAboutLiveness() {
+        return each.get(0).isAboutLiveness();
+    }
+
+    @Override
+    public boolean isArmed(Observations run) {
+        return each.stream().anyMatch(one -> one.isArmed(run));
+    }
+
+    @Override
+    public Optional<String> problem(List<Step> timeline) {
+        return each.stream().allMatch(one -> one.problem(timeline).isPresent())
+                ? each.get(0).problem(timeline)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,56 @@
+package io.ringsim.scenario.condition;
+
+import io.ringsim.node.Mode;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Condition;
+import io.ringsim.scenario.Observations;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * True when every other running member marks the node up, or down. A node that is up must also accept clients.
+ *
+ * @param group the nodes that are named together with this one; they need not mark each other down
+ */
+record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implements Condition {
+    static Optional<Function<NodeId, Condition>> read(String description, List<NodeId> group) {
+        boolean up = description.matches("is (up|UP)( again)?");
+        return up || description.matches("is (down|DOWN)")
+                ? Optional.of(node -> new UpOrDownMark(node, up, group))
+                : Optional.empty();
+    }
+
+    @Override
+    public String subject() {
+        return node.value();
+    }
+
+    @Override
+    public String description() {
+        return up ? "is up" : "is down";
+    }
+
+    @Override
+    public boolean holds(Observations run) {
+        return run.find(node)
+                .filter(found -> up
+                        ? found.isUp()
+                        : (found.ownsTokens() || !found.isRunning() || found.mode() != Mode.STARTING)
+                                && found.isDown(group))
+                .isPresent();
+    }
+
+    @Override
+    public boolean isAboutLiveness() {
+        return true;
+    }
+
+    @Override
+    public boolean isArmed(Observations run) {
+        return !up
+                || run.find(node)
+                        .filter(found -> !found.acceptsClients() || found.isPaused() || found.isDown(group))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,106 @@
+package io.ringsim.sim;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.node.Mode;
+import io.ringsim.operation.Drain;
+import io.ringsim.operation.Operation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A planned restart of one node, as an operator does it: {@code nodetool disablebinary}, {@code nodetool drain}, stop,
+ * start, and wait until every member marks the node up.
+ */
+final class OrderlyRestart {
+    static final String NAME = "restart";
+
+    /** The time that the node's open client requests get to finish, and to store their hints. */
+    private static final Duration CLIENT_GRACE = Duration.ofSeconds(5);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    private final SimulatedRing ring;
+    private final SimulatedNode node;
+    private final Duration downtime;
+    private final RunningOperation operation;
+
+    OrderlyRestart(SimulatedRing ring, SimulatedNode node, Duration downtime, RunningOperation operation) {
+        this.ring = ring;
+        this.node = node;
+        this.downtime = downtime;
+        this.operation = operation;
+    }
+
+    /** Returns why the node cannot be restarted now, or empty if it can. */
+    static Optional<String> refusal(SimulatedNode node) {
+        return node.operation()
+                .filter(other -> !other.isDone())
+                .map(other -> other + " is still running")
+                .or(() -> node.ownsTokens() ? Optional.empty() : Optional.of(node + " is not a member of the ring"));
+    }
+
+    void begin() {
+        node.openToClients(false);
+        report("stops accepting clients");
+        after(CLIENT_GRACE, this::drain);
+    }
+
+    private void drain() {
+        if (node.mode() == Mode.DRAINED) {
+            stop();
+            return;
+        }
+        ring.send(
+                node,
+                new Drain(node.id()),
+                outcome -> after(Duration.ZERO, () -> {
+                    if (outcome instanceof Operation.Completed) {
+                        stop();
+                    } else {
+                        node.openToClients(true);
+                        fail("the drain did not complete: " + outcome.reason());
+                    }
+                }));
+    }
+
+    private void stop() {
+        report("stopped for " + Amounts.duration(downtime));
+        ring.stopProcess(node);
+        after(downtime, () -> {
+            if (!node.isRunning()) {
+                ring.spawn(node);
+            }
+            report("started; waiting until gossip has settled and all members mark it up");
+            awaitUp();
+        });
+    }
+
+    private void awaitUp() {
+        if (!node.isPresent()) {
+            fail(node + " was removed from the ring while it was down");
+        } else if (node.isUp()) {
+            ring.end(operation, new Operation.Completed(List.of()));
+        } else {
+            after(POLL_INTERVAL, this::awaitUp);
+        }
+    }
+
+    private void fail(String reason) {
+        ring.end(operation, new Operation.Failed(reason, List.of()));
+    }
+
+    private void report(String text) {
+        operation.onEvent(ring.now(), new Operation.Step(text));
+        ring.onRestartStep(operation);
+    }
+
+    /** Schedules the next step. A crash of the node ends the operation, and so cancels the step. */
+    private void after(Duration delay, Runnable next) {
+        ring.simulation().events().schedule(delay.toNanos(), () -> {
+            if (!operation.isDone()) {
+                next.run();
+            }
+        });
+    }
+}

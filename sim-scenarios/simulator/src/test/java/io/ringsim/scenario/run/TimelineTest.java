@@ -1,0 +1,142 @@
+package io.ringsim.scenario.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.report.RunFolder;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.StepOrder;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.log.RunResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests group targets, restarts, and the order of steps. */
+class TimelineTest {
+    private static final String RING = """
+            ringsim: 1
+            ring:
+              datacenters:
+                dc1: { racks: [r1, r2], nodes: 3, num_tokens: 1 }
+                dc2: { racks: [r1], nodes: 2, num_tokens: 1 }
+            keyspaces:
+              shop:
+                replication: { class: SimpleStrategy, replication_factor: 3 }
+                tables: { orders: { rows: 10, row: 20B } }
+            """;
+
+    private static Scenario read(String text, String... overrides) {
+        return ScenarioReader.read(Source.of("steps.yaml", text), Path.of("."), List.of(overrides), new Problems());
+    }
+
+    private static RunResult pass(String rest) {
+        var scenario = read(RING + rest);
+        assertThat(read(ScenarioWriter.write(scenario)).timeline()).isEqualTo(scenario.timeline());
+        var result = new RingRunner().run(scenario, 1, RunListener.SILENT);
+        assertThat(result.reason()).isEmpty();
+        return result;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ringsim", "0.6", "2.1", "4.1"})
+    void aRollingRestartFailsNoRequestAndNeedsNoExemption(String profile) {
+        var result = pass("""
+                profile: "%s"
+                workload: { clients: 2, rate: 1/s, for: 2m, consistency: { write: QUORUM, read: QUORUM } }
+                timeline: [{ at: 5s, do: rolling-restart, node: dc1 }]
+                expect: [{ failed_requests: 0 }, { operation: restart dc1, outcome: completed }]
+                """.formatted(profile));
+
+        assertThat(result.faults()).isEmpty();
+        assertThat(result.steps()).hasSize(1);
+        assertThat(result.invariants())
+                .flatExtracting(RunResult.InvariantRun::tolerated)
+                .isEmpty();
+    }
+
+    @Test
+    void aGroupHasTheNodesThatAreInTheRingWhenTheStepRuns() {
+        var result = pass("""
+                timeline:
+                  - { at: 1s, do: cleanup, node: dc2 }
+                  - { after: previous, do: bootstrap, node: n6, dc: dc2 }
+                  - { after: previous, wait: 10s, do: decommission, node: n4 }
+                  - { after: previous, do: rolling-restart, node: dc2, by: rack }
+                expect: [{ operation: restart dc2, outcome: completed }]
+                """);
+
+        assertThat(result.operations())
+                .extracting(one -> one.operation() + " " + one.node())
+                .containsExactly(
+                        "cleanup n4", "cleanup n5", "bootstrap n6", "decommission n4", "restart n5", "restart n6");
+        assertThat(result.operations().get(4).started())
+                .isEqualTo(result.operations().get(5).started());
+    }
+
+    @Test
+    void stepsWaitForOtherStepsAndForMarks() {
+        var result = pass("""
+                timeline:
+                  - { after: flap, wait: 5s, fault: partition, between: [dc2, all] }
+                  - { name: flap, at: 10s, fault: pause, node: dc1/r1, for: 1s, repeat: 2, every: 10s }
+                  - { when: dc2 is down, fault: heal }
+                  - { when: dc2 is up, do: cleanup, node: n1 }
+                """);
+
+        assertThat(result.steps())
+                .extracting(RunResult.StepRun::label)
+                .containsExactly("flap", "partition", "heal", "cleanup n1");
+        assertThat(result.steps().get(1).started()).hasSeconds(26);
+        assertThat(result.steps().get(1).ended())
+                .isEqualTo(result.steps().get(2).started());
+    }
+
+    @Test
+    void aStepInheritsTheTriggerOfTheStepsThatShrinkingOmits() {
+        var steps = read(RING + "timeline: [{ at: 7s, do: rolling-restart }]").timeline();
+
+        assertThat(new StepOrder(steps).only(List.of(2, 4)))
+                .containsExactly(steps.get(2).with(steps.get(0).start()), steps.get(4));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            { at: 1s, do: cleanup, node: r1 } | several datacenters have a rack r1
+            { at: 1s, do: cleanup, node: dc3 } | unknown node dc3
+            { after: previous, fault: heal } | no previous step
+            { after: x, fault: heal } | no step is named x
+            { name: a, after: b, fault: heal }, { name: b, after: a, fault: heal } | a -> b -> a
+            { name: a, at: 1s, fault: heal }, { name: a, at: 2s, fault: heal } | already defined
+            { at: 1s, every: 2s, fault: heal } | every needs repeat
+            """)
+    void anInvalidStepIsAnInputError(String steps, String message) {
+        assertThatThrownBy(() -> read(RING + "timeline: [" + steps + "]")).hasMessageContaining(message);
+    }
+
+    @Test
+    void theRollingRestartExamplePassesAndLogsEachMarkOnce(@TempDir Path out) throws IOException {
+        var text = Files.readString(Path.of("../../examples/experiments/rolling-restart.yaml"));
+        var scenario = read(text, "ring.datacenters.dc1.nodes=9", "workload.for=5m", "workload.rate=2/s");
+
+        try (var folder = RunFolder.open(out, scenario.name(), 1, text)) {
+            var result = new RingRunner().run(scenario, 1, folder);
+            folder.finish(result);
+
+            assertThat(result.reason()).isEmpty();
+            assertThat(Files.readAllLines(folder.path().resolve("log.txt")))
+                    .filteredOn(line -> line.contains("is marked down by 8 nodes"))
+                    .hasSize(9);
+        }
+    }
+}
