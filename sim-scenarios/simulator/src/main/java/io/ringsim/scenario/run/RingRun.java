@@ -613,9 +613,12 @@ final class RingRun implements AutoCloseable {
                 && !isStopped) {
             ring.runUntil(this::isInterrupted, HINTS_STEP);
         }
+        if (isStopped) {
+            return false; // hints may still be on their way
+        }
         invariants.check(arrive);
         invariants.check(whole);
-        return !isStopped;
+        return true;
     }
 
     private void checkClients(RunClients workloadClients) {

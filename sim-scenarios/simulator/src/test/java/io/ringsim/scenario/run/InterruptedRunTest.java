@@ -1,0 +1,44 @@
+package io.ringsim.scenario.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.log.RunListener;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InterruptedRunTest {
+    private static final String SLOW_HINTS = """
+    ringsim: 1
+    profile: "4.1"
+    ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
+    keyspaces:
+      shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 200, row: 10B } } }
+    model: { network: { latency: 400ms } }
+    workload: { rate: 10/s, for: 40s }
+    timeline:
+      - { at: 1s, fault: partition, groups: [[n1, n2], [n3]], for: 40s }
+    """;
+
+    @Test
+    void hintsThatAreStillOnTheirWayDoNotFailAnInterruptedRun() {
+        var scenario = ScenarioReader.read(Source.of("hints", SLOW_HINTS), Path.of("."), List.of(), new Problems());
+        var interrupt = new RunListener() {
+            @Override
+            public Duration pace() {
+                return Duration.ofSeconds(1);
+            }
+
+            @Override
+            public boolean onProgress(Progress progress) {
+                return progress.virtualTime().toSeconds() < 65;
+            }
+        };
+
+        assertThat(new RingRunner().run(scenario, 1, interrupt).reason()).isEqualTo("interrupted");
+    }
+}
