@@ -84,8 +84,8 @@ class InterruptTest {
     void anInterruptedSweepStartsNoMoreSeedsAndSavesTheRunningOnes() throws Exception {
         var process = start("--seeds", "1..500", "--jobs", "2");
         var started = folder.resolve("err");
-        awaitText(process, started, "seeds 1..500");
-        TimeUnit.SECONDS.sleep(1);
+        awaitEvents(process, "1");
+        awaitEvents(process, "2");
 
         process.destroy();
 
