@@ -37,11 +37,14 @@ public record MetricSelection(List<String> patterns) {
         if (!patterns.isEmpty()) {
             return orAll(metrics);
         }
-        var main = new ArrayList<>(fewOr("([^.]+|step\\.rolling-.*)\\.duration", 1, "run_time", metrics));
+        var durations = named("([^.]+|step\\.rolling-.*)\\.duration", metrics);
+        var main = new ArrayList<>(durations.size() > MAX_OF_A_KIND ? named("run_time", metrics) : durations);
         main.addAll(fewOr("clients\\.during\\..*\\.p99", 1, "clients\\.p99", metrics));
         main.addAll(fewOr("clients\\.level\\..*\\.error_rate", 2, "clients\\.error_rate", metrics));
-        main.addAll(named("streamed", metrics));
-        return main;
+        if (durations.stream().anyMatch(duration -> !duration.name().contains("restart"))) {
+            main.addAll(named("streamed", metrics));
+        }
+        return main.isEmpty() ? named("run_time", metrics) : main;
     }
 
     /** Returns the detailed metrics if there are at least {@code min} and not too many, and otherwise the overall metric. */

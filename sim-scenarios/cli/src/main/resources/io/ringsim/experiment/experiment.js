@@ -234,8 +234,8 @@
     addLegend();
     const axis = horizontalAxis();
     const grid = add(root, 'div', { className: 'plots' });
-    const figures = view.metrics.map(() => add(grid, 'figure'));
-    charts = view.metrics.flatMap((metric, index) => plot(figures[index], metric, axis));
+    const cells = view.metrics.map(() => add(grid, 'figure'));
+    charts = view.metrics.flatMap((metric, index) => plot(cells[index], metric, axis));
     queueMicrotask(() => scrollTo(scrollX, scrolled)); // uPlot sizes its charts in a microtask
   }
 

@@ -124,7 +124,7 @@ public final class CompareCommand implements Callable<Integer> {
                     metric.name(),
                     change.first().map(metric::format).orElse("-"),
                     change.second().map(metric::format).orElse("-"),
-                    signed(change.absolute(), metric::format),
+                    signed(change.absolute(), value -> metric.format(value).replace("%", " points")),
                     signed(change.percent(), percent -> Amounts.decimal(percent, 1) + "%"));
         }
         return "A  " + one.text() + "\nB  " + other.text() + "\n\n"

@@ -72,6 +72,8 @@ final class ExperimentPrinter {
             shell.out()
                     .print((result.names().size() == 1 ? result.names().get(0) : "Comparison") + ": " + result.summary()
                             + "\n\n");
+        } else if (metrics.isEmpty()) {
+            return;
         }
         String table = (result.keys().isEmpty() ? rowPerMetric() : rowPerVariant()).toString();
         shell.out().print(table + "\n");
