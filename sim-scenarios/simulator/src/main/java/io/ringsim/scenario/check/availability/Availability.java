@@ -71,6 +71,10 @@ public final class Availability implements RequestObserver {
 
     private record Failure(Duration began, Verdict verdict, String description) {}
 
+    /** A saturated ring fails most requests. The client metrics count them all, but a result cannot describe each. */
+    private static final int LISTED_MAX = 1_000;
+
+    private final Map<Verdict, Integer> tolerated = new EnumMap<>(Verdict.class);
     private final SimulatedRing ring;
     private final InvariantChecks invariants;
     private final RingHealth health;
@@ -167,7 +171,10 @@ public final class Availability implements RequestObserver {
         var result = switch (verdict) {
             case REQUIRED -> CheckResult.of(1, List.of(description));
             case FALSE_CONVICTION, FAULTY_REPLICA, OVERLOAD, CONTENTION ->
-                new CheckTally().tolerate(description, verdict.reason).result();
+                tolerated.merge(verdict, 1, Integer::sum) > LISTED_MAX
+                        ? CheckResult.skipped("only the first " + Amounts.count(LISTED_MAX)
+                                + " failures are listed for the reason: " + verdict.reason)
+                        : new CheckTally().tolerate(description, verdict.reason).result();
             case FAULTY_COORDINATOR, TOO_FEW -> CheckResult.skipped("requests failed while " + verdict.reason);
         };
         invariants.reportAlways(Check.REQUESTS_SUCCEED, result);

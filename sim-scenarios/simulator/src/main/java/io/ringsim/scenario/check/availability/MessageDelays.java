@@ -8,6 +8,8 @@ import io.ringsim.ring.NodeId;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /** Measures how long the simulated network takes to deliver the messages between coordinators and replicas. */
@@ -23,8 +25,16 @@ final class MessageDelays implements NetworkObserver {
     private static final class Link {
         private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
 
-        /** The messages that were slower than all later ones, oldest first. */
-        private final ArrayDeque<Delay> slowest = new ArrayDeque<>();
+        /** The number of messages in flight by their send time, because a saturated link has too many to scan. */
+        private final TreeMap<Long, Integer> sendTimes = new TreeMap<>();
+
+        /** The messages that were slower than all later ones, by their send time. */
+        private final TreeMap<Long, Delay> slowest = new TreeMap<>();
+
+        private void sent(WireMessage message, long now) {
+            inFlight.add(new Sent(message, now));
+            sendTimes.merge(now, 1, Integer::sum);
+        }
 
         @SuppressWarnings("ReferenceEquality")
         private void delivered(WireMessage message, long now) {
@@ -33,6 +43,9 @@ final class MessageDelays implements NetworkObserver {
             }
             while (true) {
                 var sent = inFlight.remove();
+                if (sendTimes.merge(sent.at(), -1, Integer::sum) == 0) {
+                    sendTimes.remove(sent.at());
+                }
                 if (sent.message() == message) {
                     add(new Delay(sent.at(), now - sent.at()));
                     return;
@@ -42,23 +55,16 @@ final class MessageDelays implements NetworkObserver {
         }
 
         private void add(Delay delay) {
-            while (!slowest.isEmpty() && slowest.getLast().nanos() <= delay.nanos()) {
-                slowest.removeLast();
+            while (!slowest.isEmpty() && slowest.lastEntry().getValue().nanos() <= delay.nanos()) {
+                slowest.pollLastEntry();
             }
-            slowest.add(delay);
+            slowest.putIfAbsent(delay.sentAt(), delay);
         }
 
         private long longest(long since, long now) {
-            long ended = slowest.stream()
-                    .filter(delay -> delay.sentAt() >= since)
-                    .mapToLong(delay -> Math.min(delay.nanos(), now - delay.sentAt()))
-                    .findFirst()
-                    .orElse(0);
-            long open = inFlight.stream()
-                    .filter(sent -> sent.at() >= since)
-                    .mapToLong(sent -> now - sent.at())
-                    .findFirst()
-                    .orElse(0);
+            var slow = slowest.ceilingEntry(since);
+            long ended = slow == null ? 0 : Math.min(slow.getValue().nanos(), now - slow.getKey());
+            long open = now - Objects.requireNonNullElse(sendTimes.ceilingKey(since), now);
             return Math.max(ended, open);
         }
     }
@@ -74,7 +80,7 @@ final class MessageDelays implements NetworkObserver {
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StorageMessage) {
-            link(from, to).inFlight.add(new Sent(message, clock.getAsLong()));
+            link(from, to).sent(message, clock.getAsLong());
         }
     }
 
