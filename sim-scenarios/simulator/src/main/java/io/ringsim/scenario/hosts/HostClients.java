@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -94,23 +95,26 @@ final class HostClients {
         connections.values().forEach(connection -> connection.expire(agenda.now()));
     }
 
-    /** Runs a step of the timeline. */
-    void run(Statement step, Optional<Duration> retry) {
+    /** Starts a step of the timeline, and returns the test of whether all its requests have ended. */
+    BooleanSupplier run(Statement step, Optional<Duration> retry) {
+        var ended = new ArrayList<Call>();
         if (!step.kind().changesRows()) {
-            attempt(step, retry, agenda.now(), 0);
+            attempt(step, retry, agenda.now(), 0, ended::add);
         }
         for (int row = 0; row < step.rows(); row++) {
             int key = step.first() + row;
             agenda.after(
-                    ROW_INTERVAL.multipliedBy(row), () -> sendMeasured(step.kind(), step.table(), key, step.via()));
+                    ROW_INTERVAL.multipliedBy(row),
+                    () -> sendMeasured(step.kind(), step.table(), key, step.via(), ended::add));
         }
+        return () -> ended.size() >= Math.max(1, step.rows());
     }
 
-    private void attempt(Statement step, Optional<Duration> retry, Duration arrival, int retries) {
+    private void attempt(Statement step, Optional<Duration> retry, Duration arrival, int retries, Consumer<Call> then) {
         send(step.kind(), step.table(), Call.ALL_KEYS, step.via(), CqlFrames.QUORUM, call -> {
             boolean isDecided = call.isAcknowledged() || call.response().status() == Status.INVALID;
             if (!isDecided && retry.isPresent() && agenda.now().compareTo(arrival.plus(RETRYING_MAX)) < 0) {
-                agenda.after(retry.get(), () -> attempt(step, retry, arrival, retries + 1));
+                agenda.after(retry.get(), () -> attempt(step, retry, arrival, retries + 1, then));
             } else {
                 measure(
                         step.kind(),
@@ -118,6 +122,7 @@ final class HostClients {
                         arrival,
                         retries,
                         call.response().errorKind());
+                then.accept(call);
             }
         });
     }
@@ -135,21 +140,18 @@ final class HostClients {
         if (nodes.isEmpty()) {
             measure(kind, key, agenda.now(), 0, MeasuredRequest.NO_COORDINATOR);
         } else {
-            sendMeasured(kind, random.pick(tables), key, random.pick(nodes));
+            sendMeasured(kind, random.pick(tables), key, random.pick(nodes), call -> {});
         }
         if (agenda.now().plus(settings.every()).compareTo(settings.duration()) <= 0) {
             agenda.after(settings.every(), () -> runRandomly(settings, tables));
         }
     }
 
-    private void sendMeasured(Kind kind, String table, int key, NodeId via) {
-        send(
-                kind,
-                table,
-                key,
-                via,
-                CqlFrames.QUORUM,
-                call -> measure(kind, key, call.start(), 0, call.response().errorKind()));
+    private void sendMeasured(Kind kind, String table, int key, NodeId via, Consumer<Call> then) {
+        send(kind, table, key, via, CqlFrames.QUORUM, call -> {
+            measure(kind, key, call.start(), 0, call.response().errorKind());
+            then.accept(call);
+        });
     }
 
     private void measure(Kind kind, int key, Duration arrival, int retries, String error) {

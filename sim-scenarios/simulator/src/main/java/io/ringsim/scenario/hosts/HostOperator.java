@@ -12,6 +12,7 @@ import io.ringsim.scenario.HostStep.Control;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -59,7 +60,24 @@ final class HostOperator {
                 .toList();
     }
 
-    void run(Control step) {
+    /** Starts a step, and returns the test of whether it is over. */
+    BooleanSupplier run(Control step) {
+        int earlier = tasks.size();
+        var end = agenda.now().plus(step.length());
+        apply(step);
+        var own = List.copyOf(tasks.subList(earlier, tasks.size()));
+        return () -> switch (step.kind()) {
+            case START, REPLACE, STOP, CRASH, KILL, LOSE_DISK ->
+                step.hosts().stream()
+                        .map(fleet::host)
+                        .allMatch(host -> (host.isWanted() && host.isServing()) || host.fate() == Host.Fate.REMOVED);
+            case PAUSE, PARTITION, CORRUPT_TRANSFER -> agenda.now().compareTo(end) >= 0;
+            case REMOVE, DECOMMISSION, CLEANUP -> Collections.disjoint(own, tasks);
+            case REPAIR -> isIdle();
+        };
+    }
+
+    private void apply(Control step) {
         var hosts = step.hosts().stream().map(fleet::host).toList();
         if (step.kind() != Control.Kind.CLEANUP && step.kind() != Control.Kind.REPAIR) {
             fleet.disturb();

@@ -74,6 +74,7 @@ public final class HostsRun {
     private final Fleet fleet;
     private final HostClients clients;
     private final HostOperator operator;
+    private final HostStepLog steps;
     private final RingAgreement agreement;
     private final List<String> tables;
     private final Map<Check, CheckTally> tallies = new EnumMap<>(Check.class);
@@ -93,6 +94,7 @@ public final class HostsRun {
         this.fleet = new Fleet(spec, machines, agenda, log);
         this.clients = new HostClients(simulation, agenda, fleet, log);
         this.operator = new HostOperator(fleet, agenda, log);
+        this.steps = new HostStepLog(agenda::now);
         this.agreement = new RingAgreement(fleet);
         this.tables = scenario.timeline().stream()
                 .map(Step::action)
@@ -153,11 +155,11 @@ public final class HostsRun {
                 "NetworkTopologyStrategy " + HostsSpec.DATACENTER + ":" + HostsSpec.REPLICATION_FACTOR));
         for (var step : scenario.timeline()) {
             agenda.at(((Step.At) step.start()).time(), () -> {
-                if (step.action() instanceof HostStep.Statement statement) {
-                    clients.run(statement, step.retry());
-                } else {
-                    operator.run((HostStep.Control) step.action());
-                }
+                steps.started(
+                        step.label(),
+                        step.action() instanceof HostStep.Statement statement
+                                ? clients.run(statement, step.retry())
+                                : operator.run((HostStep.Control) step.action()));
             });
         }
         spec.clients().ifPresent(load -> agenda.at(load.every(), () -> clients.runRandomly(load, tables)));
@@ -171,6 +173,7 @@ public final class HostsRun {
         fleet.tick();
         operator.tick();
         clients.tick();
+        steps.poll();
         agreement.split().ifPresent(violation -> {
             report(Check.HOSTS_FORM_ONE_RING, CheckResult.of(1, List.of(violation)));
             throw new EarlyEnd("the ring has split");
@@ -378,7 +381,7 @@ public final class HostsRun {
         for (var expectation : scenario.expect()) {
             if (expectation instanceof ClientThreshold threshold) {
                 expectations.add(RunResult.ExpectationRun.of(
-                        threshold.evaluate(log.requests(), List.of(), earlyEnd.isEmpty()), earlyEnd));
+                        threshold.evaluate(log.requests(), steps.steps(), earlyEnd.isEmpty()), earlyEnd));
             }
         }
         var failure = firstViolation.or(() -> expectations.stream()
@@ -406,9 +409,9 @@ public final class HostsRun {
                 expectations,
                 network,
                 log.faults(),
-                List.of(),
+                steps.steps(),
                 log.nodes(fleet),
-                Optional.of(RunResult.ClientsRun.of(log.requests(), List.of(), counts())),
+                Optional.of(RunResult.ClientsRun.of(log.requests(), steps.steps(), counts())),
                 List.of());
     }
 

@@ -14,6 +14,7 @@ import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.sim.BuildSeeds;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -119,6 +120,7 @@ class HostsSuiteTest {
               - { at: 20s, fault: lose-disk, host: host2 }
               - { at: 35s, do: replace, host: host2 }
               - { at: 36s, do: repair }
+            expect: [{ availability: 50%, during: lose-disk }]
             """);
 
         var run = run(scenario, 1);
@@ -130,6 +132,13 @@ class HostsSuiteTest {
         assertThat(run.operations())
                 .extracting(RunResult.OperationRun::operation)
                 .contains("replace", "repair");
+        assertThat(replay.expectations()).singleElement().matches(RunResult.ExpectationRun::passed);
+        assertThat(run.clients().orElseThrow().total().count())
+                .as("300 random requests and 6 statements")
+                .isEqualTo(306);
+        assertThat(run.steps().get(7).ended())
+                .as("the end of lose-disk")
+                .isStrictlyBetween(Duration.ofSeconds(35), run.virtualTime());
         assertThat(replay.traceHash()).isEqualTo(run.traceHash());
     }
 
