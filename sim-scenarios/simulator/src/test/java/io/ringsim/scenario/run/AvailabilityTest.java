@@ -159,7 +159,7 @@ class AvailabilityTest {
     @Test
     void requestsMayFailIfTheirMessagesAreDropped() {
         var run = run("""
-            workload: { clients: 2, rate: 10/s, mix: { writes: 50%, adds: 50% }, keys: { count: 2 }, for: 10s }
+            workload: { clients: 2, rate: 10/s, mix: { writes: 50%, adds: 50% }, keys: { count: 2 }, for: 10s, arrivals: closed }
             timeline: [{ at: 0s, fault: drop-message, message: PAXOS_PROPOSE, for: 15s }]
             """);
 
