@@ -7,6 +7,8 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
@@ -113,7 +115,7 @@ final class ReplicaComparison {
         var reconciled = liveData(
                 ring,
                 held.values().stream()
-                        .reduce((one, other) -> one.merge(other, metadata))
+                        .reduce((one, other) -> reconcile(one, other, metadata))
                         .orElseThrow());
         var differences = new TreeMap<NodeId, Difference>();
         held.forEach((node, partition) -> {
@@ -127,7 +129,7 @@ final class ReplicaComparison {
             var cell = differing.get(0);
             boolean isDeleted = own.contains(cell);
             var senders = held.entrySet().stream()
-                    .filter(other -> liveData(ring, partition.merge(other.getValue(), metadata))
+                    .filter(other -> liveData(ring, reconcile(partition, other.getValue(), metadata))
                                     .contains(cell)
                             != isDeleted)
                     .map(Map.Entry::getKey)
@@ -136,6 +138,11 @@ final class ReplicaComparison {
             differences.put(node, new Difference(key, rows, (Bytes) cell.get(0), isDeleted, senders));
         });
         return differences;
+    }
+
+    /** Merges two copies, without the rows that a partition or range tombstone of the other copy covers. */
+    private static Partition reconcile(Partition one, Partition other, TableMetadata table) {
+        return Partition.of(UnfilteredRows.merge(List.of(one.read(table), other.read(table)), table));
     }
 
     private static String name(Bytes clustering) {
