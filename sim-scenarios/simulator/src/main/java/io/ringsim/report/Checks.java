@@ -17,7 +17,11 @@ final class Checks {
     private static final List<Status> ORDER =
             List.of(Status.FAILED, Status.SKIPPED, Status.PASSED, Status.NOT_APPLICABLE);
 
-    private record Row(String name, Status status, Element result, String detail) {}
+    private record Row(String name, Status status, Element result, String detail) {
+        boolean isNotable() {
+            return status == Status.FAILED || status == Status.SKIPPED;
+        }
+    }
 
     private Checks() {}
 
@@ -26,24 +30,59 @@ final class Checks {
                         run.expectations().stream().map(Checks::expectation),
                         run.invariants().stream().map(Checks::invariant))
                 .sorted(Comparator.comparingInt(row -> ORDER.indexOf(row.status())))
-                .map(row -> HtmlParts.row(rowHead(row.name()), element("td").add(row.result()), cell(row.detail())))
                 .toList();
         if (rows.isEmpty()) {
             return List.of(HtmlParts.paragraph("The run has no checks."));
         }
         var tables = new ArrayList<Element>();
-        tables.add(HtmlParts.table(
-                "Scenario expectations and ring invariants: " + CheckText.summary(run),
-                List.of("Check", "Result", "Detail"),
-                rows));
+        tables.add(HtmlParts.paragraph(CheckText.summary(run)));
+        var notable = rows.stream().filter(Row::isNotable).toList();
+        var others = rows.stream().filter(row -> !row.isNotable()).toList();
+        if (!notable.isEmpty()) {
+            tables.add(table("Failed or skipped", notable));
+        }
+        if (!others.isEmpty()) {
+            tables.add(collapsible(
+                    "passed",
+                    "Passed or not applicable (" + others.size() + ")",
+                    table("Scenario expectations and ring invariants", others)));
+        }
         var tolerated = run.invariants().stream()
                 .flatMap(check -> check.tolerated().stream()
                         .map(one -> HtmlParts.row(rowHead(check.name()), cell(one.anomaly()), cell(one.reason()))))
                 .toList();
         if (!tolerated.isEmpty()) {
-            tables.add(HtmlParts.table("Tolerated anomalies", List.of("Check", "Anomaly", "Reason"), tolerated));
+            tables.add(collapsible(
+                    "tolerated",
+                    "Tolerated anomalies (" + tolerated.size() + ")",
+                    HtmlParts.table("Tolerated anomalies", List.of("Check", "Anomaly", "Reason"), tolerated)));
         }
         return tables;
+    }
+
+    /** Returns the names of the invariants that were violated as the scenario expects. */
+    static List<String> expectedViolations(RunResult run) {
+        return run.invariants().stream()
+                .filter(check -> check.status() == Status.FAILED && check.expected())
+                .map(RunResult.InvariantRun::name)
+                .toList();
+    }
+
+    private static Element collapsible(String id, String summary, Element table) {
+        return element("details")
+                .with("id", id)
+                .with("open", "open")
+                .add(element("summary").text(summary), table);
+    }
+
+    private static Element table(String caption, List<Row> rows) {
+        return HtmlParts.table(
+                caption,
+                List.of("Check", "Result", "Detail"),
+                rows.stream()
+                        .map(row ->
+                                HtmlParts.row(rowHead(row.name()), element("td").add(row.result()), cell(row.detail())))
+                        .toList());
     }
 
     private static Row expectation(RunResult.ExpectationRun one) {

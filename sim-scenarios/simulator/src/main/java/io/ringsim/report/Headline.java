@@ -22,20 +22,33 @@ final class Headline {
         if (!run.reason().isEmpty()) {
             scenarioSummary = scenarioSummary.add(element("p", "reason").text(reason(run)));
         }
+        var expected = Checks.expectedViolations(run);
+        boolean isExpected = run.outcome() == RunResult.Verdict.PASSED && !expected.isEmpty();
+        if (isExpected) {
+            scenarioSummary =
+                    scenarioSummary.add(element("p", "reason").text("Violated: " + String.join("; ", expected)));
+        }
         long moved = stored.recording().sessions().stream()
                 .mapToLong(session -> session.moved())
                 .sum();
-        return element("header", "panel " + RunJson.word(run.outcome()))
+        return element("header", "panel " + (isExpected ? "expected" : RunJson.word(run.outcome())))
                 .add(element("h1")
-                        .add(element("span").with("aria-hidden", "true").text(sign))
-                        .text(" " + capitalised(RunJson.word(run.outcome()))))
+                        .add(element("span").with("aria-hidden", "true").text(isExpected ? "!" : sign))
+                        .text(" " + (isExpected ? "Expected violation" : capitalised(RunJson.word(run.outcome())))))
                 .add(scenarioSummary)
                 .add(element("dl", "num")
                         .add(fact("Seed", element("dd").text(run.seed())))
                         .add(fact(
                                 "Virtual time",
                                 element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
-                        .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(moved)))));
+                        .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(moved)))))
+                .add(run.clients().stream().map(Headline::clients).toList());
+    }
+
+    private static Element clients(RunResult.ClientsRun clients) {
+        return element("p", clients.total().failed() > 0 ? "clients bad" : "clients")
+                .add(element("a").with("href", "#clients").text("Clients"))
+                .text(": " + clients.summary());
     }
 
     private static Element scenarioSummary(StoredRun stored) {

@@ -10,9 +10,16 @@ import java.util.List;
 public final class HtmlPage {
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot";
     private static final String STYLES = "default-src 'none'; style-src 'unsafe-inline'";
+    private static final String SCRIPTS = STYLES + "; script-src 'unsafe-inline'";
 
     /** The initial buffer size, in characters: about the length of a small run's report, including the player. */
     private static final int USUAL_LENGTH = 1 << 17;
+
+    /** The charting library, loaded once for all pages. */
+    private static final class Uplot {
+        static final String SCRIPT = StyleSheet.read(UPLOT + ".iife.min.js");
+        static final String CSS = StyleSheet.read(UPLOT + ".min.css");
+    }
 
     private HtmlPage() {}
 
@@ -21,22 +28,23 @@ public final class HtmlPage {
         return page(title, css, STYLES, body);
     }
 
-    /** Returns a page that may run inline scripts. */
-    static String withScript(String title, String css, List<? extends Markup> body) {
-        return page(title, css, STYLES + "; script-src 'unsafe-inline'", body);
-    }
-
     /** Returns a page that ends with a script, which can use the charting library uPlot. */
     public static String withCharts(String title, String css, List<? extends Markup> body, String script) {
-        var all = new ArrayList<Markup>(body);
-        all.add(element("script").add(new Markup.Verbatim(StyleSheet.read(UPLOT + ".iife.min.js"))));
-        all.add(element("script").add(new Markup.Verbatim(script)));
-        return withScript(title, StyleSheet.read(UPLOT + ".min.css") + css, all);
+        return chartPage(title, css, SCRIPTS, body, script);
     }
 
     /** Returns a page whose inline script may connect to the server that served the page. */
-    static String live(String title, String css, List<? extends Markup> body) {
-        return page(title, css, STYLES + "; script-src 'unsafe-inline'; connect-src 'self'", body);
+    static String live(String title, String css, List<? extends Markup> body, String script) {
+        return chartPage(title, css, SCRIPTS + "; connect-src 'self'", body, script);
+    }
+
+    private static String chartPage(
+            String title, String css, String policy, List<? extends Markup> body, String script) {
+        var all = new ArrayList<Markup>(body);
+        // The CDATA section keeps the page well-formed XML.
+        all.add(element("script").add(new Markup.Verbatim("/*<![CDATA[*/\n" + Uplot.SCRIPT + "/*]]>*/")));
+        all.add(element("script").add(new Markup.Verbatim("/*<![CDATA[*/\n" + script + "/*]]>*/")));
+        return page(title, Uplot.CSS + css, policy, all);
     }
 
     private static String page(String title, String css, String policy, List<? extends Markup> body) {

@@ -25,7 +25,7 @@ final class HtmlReport {
     private static final class Player {
         static final String HTML = Script.resource("player.html");
         static final String CSS = Script.resource("player.css");
-        static final String SCRIPT = "/*<![CDATA[*/\n" + Script.of("player") + "/*]]>*/";
+        static final String SCRIPT = Script.of("player");
     }
 
     private final StoredRun stored;
@@ -55,21 +55,22 @@ final class HtmlReport {
         var body = new ArrayList<Element>();
         body.add(Headline.live(run));
         body.add(element("main").add(new Markup.Verbatim(Player.HTML)));
-        body.addAll(scripts(json));
-        return HtmlPage.live(run.result().scenario() + ", live", Player.CSS, body);
+        body.add(data(json));
+        return HtmlPage.live(run.result().scenario() + ", live", Player.CSS, body, Player.SCRIPT);
     }
 
-    private static List<Element> scripts(String json) {
-        return List.of(
-                element("script")
-                        .with("type", "application/json")
-                        .with("id", "run")
-                        .add(new Markup.Verbatim(json)),
-                element("script").add(new Markup.Verbatim(Player.SCRIPT)));
+    private static Element data(String json) {
+        return element("script")
+                .with("type", "application/json")
+                .with("id", "run")
+                .add(new Markup.Verbatim(json));
     }
 
     private String page(Optional<KeyHistory> keyHistory) {
         var sections = new ArrayList<Element>();
+        run.clients()
+                .ifPresent(clients ->
+                        sections.add(section("clients", "Client requests", List.of(LoadTables.clients(clients)))));
         sections.add(section("checks", "Checks", Checks.of(run)));
         sections.add(collapsible("operations", "Operations", List.of(Operations.table(run))));
         if (!nodes.isEmpty()) {
@@ -77,6 +78,9 @@ final class HtmlReport {
                     "nodes",
                     "Nodes before and after",
                     List.of(NodeTable.of(nodes), BalanceTable.table(stored.before(), run.nodes()))));
+        }
+        if (!run.resources().isEmpty()) {
+            sections.add(collapsible("resources", "Peak utilization", List.of(LoadTables.resources(run.resources()))));
         }
         sections.add(collapsible("streams", "Streams", List.of(StreamTable.table(run))));
         sections.add(collapsible("network", "Network", List.of(TrafficTable.of(run.network()))));
@@ -105,8 +109,8 @@ final class HtmlReport {
         if (!hasPlayer) {
             return HtmlPage.of(title, css, body);
         }
-        body.addAll(scripts(PlayJson.of(stored)));
-        return HtmlPage.withScript(title, css, body);
+        body.add(data(PlayJson.of(stored)));
+        return HtmlPage.withCharts(title, css, body, Player.SCRIPT);
     }
 
     private static Element section(String id, String heading, List<? extends Markup> content) {

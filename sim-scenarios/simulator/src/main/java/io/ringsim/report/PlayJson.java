@@ -125,13 +125,17 @@ final class PlayJson {
             List<List<?>> violations,
             List<List<?>> unmet,
             List<List<?>> beliefs,
-            List<Recording.TimeSeries> lanes) {}
+            boolean beliefsOmitted,
+            List<List<?>> gossip,
+            List<List<?>> steps,
+            List<PlayedClients> clients,
+            UtilizationGrid utilization) {}
 
     record Live(boolean live, Optional<Long> speed, Optional<LiveSnapshot.State> pace, Optional<Boolean> idle) {}
 
     record Replication(int simple, Map<String, Integer> factors) {}
 
-    record CheckCount(long held, long all) {}
+    record CheckCount(long held, long all, List<String> expected) {}
 
     record PlayedNode(NodeId id, int rack, boolean first, String tokens, List<Long> load, List<Double> owns) {}
 
@@ -148,6 +152,8 @@ final class PlayJson {
             String failure,
             List<Long> curve,
             List<List<?>> talk) {}
+
+    record PlayedClients(String name, long millis, List<List<?>> intervals) {}
 
     record PlayedFault(String kind, String nodes, String detail, long start, long end) {}
 
@@ -200,7 +206,16 @@ final class PlayJson {
                 map(recording.violations(), found -> List.of(found.at().toMillis(), found.invariant(), found.detail())),
                 unmet(),
                 beliefs(),
-                recording.metrics());
+                recording.livenessChanges().size() > MAX_LIVENESS_CHANGES,
+                map(recording.gossip(), spread -> List.of(spread.at().toMillis(), spread.unaware())),
+                map(
+                        run.steps(),
+                        step -> List.of(
+                                step.label(),
+                                step.started().toMillis(),
+                                step.ended().toMillis())),
+                map(recording.clients(), PlayJson::played),
+                UtilizationGrid.of(recording.utilization(), end));
     }
 
     private static <T, R> List<R> map(Collection<T> items, Function<T, R> mapping) {
@@ -209,7 +224,9 @@ final class PlayJson {
 
     /** Returns the time at which the report opens: the first violation, else the first failed expectation, else the end. */
     private long failedAt() {
+        var expected = Checks.expectedViolations(run);
         var violated = recording.violations().stream()
+                .filter(found -> run.outcome() == RunResult.Verdict.PASSED || !expected.contains(found.invariant()))
                 .findFirst()
                 .map(found -> found.at().toMillis());
         var unmet = run.expectations().stream()
@@ -284,7 +301,7 @@ final class PlayJson {
                 + run.expectations().stream()
                         .filter(RunResult.ExpectationRun::failsRun)
                         .count();
-        return new CheckCount(held, held + failed);
+        return new CheckCount(held, held + failed, Checks.expectedViolations(run));
     }
 
     private PlayedNode played(NodeId id, NodeInfo known) {
@@ -351,6 +368,13 @@ final class PlayJson {
                                 message.count(),
                                 message.bytes(),
                                 message.text())));
+    }
+
+    private static PlayedClients played(Recording.RequestSeries series) {
+        return new PlayedClients(
+                series.name(),
+                series.millis(),
+                map(series.intervals(), one -> List.of(one.start(), one.succeeded(), one.errors(), one.latencies())));
     }
 
     private PlayedFault played(Recording.Fault fault) {

@@ -98,13 +98,14 @@ class PlayerTest {
     void displayedNumbersMatchTheRunResult() throws Exception {
         var first = run.operations().get(0);
         var tab = show(page, "#at=0", 1_200, "light");
-        assertThat(text(tab, "moved")).isEqualTo("0 B");
+        assertThat(text(tab, "moved")).isEqualTo(bytes(run.operations()));
+        assertThat(text(tab, "amount")).isEmpty();
 
         tab = show(page, "#at=" + (first.ended().toSeconds() + 1), 1_200, "light");
-        assertThat(text(tab, "moved")).isEqualTo(bytes(List.of(first)));
+        assertThat(text(tab, "amount")).isEqualTo(bytes(List.of(first)) + " streamed");
 
         tab.press("End", "");
-        assertThat(text(tab, "moved")).isEqualTo(bytes(run.operations()));
+        assertThat(text(tab, "amount")).isEqualTo(bytes(run.operations()) + " streamed");
         assertThat(tab.evaluate("[...document.querySelectorAll('#nodes-now .state')].map(cell => cell.textContent)"))
                 .hasSize(run.nodes().size())
                 .allSatisfy(state -> assertThat(state.asText()).isEqualTo("normal"));
@@ -115,6 +116,38 @@ class PlayerTest {
                 .flatMap(operation -> operation.sessions().stream())
                 .mapToLong(session -> session.bytesReceived() + session.bytesSent())
                 .sum());
+    }
+
+    @Test
+    void chartValuesDoNotDependOnTheWindowWidth() throws Exception {
+        String data = "[...$charts.plots.values()].flat().map(one => one.plot.data)";
+        var wide = show(page, "#at=0", 1_366, "light").evaluate(data);
+
+        assertThat(wide).isNotEmpty();
+        assertThat(show(page, "#at=0", 390, "light").evaluate(data)).isEqualTo(wide);
+    }
+
+    @Test
+    void zoomingOneChartZoomsAll() throws Exception {
+        var tab = show(page, "#at=0", 1_366, "light");
+
+        tab.evaluate("const [{ plot }] = $charts.plots.get('node-charts');"
+                + "plot.setSelect({ left: 0, width: plot.valToPos(20000, 'x') })");
+
+        assertThat(tab.evaluate("[...$charts.plots.values()].flat().map(one => Math.round(one.plot.scales.x.max))"))
+                .hasSizeGreaterThan(1)
+                .allSatisfy(end -> assertThat(end.asInt()).isEqualTo(20_000));
+    }
+
+    @Test
+    void theTimeAxisIsOnTheFirstScreenOfALaptop() throws Exception {
+        var tab = show(page, "#at=80", 1_366, "light");
+
+        tab.resize(1_366, 768);
+
+        assertThat(tab.evaluate("document.getElementById('lanes').getBoundingClientRect().top")
+                        .asInt())
+                .isLessThan(660);
     }
 
     @Test

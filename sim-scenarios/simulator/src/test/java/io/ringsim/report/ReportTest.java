@@ -68,7 +68,7 @@ class ReportTest {
 
     @Test
     void htmlOfAThousandNodesIsSmallEnoughToSend() {
-        assertThat(sizeOfRing(100)).isLessThan(200 << 10);
+        assertThat(sizeOfRing(100)).isLessThan(300 << 10);
         assertThat(sizeOfRing(1_000)).isLessThan(600 << 10);
     }
 
@@ -85,7 +85,7 @@ class ReportTest {
         var page = Read.xml(Report.render(run, "html"));
         var junit = Read.xml(Report.render(run, "xml"));
 
-        assertThat(Read.elements(page, "script")).hasSize(2);
+        assertThat(Read.elements(page, "script")).hasSize(3);
         assertThat(Read.elements(page, "h1")).hasSize(1);
         assertThat(Read.elements(junit, "testcase")).hasSize(3);
     }

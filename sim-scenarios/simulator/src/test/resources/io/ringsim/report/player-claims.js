@@ -20,7 +20,7 @@
   const token = at => btoa(String.fromCharCode(at, 0, 0));
   const node = (id, rack, at, first = true) => ({ id, rack, first, tokens: token(at), load: [1, 1], owns: [.5, .5] });
   const run = $run.readRun({
-    end: 10000000, outcome: 'passed', reason: '', description: '', checks: { held: 1, all: 1 },
+    end: 10000000, outcome: 'passed', reason: '', description: '', checks: { held: 1, all: 1, expected: [] },
     replication: { simple: 0, factors: { dc1: 2 } }, places: [['dc1', 'r1'], ['dc1', 'r2']],
     nodes: [node('a', 0, 0), node('b', 0, 64), node('c', 1, 128), node('d', 1, 192, false)],
     states: [[1000, 'd', 'JOINING'], [5000, 'd', 'NORMAL']], sessions: [], violations: [], beliefs: [[2200, 'a', 'b c', 1], [3300, 'a', 'b c', 0]],
@@ -50,6 +50,19 @@
   check('the cause comes first, also within a millisecond', instantaneous.slice(1, 3).map(milestone => milestone.title), ['d starts to bootstrap', 'd has joined']);
   const cells = { ...run, nodes: run.nodes.map(node => ({ ...node, place: ['dc1', node.id < 'c' ? 'r1' : 'r2'] })) };
   check('the nodes of a rack can be targeted together', $live.groupsOf(cells), [['all of r1', ['a', 'b']], ['all of r2', ['c', 'd']]]);
+
+  const titles = more => $timeline.milestonesOf($run.readRun({ ...run, operations: [], beliefs: [], states: [[2500, 'a', 'LEFT']], ...more })).map(milestone => milestone.title);
+  check('a partition heals although a node has left', titles({ faults: [{ ...run.faults[0], end: 9000 }] })[2], 'a and b are reconnected to c');
+  check('a fault on a removed node has no effect', titles({ faults: [{ kind: 'slow-disk', nodes: 'a', detail: 'a', start: 5000, end: 9000 }] })[1], 'The slow-disk fault has no effect');
+  const streams = ['d', 'b'].map(from => ({ from, to: 'c', start: 0, end: 2500, failure: 'failed' }));
+  check('the session with a faulty peer explains a failure', $run.failedSession(run, streams).from, 'b');
+
+  const paint = $colours.pagePaint('light');
+  const clients = [{ millis: 5000, intervals: [[5000, 10, { timeout: 5 }, [1000, 1000, 1000, 9000]]] }];
+  check('idle clients have no latency and a rate of zero', $series.clientCharts({ ...run, clients }, clients[0], paint).map(chart => chart.series[0].values),
+    [[null, 9, 9, null], [0, 2, 2, 0], [0, 1, 1, 0]]);
+  const large = { ...run, many: true, nodes: Array.from({ length: 1000 }, (_, i) => node(`n${i + 1}`, 0, 0)), utilization: { edges: [0, 1], nodes: { n1000: [[90]] } } };
+  check('one busy node in a thousand is on the heat map', $series.heatMap(large, 0, paint).rows.at(-1).names[0], 'n1000');
 
   const axis = $axis.axisOf(run, milestones);
   check('a long idle period is collapsed', axis.spans.filter(span => span.folded).map(span => span.to), [10000000]);

@@ -2,7 +2,10 @@ package io.ringsim.report.player;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.log.RunEvent;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The events of a run that the player needs to draw the ring at any point in time. Times are milliseconds of virtual
@@ -20,7 +23,9 @@ public record Recording(
         List<Fault> faults,
         List<RunEvent.InvariantViolated> violations,
         List<RunEvent.LivenessChanged> livenessChanges,
-        List<TimeSeries> metrics) {
+        List<RunEvent.GossipSpread> gossip,
+        List<RequestSeries> clients,
+        List<RunEvent.Utilization> utilization) {
     /** The end time of an operation, session or fault that was still active when the recording ended. */
     public static final long OPEN = -1;
 
@@ -32,7 +37,9 @@ public record Recording(
         faults = List.copyOf(faults);
         violations = List.copyOf(violations);
         livenessChanges = List.copyOf(livenessChanges);
-        metrics = List.copyOf(metrics);
+        gossip = List.copyOf(gossip);
+        clients = List.copyOf(clients);
+        utilization = List.copyOf(utilization);
     }
 
     /**
@@ -116,21 +123,27 @@ public record Recording(
     }
 
     /**
-     * The time series of a metric.
+     * A selection of the client requests over time.
      *
-     * @param curve alternating times (milliseconds) and values
+     * @param millis the length of each interval
+     * @param intervals the intervals in which a request ended, in time order
      */
-    public record TimeSeries(String name, String unit, List<Long> curve) {
-        public TimeSeries {
-            curve = List.copyOf(curve);
+    public record RequestSeries(String name, long millis, List<RequestInterval> intervals) {
+        public RequestSeries {
+            intervals = List.copyOf(intervals);
         }
+    }
 
-        long largest() {
-            long largest = 0;
-            for (int i = 1; i < curve.size(); i += 2) {
-                largest = Math.max(largest, curve.get(i));
-            }
-            return largest;
+    /**
+     * The requests that ended in one interval.
+     *
+     * @param errors the number of failed requests by kind of error
+     * @param latencies p50, p95, p99 and the maximum, in microseconds, including failed requests
+     */
+    public record RequestInterval(long start, long succeeded, SortedMap<String, Long> errors, List<Long> latencies) {
+        public RequestInterval {
+            errors = Collections.unmodifiableSortedMap(new TreeMap<>(errors));
+            latencies = List.copyOf(latencies);
         }
     }
 }

@@ -5,7 +5,6 @@ import io.ringsim.report.player.Recording.Operation;
 import io.ringsim.report.player.Recording.Session;
 import io.ringsim.report.player.Recording.SessionMessage;
 import io.ringsim.report.player.Recording.StateChange;
-import io.ringsim.report.player.Recording.TimeSeries;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.log.RunEvent;
@@ -21,25 +20,20 @@ public final class RunRecorder {
     /** Identifies the sessions of one stream plan with one peer. */
     private record Key(String plan, String peer) {}
 
-    /** A utilization metric is displayed only if it reaches this percentage; a lower utilization delays nothing. */
-    private static final long PERCENT_SHOWN = 10;
-
-    /** The interval at which clients report their request counts. */
-    private static final long REQUESTS_MILLIS = 5_000;
-
     private final List<StateChange> states = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private final List<Session> sessions = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     private final List<RunEvent.InvariantViolated> violations = new ArrayList<>();
     private final List<RunEvent.LivenessChanged> livenessChanges = new ArrayList<>();
-    private final Map<String, List<Long>> metrics = new LinkedHashMap<>();
+    private final List<RunEvent.GossipSpread> gossip = new ArrayList<>();
+    private final List<RunEvent.Utilization> utilization = new ArrayList<>();
+    private final RequestIntervals clients = new RequestIntervals();
     private final Map<Key, Integer> open = new LinkedHashMap<>();
     private final Map<Key, SessionMessageLog> messageLogs = new LinkedHashMap<>();
     private final Map<Integer, Key> messageLogKeys = new LinkedHashMap<>();
     private String description = "";
     private String replication = "";
-    private long requestsAt;
 
     public void onEvent(RunEvent event) {
         long at = event.at().toMillis();
@@ -65,12 +59,13 @@ public final class RunRecorder {
         } else if (event instanceof RunEvent.FaultEnded fault) {
             endFault(at, fault.fault(), fault.whom(), fault.detail());
         } else if (event instanceof RunEvent.RequestsCounted requests) {
-            onRequests(at, requests);
+            clients.add(requests);
         } else if (event instanceof RunEvent.LivenessChanged changed) {
             livenessChanges.add(changed);
-        } else if (event instanceof RunEvent.GossipSpread gossip) {
-            step(at, "Stale ring views", "nodes", gossip.unaware());
-
+        } else if (event instanceof RunEvent.GossipSpread spread) {
+            gossip.add(spread);
+        } else if (event instanceof RunEvent.Utilization sample) {
+            utilization.add(sample);
         } else if (event instanceof RunEvent.InvariantViolated violation) {
             violations.add(violation);
         }
@@ -79,44 +74,6 @@ public final class RunRecorder {
     /** Returns whether the fault is instantaneous. No end event is emitted for such a fault. */
     private static boolean isInstantaneous(RunEvent.FaultStarted event) {
         return event.fault().startsWith("corrupt");
-    }
-
-    private void onRequests(long at, RunEvent.RequestsCounted event) {
-        if (at - requestsAt > 2 * REQUESTS_MILLIS) { // idle clients report no counts, so fill the gap with zeros
-            requests(requestsAt + REQUESTS_MILLIS, 0, 0, 0);
-            requests(at - REQUESTS_MILLIS, 0, 0, 0);
-        }
-        requestsAt = at;
-        requests(at, event.succeeded(), event.failed(), event.longestMs());
-    }
-
-    private void requests(long at, long succeeded, long failed, long longestMillis) {
-        sample(at, "Client requests", "in 5 s", succeeded);
-        sample(at, "Failed requests", "in 5 s", failed);
-        sample(at, "Slowest request", "ms", longestMillis);
-    }
-
-    /** Records a step change: the metric kept its previous value until the given time. */
-    private void step(long at, String name, String unit, long value) {
-        var curve = metrics.get(name + "\n" + unit);
-        if (curve == null) {
-            sample(0, name, unit, 0);
-        }
-        sample(at, name, unit, curve == null ? 0 : curve.get(curve.size() - 1));
-        sample(at, name, unit, value);
-    }
-
-    /** Appends a sample to a metric. A constant stretch is stored as its first and last sample only. */
-    private void sample(long at, String name, String unit, long value) {
-        var curve = metrics.computeIfAbsent(name + "\n" + unit, any -> new ArrayList<>());
-        int size = curve.size();
-        if (size >= 4
-                && curve.get(size - 1).equals(value)
-                && curve.get(size - 3).equals(value)) {
-            curve.set(size - 2, at);
-        } else {
-            curve.addAll(List.of(at, value));
-        }
     }
 
     /**
@@ -258,14 +215,7 @@ public final class RunRecorder {
             withMessages.add(
                     messageLog == null ? sessions.get(i) : sessions.get(i).with(messageLog.rows()));
         }
-        var displayed = metrics.entrySet().stream()
-                .filter(sample -> sample.getValue().size() > 2)
-                .map(sample -> {
-                    String[] parts = sample.getKey().split("\n", -1);
-                    return new TimeSeries(parts[0], parts[1], sample.getValue());
-                })
-                .filter(sample -> !sample.unit().equals("%") || sample.largest() >= PERCENT_SHOWN)
-                .toList();
+
         return new Recording(
                 description,
                 replication,
@@ -275,6 +225,8 @@ public final class RunRecorder {
                 faults,
                 violations,
                 livenessChanges,
-                displayed);
+                gossip,
+                clients.series(),
+                utilization);
     }
 }

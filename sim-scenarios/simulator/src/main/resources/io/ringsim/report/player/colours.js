@@ -3,12 +3,12 @@ const HUES = {
   light: ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9', '#cfcf86', '#8a66ea', '#5a2248', '#264c26'],
   dark: ['#3d9be0', '#f0ad1e', '#1fa583', '#d78ab5', '#9bd8f7', '#f0f0a0', '#8d78f0', '#7b3a80', '#4d7a3a'],
 };
-const NAMES = ['panel', 'ink', 'soft', 'rule', 'faint', 'fault', 'good', 'page'];
+const NAMES = ['panel', 'ink', 'soft', 'rule', 'faint', 'fault', 'good', 'page', 'link'];
 
-/** Returns a node's colour index. In a large ring, nodes with an operation share one colour and the others are coloured by rack. */
+/** Returns a node's colour index. In a large ring, nodes are coloured by rack, and a few nodes with an operation stand out. */
 function hueOf(run, i) {
   const node = run.nodes[i];
-  if (run.many) return run.movers.includes(node.id) ? 0 : 1 + node.rack % 8;
+  if (run.many) return run.movers.length <= 3 && run.movers.includes(node.id) ? 0 : 1 + node.rack % 8;
   const all = run.nodes.map(n => n.id);
   run.order ??= run.live ? all : [...run.involved, ...all.filter(run.isUninvolved)]; // the set of involved nodes changes during a live run
   return run.order.indexOf(node.id) % 9;
@@ -25,7 +25,7 @@ export function pagePaint(theme) {
   const style = getComputedStyle(document.documentElement);
   const paint = Object.fromEntries(NAMES.map(name => [name, style.getPropertyValue(`--${name}`).trim()]));
   const hue = (run, i) => HUES[theme][hueOf(run, i)];
-  return { ...paint, theme, hue, onHue: (run, i) => textColour(hue(run, i)) };
+  return { ...paint, theme, hues: HUES[theme], hue, onHue: (run, i) => textColour(hue(run, i)) };
 }
 
 /** Returns colours for an exported SVG, as CSS variables that follow the viewer's colour scheme. */

@@ -6,7 +6,8 @@ import { duration, list } from './format.js';
 const amount = fault => fault.detail.replace(/ on .*/, '').replace(/^([\d.]+)%$/, (_, number) => `${Number(number)}\u00a0%`);
 
 /** Returns the texts for the start of a fault, its effect and its end. */
-export function faultTexts(f, lasts) {
+export function faultTexts(fault, lasts) {
+  const f = { ...fault, ...fault.sides };
   const a = list(f.a);
   const b = list(f.b);
   const one = f.a.length < 2;
@@ -63,7 +64,8 @@ const SHORT = {
 };
 
 /** Returns the label of a fault in the lanes. */
-export const faultLabel = fault => (SHORT[fault.kind] ?? (f => `${f.kind.replaceAll('-', ' ')} ${f.detail}`))(fault);
+export const faultLabel = fault => fault.moot ? `${fault.kind}: no effect`
+  : (SHORT[fault.kind] ?? (f => `${f.kind.replaceAll('-', ' ')} ${f.detail}`))({ ...fault, ...fault.sides });
 
 const NOTES = {
   crash: f => `${list(f.a)} ${f.a.length > 1 ? 'crash' : 'crashes'}`,

@@ -1,10 +1,11 @@
 import { clamp, duration, escape, size, sum, timestamp } from './format.js';
-import { moved, peak } from './run.js';
+import { moved } from './run.js';
+import { groupFaults } from './timeline.js';
 import { faultLabel } from './faults.js';
 
-/** Draws faults, operations, streams and metrics on a shared time axis, as SVG. */
+/** Draws faults, operations and streams on a shared time axis, as SVG. */
 
-const FONT = '12.5px system-ui, -apple-system, "Segoe UI", Roboto, "DejaVu Sans", sans-serif';
+export const FONT = '12.5px system-ui, -apple-system, "Segoe UI", Roboto, "DejaVu Sans", sans-serif';
 const ruler = document.createElement('canvas').getContext('2d');
 
 /** Returns the rendered width of a text, in pixels. */
@@ -16,10 +17,10 @@ const widthOfBold = text => widthOf(text, `600 ${FONT}`);
 
 const ROW = 20;
 const BAR = 26;
-const THIN = 8;
+const THIN = 5;
 const PAIRS_SHOWN = 30;
-const AREA = 44;
-const STEPS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14400, 28800, 86400];
+const OPERATION_ROWS = 4;
+export const STEPS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14400, 28800, 86400, 172800, 604800, 2592000, 31536000];
 
 /** Returns the lanes for the given page width, with the offset (left) and the width (span) of the plot area. */
 export function lanesOf(run, axis, paint, width) {
@@ -30,9 +31,6 @@ export function lanesOf(run, axis, paint, width) {
   const bands = placeFaults(lanes);
   addOperations(lanes);
   addSessions(lanes);
-  lanes.metricsTop = lanes.y;
-  if (run.sessions.length) addArea(lanes, 'Streams', '/s', (a, b) => sum(run.sessions, s => moved(s, b) - moved(s, a)) / (b - a || 1) * 1000);
-  for (const lane of run.lanes ?? []) addArea(lanes, lane.name, lane.unit, (a, b) => peak(lane.curve, a, b), lane.unit);
   const behind = [...ticks(lanes), ...folds(lanes), ...bands.map(band => shade(band, lanes))];
   const html = `<svg width="${width}" height="${lanes.y}" role="img" aria-label="Operations, streams and faults over time; the timeline lists the same events">`
     + `<defs>${patterns(paint)}</defs>${behind.join('')}${lanes.out.join('')}${bands.map(band => nameOf(band, paint)).join('')}</svg>`;
@@ -66,8 +64,8 @@ function inside(text, x, w, y, bad, next, freeFrom = x) {
   const need = (bad ? widthOfBold : widthOf)(text);
   const sign = /^[✔✖]/.exec(text)?.[0] ?? '';
   const put = (what, at) => `<text class="halo${bad ? ' faulty' : ''}" x="${at}" y="${y}">${escape(what)}</text>`;
-  if (need + 10 < w) return put(text, x + 6);
-  if (x + w + need + 10 < next) return put(text, x + w + 5);
+  if (need + 4 < w) return put(text, x + Math.min(6, (w - need) / 2));
+  if (x + w + need + 6 < next) return put(text, x + w + 5);
   if (x - need - 10 > freeFrom) return put(text, x - need - 5);
   return sign && w > 16 ? put(sign, x + 4) : '';
 }
@@ -81,7 +79,7 @@ function placeFaults(lanes) {
   if (!run.faults.length) return [];
   name(lanes, 'Faults', 18);
   const rows = [];
-  const bands = [...run.faults].sort((a, b) => a.start - b.start).map(fault => {
+  const bands = groupFaults(run.faults).sort((a, b) => a.start - b.start).map(fault => {
     const x = lanes.x(fault.start);
     const w = Math.max(2, lanes.x(fault.end) - x);
     const text = fitted(faultLabel(fault), Math.min(260, Math.max(width - x, x - left) - 14), widthOfBold);
@@ -105,23 +103,34 @@ const nameOf = (band, paint) => `<g class="bar" data-t="${band.fault.start}"><ti
   + `<rect x="${band.x}" y="${band.y}" width="2.5" height="17" fill="${paint.fault}"/>`
   + `<text class="faulty halo" x="${band.start + 7}" y="${band.y + 13}">${escape(band.text)}</text></g>`;
 
-/* ---- operations: one row per node ---- */
+/* ---- operations: one row per node or, for many nodes, as few rows as keep them apart ---- */
+
+function operationRows({ movers, operations }) {
+  if (movers.length <= OPERATION_ROWS) return movers.map(id => operations.filter(operation => operation.node === id));
+  const rows = [];
+  for (const operation of operations) {
+    const free = rows.find(row => row.at(-1).end <= operation.start);
+    if (free) free.push(operation); else rows.push([operation]);
+  }
+  return rows;
+}
 
 function addOperations(lanes) {
   const { run, paint } = lanes;
-  for (const nodeId of run.movers.slice(0, 12)) {
-    const own = run.operations.filter(operation => operation.node === nodeId);
-    name(lanes, own.length > 1 || run.many ? nodeId : `${own[0].name} ${nodeId}`, 24);
+  const isPacked = run.movers.length > OPERATION_ROWS;
+  for (const [row, own] of operationRows(run).entries()) {
+    if (!isPacked) name(lanes, own.length > 1 || run.many ? own[0].node : `${own[0].name} ${own[0].node}`, 24);
+    else if (!row) name(lanes, `${run.operations.length} operations`, 24);
     own.forEach((o, k) => {
       const x = lanes.x(o.start);
       const w = Math.max(3, lanes.x(o.end) - x);
       const open = !o.outcome || o.outcome === 'unfinished';
       const good = o.outcome === 'completed' || open;
       const about = `${o.name} ${o.node}: ${o.outcome || 'in progress'} after ${duration(o.end - o.start)}${o.reason ? `. ${o.reason}` : ''}`;
-      const label = open ? `${o.name} in progress` : `${good ? '✔' : '✖'} ${o.name} ${o.outcome}`;
+      const label = isPacked ? `${good ? '' : '✖ '}${o.node}` : open ? `${o.name} in progress` : `${good ? '✔' : '✖'} ${o.name} ${o.outcome}`;
       const next = own[k + 1] ? lanes.x(own[k + 1].start) : lanes.width;
       lanes.out.push(`<g class="bar" data-t="${o.start}"><title>${escape(about)}</title>`
-        + `<rect x="${x}" y="${lanes.y}" width="${w}" height="24" rx="4" fill="${paint.faint}" stroke="${good ? paint.soft : paint.fault}"${good ? '' : ' stroke-dasharray="5 3"'}/>`
+        + `<rect x="${x}" y="${lanes.y}" width="${w}" height="24" rx="4" fill="${paint.link}" fill-opacity=".12" stroke="${good ? paint.link : paint.fault}"${good ? '' : ' stroke-dasharray="5 3"'}/>`
         + `${inside(label, x, w, lanes.y + 16, !good, next, k ? x : lanes.left)}</g>`);
     });
     lanes.y += 30;
@@ -173,27 +182,6 @@ function addSession(lanes, s, next, thin) {
     + `${thin ? '' : inside(label, x, w, y + 17, !!s.failure, next ? lanes.x(next.start) : lanes.width)}</g>`);
 }
 
-/* ---- metrics over time ---- */
-
-function addArea(lanes, title, unit, value, plainUnit) {
-  const { axis, left, span, paint, narrow } = lanes;
-  const steps = Math.max(60, Math.floor(span / 4));
-  const values = Array.from({ length: steps }, (_, k) => value(axis.t(k / steps), axis.t((k + 1) / steps)));
-  const highest = Math.max(...values, 1e-9);
-  const top = plainUnit === '%' ? 100 : highest;
-  const most = plainUnit ? `${Number(highest.toPrecision(3)).toLocaleString('en')} ${plainUnit}` : `${size(highest)}${unit}`;
-  name(lanes, narrow ? `${title}, max ${most}` : title, AREA);
-  const foot = lanes.y + AREA;
-  const line = values.map((v, k) => {
-    const y = (foot - AREA * Math.max(0, v) / top).toFixed(1);
-    return `${(left + k / steps * span).toFixed(1)},${y} ${(left + (k + 1) / steps * span).toFixed(1)},${y}`;
-  });
-  lanes.out.push(`<polygon points="${left},${foot} ${line.join(' ')} ${left + span},${foot}" fill="${paint.soft}" opacity=".45"/>`
-    + `<line class="grid" x1="${left}" x2="${left + span}" y1="${foot}" y2="${foot}"/>`);
-  if (!narrow) lanes.out.push(`<text class="soft" text-anchor="end" x="${left - 10}" y="${lanes.y + AREA / 2 + 20}">max ${escape(most)}</text>`);
-  lanes.y += AREA + 6;
-}
-
 /* ---- the time axis ---- */
 
 function ticks({ run, axis, left, span, x, y }) {
@@ -217,15 +205,15 @@ function ticks({ run, axis, left, span, x, y }) {
   return marks;
 }
 
-function folds({ axis, left, span, y, metricsTop, narrow, out }) {
-  const middle = (y + (y - metricsTop > 90 ? metricsTop : 18)) / 2; // centre on the metric lanes if they are tall enough, since they have no bar labels
+function folds({ axis, left, span, y, narrow, out }) {
+  const middle = (y + 18) / 2;
   return axis.spans.filter(s => s.folded).map(s => {
     const x = left + s.x * span;
     const w = s.width * span;
     const text = `${duration(s.to - s.from > 3e5 ? Math.round((s.to - s.from) / 6e4) * 6e4 : s.to - s.from)} idle`;
-    if (!narrow && w > 20) {
+    if (!narrow && w > 20 && y > widthOf(text) + 18) {
       out.push(`<text class="soft halo" transform="translate(${x + w / 2 + 4} ${middle}) rotate(-90)" text-anchor="middle">${text}</text>`);
     }
-    return `<rect x="${x}" y="18" width="${w}" height="${y - 18}" fill="url(#fold)"/>`;
+    return `<rect x="${x}" y="18" width="${w}" height="${y - 18}" fill="url(#fold)"><title>${text}</title></rect>`;
   });
 }

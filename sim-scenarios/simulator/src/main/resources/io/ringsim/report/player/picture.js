@@ -11,11 +11,15 @@ const round = number => Math.round(number * 10) / 10;
 class SvgPen {
   parts = [];
   path = '';
+  matrix = '';
   alpha = 1;
   dash = [];
   set globalAlpha(alpha) { this.alpha = alpha; }
   get globalAlpha() { return this.alpha; }
   setLineDash(dash) { this.dash = dash; }
+  save() { this.saved = this.matrix; }
+  restore() { this.matrix = this.saved; }
+  transform(...matrix) { this.matrix = ` transform="matrix(${matrix.map(value => value.toFixed(3))})"`; }
   beginPath() { this.path = ''; }
   moveTo(x, y) { this.path += `M${round(x)} ${round(y)}`; }
   lineTo(x, y) { this.path += `L${round(x)} ${round(y)}`; }
@@ -34,7 +38,7 @@ class SvgPen {
   }
   put(tag, style, rest, inner = '') {
     const faint = this.alpha < 1 ? `;opacity:${round(this.alpha * 10) / 10}` : '';
-    this.parts.push(`<${tag} style="${style}${faint}"${rest}${inner ? `>${inner}</${tag}>` : '/>'}`);
+    this.parts.push(`<${tag} style="${style}${faint}"${this.matrix}${rest}${inner ? `>${inner}</${tag}>` : '/>'}`);
   }
   fill() { if (this.path) this.put('path', `fill:${this.fillStyle}`, ` d="${this.path}"`); }
   stroke() { this.put('path', `fill:none;${this.line()}`, ` d="${this.path}"`); }

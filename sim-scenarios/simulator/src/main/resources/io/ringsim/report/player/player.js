@@ -1,11 +1,12 @@
 import { clamp, duration, escape, size, sum, timestamp } from './format.js';
-import { movedInAll, moved, readRun, operationSessions } from './run.js';
+import { failedSession, movedInAll, moved, readRun, operationSessions } from './run.js';
 import { ringAt } from './placement.js';
 import { pagePaint } from './colours.js';
 import { milestonesOf } from './timeline.js';
 import { axisOf } from './axis.js';
 import { drawBackground, drawForeground, backgroundKey, legendOf } from './ring.js';
 import { nodeAt } from './layout.js';
+import { drawCharts, showCharts } from './charts.js';
 import { lanesOf } from './lanes.js';
 import { sequenceDiagramOf } from './sequence.js';
 import { drawTables, fillTables } from './tables.js';
@@ -49,10 +50,12 @@ function read() {
   fill($('timeline'), milestones.map((milestone, k) => `<li${milestone.fault ? ' class="fault"' : ''}><button type="button" data-milestone="${k}">`
     + `<span>${timestamp(milestone.t)}</span><span>${escape(milestone.title)}</span></button></li>`).join(''));
   $('timeline').style.setProperty('--time', `${Math.max(...milestones.map(milestone => timestamp(milestone.t).length)) * .6 + .4}em`);
-  const pairs = run.sessions.slice(0, 300).map((s, i) => `<option value="s${i}">${escape(`${s.from} → ${s.to}, ${timestamp(s.start)}`)}</option>`);
-  const nodes = run.involved.filter(id => run.sessions.some(s => s.from === id || s.to === id)).slice(0, 100);
+  const pairs = run.sessions.map((s, i) => `<option value="s${i}">${escape(`${s.from} → ${s.to}, ${timestamp(s.start)}`)}</option>`);
+  const nodes = run.involved.filter(id => run.sessions.some(s => s.from === id || s.to === id));
   fill($('choice'), pairs.join('') + nodes.map(id => `<option value="n${escape(id)}">all of ${escape(id)}</option>`).join(''));
   $('choice').hidden = !run.sessions.length;
+  $('player').classList.toggle('quiet', !run.live && !$('choice').length);
+  if (run.live) put($('moved'), size(movedInAll(run, run.end)));
 }
 
 /** Redraws everything that depends on the page size or the theme. */
@@ -66,6 +69,7 @@ function layOut() {
   }
   background = { key: '' };
   drawTables(run, paint, $('matrix'), $('nodes-now'));
+  drawCharts(run, paint, go);
   lanes = lanesOf(run, axis, paint, Math.max(200, $('lanes').clientWidth));
   $('chart').innerHTML = lanes.html;
   $('scrub').style.marginLeft = lanes.left ? `${lanes.left - 8}px` : 0;
@@ -124,16 +128,16 @@ function show(t, moving = false) {
   if (!moving || performance.now() - filledAt > 200) {
     filledAt = performance.now();
     fillTables(run, now, paint, $('matrix'), $('nodes-now'));
-    $('moved').textContent = size(movedInAll(run, now));
+    showCharts(now);
   }
 }
 
 function amount() {
   const streams = operationSessions(run, now);
-  if (run.many && streams.length) {
+  if (streams.length) {
     return `${size(sum(streams, s => moved(s, now)))} of ${size(sum(streams, s => s.bytes))}`;
   }
-  return '';
+  return movedInAll(run, now) ? `${size(movedInAll(run, now))} streamed` : '';
 }
 
 /** Displays a milestone's caption, and selects the stream session that the milestone refers to. */
@@ -349,11 +353,22 @@ function collapseDetails() {
   });
 }
 
+/** Opens on the failure, even if the verdict has the same time, and on the stream session that failed. */
+function showFailure() {
+  show(run.failedAt);
+  const k = milestones.findIndex(milestone => milestone.failure && Math.abs(milestone.t - now) < 1);
+  const session = failedSession(run, run.sessions.filter(s => s.op === run.sessions.findLast(other => other.failure && other.end <= now + 1)?.op));
+  if (k >= 0) showMilestone(k);
+  current = milestones.findLastIndex(milestone => milestone.t <= now + .5);
+  if (session) choose({ session: session.place });
+}
+
 function start() {
   collapseDetails();
   const params = new URLSearchParams(location.hash.slice(1));
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches;
   $('player').hidden = false;
+  if ($('clients')) $('client-charts').parentNode.after($('clients')); // the table is outside the player, to be readable without JavaScript
   document.documentElement.classList.add('plays');
   read();
   applyTheme(params.get('theme') ?? (isDark ? 'dark' : 'light'));
@@ -365,8 +380,8 @@ function start() {
     live(raw, LIVE);
   }
   else if (params.has('at')) show(+params.get('at') * 1000);
-  else if (params.has('verdict')) show(raw.outcome === 'passed' ? run.end : raw.failedAt);
-  else if (raw.outcome !== 'passed') show(raw.failedAt);
+  else if (raw.outcome !== 'passed' || raw.checks.expected.length) showFailure();
+  else if (params.has('verdict')) show(run.end);
   else if (!matchMedia('(prefers-reduced-motion: reduce)').matches) setTimeout(() => { if (!now && !playing) play(true); }, 900);
 }
 start();

@@ -2,7 +2,7 @@ import { clamp, list, size, sum } from './format.js';
 import { downAt, isCut, isMember, activeFaults, load, moved, running, operationSessions } from './run.js';
 import { ringAt } from './placement.js';
 import { TAU, geometryOf, onCircle, layoutOf, angleBetween } from './layout.js';
-import { write } from './shapes.js';
+import { write, writeAlong } from './shapes.js';
 import { drawCut, drawStream, fillsMiddle, separates, pathsOf } from './streams.js';
 import { drawNode } from './discs.js';
 
@@ -22,7 +22,7 @@ function band(pen, g, low, high, from, to) {
 
 /** Draws the cacheable layer: racks, token ownership, pending ranges and, in a large ring, the uninvolved nodes. */
 export function drawBackground(pen, view, ring) {
-  const g = geometryOf(view);
+  const g = { ...geometryOf(view), labels: [] };
   drawRacks(pen, view, g);
   drawOwners(pen, view, ring, g);
   drawPending(pen, view, ring, g);
@@ -34,30 +34,36 @@ const isStatic = (run, node) => run.many && run.isUninvolved(node.id);
 export const backgroundKey = ({ run, t, side, paint, chosen }, ring) =>
   [ring.key, [...downAt(run, t)].join(), side, paint.theme, chosen?.node, t >= run.end].join('|');
 
+/** Draws a wedge for each rack, and an outline around the racks of each datacenter. Their names run outside the nodes. */
 function drawRacks(pen, { run, side, paint }, g) {
-  const { wedges } = layoutOf(run);
+  const { wedges, datacenters } = layoutOf(run);
   if (wedges.length < 2) return;
-  const pad = run.many ? .004 : .03;
-  const low = run.many ? g.orbit - g.disc * 2.2 : g.radius * .46;
-  const high = g.radius * .87;
-  const several = new Set(run.places.map(place => place[0])).size > 1;
-  for (const wedge of wedges) {
+  const height = clamp(side / 38, 9.5, 12.5);
+  const far = g.radius * .81;
+  const sector = (from, to, margin) => {
     pen.beginPath();
-    pen.arc(g.c, g.c, high, wedge.from + pad, wedge.to - pad);
-    pen.arc(g.c, g.c, low, wedge.to - pad, wedge.from + pad, true);
+    pen.arc(g.c, g.c, g.radius * .86 + margin, from, to);
+    pen.arc(g.c, g.c, g.orbit - Math.max(g.disc, 6) - 4 - margin, to, from, true);
     pen.closePath();
-    pen.fillStyle = paint.faint;
-    pen.fill();
-    if (wedges.length > 12) continue;
-    const [datacenter, rack] = run.places[wedge.rack];
-    const isFirst = run.places.findIndex(place => place[0] === datacenter) === wedge.rack;
-    const short = isFirst ? datacenter : '';
-    const text = !several ? rack : side < 400 ? short : `${datacenter} ${rack}`;
-    const far = g.radius * (run.many ? .815 : .8);
-    const half = 6 * Math.abs(Math.cos(wedge.from)) + text.length * 4 * Math.abs(Math.sin(wedge.from)); // half the label's extent along the circle
-    const angle = run.many ? (wedge.from + wedge.to) / 2 : wedge.from + pad + (7 + half) / far; // a joining node is at the end of its rack
-    write(pen, text, ...onCircle(g, far, angle), clamp(side / 42, 10.5, 13), 400, paint.soft);
-  }
+  };
+  const label = (text, from, to) => writeAlong(pen, text, onCircle(g, far, (from + to) / 2), (from + to) / 2, height, 600, paint.soft);
+  datacenters.forEach((name, k) => {
+    const own = wedges.filter(wedge => wedge.datacenter === k);
+    const nameOf = wedge => run.places[wedge.rack].slice(datacenters.length > 1 ? 0 : 1).join(' ');
+    const fit = own.every(wedge => nameOf(wedge).length * height * .62 < (wedge.to - wedge.from) * far);
+    for (const wedge of own) {
+      sector(wedge.from, wedge.to, 0);
+      pen.fillStyle = paint.faint;
+      pen.fill();
+      if (fit) label(nameOf(wedge), wedge.from, wedge.to);
+    }
+    if (!fit) label(own.length > 1 ? `${name}, ${own.length} racks` : name, own[0].from, own.at(-1).to);
+    if (datacenters.length < 2) return;
+    sector(own[0].from - .02, own.at(-1).to + .02, 2);
+    pen.lineWidth = 1.5;
+    pen.strokeStyle = paint.soft;
+    pen.stroke();
+  });
 }
 
 function drawOwners(pen, view, ring, g) {
@@ -75,7 +81,7 @@ function drawOwners(pen, view, ring, g) {
       const least = run.many && !plain(i) && length < 1.6 ? at - 1.6 * step : from;
       band(pen, g, g.inner, g.radius, length > 3 ? from + .7 * step : least, at);
     }
-    const dimmed = chosen?.node !== undefined ? chosen.node !== run.nodes[i].id : run.many && plain(i);
+    const dimmed = chosen?.node !== undefined ? chosen.node !== run.nodes[i].id : run.many && plain(i) && run.involved.length > 0;
     pen.globalAlpha = down.has(run.nodes[i].id) ? .28 : dimmed && !run.many ? .3 : 1;
     pen.fillStyle = dimmed && run.many ? paint.rule : paint.hue(run, i);
     pen.fill();
@@ -100,7 +106,7 @@ function drawPending(pen, { run, paint }, ring, g) {
 /** Draws the animated layer: streams, node loads and faults. */
 export function drawForeground(pen, view, ring) {
   const { run, t, side, paint } = view;
-  const g = geometryOf(view);
+  const g = { ...geometryOf(view), labels: [] };
   const far = stream => Math.abs(angleBetween(run, run.index.get(stream.from), run.index.get(stream.to)));
   const streams = running(run, t).sort((a, b) => far(a) - far(b));
   const paths = pathsOf(view, streams, g);
@@ -109,7 +115,7 @@ export function drawForeground(pen, view, ring) {
   streams.forEach((stream, k) => drawStream(pen, view, stream, paths[k], width, streams.length <= 60 && !cuts.some(cut => separates(cut, stream))));
   run.nodes.forEach((node, i) => { if (!isStatic(run, node)) drawNode(pen, view, ring, node, i, g); });
   for (const cut of cuts) drawCut(pen, view, cut, streams, paths, g);
-  if (run.nodes.length && (!run.many || !streams.length) && (streams.length || !cuts.some(fillsMiddle))) drawMiddle(pen, view, ring, streams, g);
+  if (run.nodes.length && (!run.many || !streams.length) && !cuts.some(fillsMiddle)) drawMiddle(pen, view, ring, streams, g);
 }
 
 function drawMiddle(pen, { run, t, side, paint }, ring, streams, g) {
@@ -117,10 +123,10 @@ function drawMiddle(pen, { run, t, side, paint }, ring, streams, g) {
   const stored = sum(run.nodes, node => isMember(ring.states[run.index.get(node.id)]) ? load(run, node, t) : 0);
   const all = operationSessions(run, t);
   const [large, small] = streams.length
-    ? [size(sum(all, stream => moved(stream, t))), `of ${size(sum(all, stream => stream.bytes))} streamed`]
+    ? [size(sum(all, stream => moved(stream, t))), `of ${size(sum(all, stream => stream.bytes))}`]
     : [`${members.toLocaleString('en')} nodes`, size(stored)];
   const under = streams.length ? paint.panel : '';
-  write(pen, large, g.c, g.c - side / 50, clamp(side / 21, 16, 24), 650, paint.ink, under);
+  write(pen, large, g.c, g.c - side / 50, clamp(side / 23, 14, 22), 650, paint.ink, under);
   write(pen, small, g.c, g.c + side / 32, clamp(side / 38, 11, 14), 400, paint.soft, under);
 }
 
@@ -128,5 +134,5 @@ function drawMiddle(pen, { run, t, side, paint }, ring, streams, g) {
 export function legendOf(run, t) {
   const receivers = [...new Set(ringAt(run, t).pending.map(range => run.nodes[range[2]].id))];
   if (receivers.length) return `Ring: token ownership. Outer marks: pending ranges of ${list(receivers)}.`;
-  return `Ring: token ownership. ${run.many ? 'Dots: nodes by rack.' : 'Discs: the load of each node.'}`;
+  return `Ring: token ownership. ${run.many ? 'Nodes: coloured by rack.' : 'Discs: nodes.'}`;
 }

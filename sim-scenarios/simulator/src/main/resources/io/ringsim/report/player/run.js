@@ -1,10 +1,10 @@
-import { clamp, sum } from './format.js';
+import { clamp, list, sum } from './format.js';
 
 /** Converts the JSON of a run to the model that all views use, adding derived data. */
 export function readRun(raw) {
   const nodes = raw.nodes.map(node => ({ ...node, at: positions(node.tokens), place: raw.places[node.rack] }));
   const index = new Map(nodes.map((node, i) => [node.id, i]));
-  const faults = raw.faults.map(fault => ({ ...open(raw, fault), ...targetsOf(fault.nodes, index) }));
+  const faults = raw.faults.map(fault => describe(raw, nodes, { ...open(raw, fault), ...targetsOf(fault.nodes, index) }));
   const movers = [...new Set(raw.operations.map(operation => operation.node))].filter(id => index.has(id));
   const sessions = raw.sessions.filter(session => index.has(session.from) && index.has(session.to))
     .map(session => raw.live ? open(raw, session) : session)
@@ -18,6 +18,19 @@ export function readRun(raw) {
     ...raw, states: raw.states.map(([t, id, state, tokens]) => [t, id, state, tokens && positions(tokens)]), nodes, index, sessions, faults, beliefs: raw.beliefs ?? [], movers, involved: [...busy], isUninvolved,
     many: nodes.length > 12, rings: new Map(), stages: [],
   };
+}
+
+/** Adds the names of a fault's sides if they are whole datacenters, and the reason why the fault has no effect (moot), if any. */
+function describe(raw, nodes, fault) {
+  const nameOf = ids => {
+    const datacenter = nodes.find(node => node.id === ids[0])?.place[0];
+    const side = new Set(ids);
+    return ids.length > 1 && nodes.every(node => node.place[0] === datacenter ? side.has(node.id) || !node.first : !side.has(node.id)) ? [datacenter] : ids;
+  };
+  const haveLeft = ids => ids.length && ids.every(id => stateOf(raw, { id }, fault.start - 1) === 'LEFT');
+  const left = [fault.a, fault.b].find(haveLeft);
+  const moot = left ? `${list(left)} had left the ring` : '';
+  return { ...fault, moot, sides: fault.b.length ? { a: nameOf(fault.a), b: nameOf(fault.b) } : {} };
 }
 
 /** Sessions are sorted by their start second, because their order within a second is random. */
@@ -57,7 +70,7 @@ export function interpolate(curve, t) {
 export const moved = (session, t) => interpolate(session.curve, t);
 export const movedInAll = (run, t) => sum(run.sessions, session => moved(session, t));
 export const running = (run, t) => run.sessions.filter(session => session.start <= t && t < session.end);
-export const activeFaults = (run, t) => run.faults.filter(fault => fault.start <= t && t < fault.end);
+export const activeFaults = (run, t) => run.faults.filter(fault => !fault.moot && fault.start <= t && t < fault.end);
 export const isDown = (run, id, t) => downAt(run, t).has(id);
 export const isCut = fault => fault.kind === 'partition' || fault.kind === 'hold';
 
@@ -65,7 +78,8 @@ export const isCut = fault => fault.kind === 'partition' || fault.kind === 'hold
 export function downAt(run, t) {
   if (run.down?.t !== t) {
     const crashes = activeFaults(run, t).filter(fault => fault.kind === 'crash' || fault.kind === 'down');
-    run.down = { t, nodes: new Set(crashes.flatMap(fault => fault.a)) };
+    const stopped = run.operations.filter(o => o.name === 'restart' && o.start <= t && t <= o.end && stateOf(run, { id: o.node }, t) === 'DRAINED');
+    run.down = { t, nodes: new Set([...crashes.flatMap(fault => fault.a), ...stopped.map(o => o.node)]) };
   }
   return run.down.nodes;
 }
@@ -133,7 +147,7 @@ export function load(run, node, t) {
   if (!all || node.load[0] === node.load[1]) return t < run.end ? node.load[0] : node.load[1];
   return node.load[0] + (node.load[1] - node.load[0]) * arrived(t) / all;
 }
-export const fullest = run => run.fullest ??= Math.max(1, ...run.nodes.flatMap(node => node.load));
+
 
 /** Returns all sessions of the operations that are streaming at the given time. */
 export function operationSessions(run, t) {
@@ -142,18 +156,18 @@ export function operationSessions(run, t) {
   return operations.size ? run.sessions.filter(session => operations.has(session.op) || active.includes(session)) : active;
 }
 
-/** Returns the maximum of a curve between two times. */
-export function peak(curve, from, to) {
-  let most = Math.max(interpolate(curve, from), interpolate(curve, to));
-  for (let k = 0; k < curve.length && curve[k] <= to; k += 2) if (curve[k] >= from) most = Math.max(most, curve[k + 1]);
-  return most;
+/** Returns the session that best explains a failure: one whose peer had a fault, else the first that failed. */
+export function failedSession(run, sessions) {
+  const failed = sessions.filter(session => session.failure).sort((a, b) => a.end - b.end);
+  const isHit = s => run.faults.some(f => f.start <= s.end && f.end >= s.start && (f.a.includes(s.from) || f.a.includes(s.to)));
+  return failed.find(isHit) ?? failed[0];
 }
 
 /** Returns whether an interval has streaming or client requests. For a run that has neither, returns whether an operation is running. */
 export function isBusy(run, from, to) {
-  const clients = run.lanes?.find(lane => lane.name === 'Client requests');
+  const clients = run.clients?.[0];
   const all = movedInAll(run, run.end);
   if (!all && !clients) return run.operations.some(operation => operation.start < to && from < operation.end);
-  return movedInAll(run, to) - movedInAll(run, from) > all / 100 || !!clients && peak(clients.curve, from, to) > 0;
+  return movedInAll(run, to) - movedInAll(run, from) > all / 100 || !!clients && clients.intervals.some(([start]) => start < to && from < start + clients.millis);
 }
 export const within = (run, t) => clamp(t, 0, run.end);

@@ -39,8 +39,7 @@ function rowsOf(run, own, lifelines) {
   for (const session of own) if (session.failure) rows.push({ t: session.end, note: session.failure }); // added after the faults, which may have caused it
   return rows
     .filter(row => row.note || lifelines.includes(row.from) && lifelines.includes(row.to))
-    .sort((a, b) => a.t - b.t || !!b.note - !!a.note)
-    .slice(0, ROWS_SHOWN);
+    .sort((a, b) => a.t - b.t || !!b.note - !!a.note);
 }
 
 /** Returns the diagram as HTML for a panel of the given width. */
@@ -50,6 +49,8 @@ export function sequenceDiagramOf(run, chosen, paint, width) {
   const participants = [...new Set([...(chosen?.node !== undefined ? [chosen.node] : []), ...own.flatMap(session => [session.from, session.to])])];
   const lifelines = participants.slice(0, MAX_LIFELINES).sort((a, b) => run.index.get(a) - run.index.get(b));
   const rows = rowsOf(run, own, lifelines);
+  const omitted = rows.length - ROWS_SHOWN;
+  if (omitted > 0) rows.splice(ROWS_SHOWN / 2, omitted, { t: rows[ROWS_SHOWN / 2].t, note: `${omitted} rows omitted; see events.ndjson` });
   const x = id => TIMES + 34 + (width - TIMES - 76) * lifelines.indexOf(id) / Math.max(1, lifelines.length - 1);
   const [left, right] = [x(lifelines[0]) - 30, x(lifelines.at(-1)) + 30];
   let bottom = 4;

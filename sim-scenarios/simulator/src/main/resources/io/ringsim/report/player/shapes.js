@@ -19,6 +19,15 @@ export function write(pen, text, x, y, height, weight, fill, under) {
   pen.fillText(text, x, y);
 }
 
+/** Writes a text tangent to a circle, at the point with the given angle, and never upside down. */
+export function writeAlong(pen, text, [x, y], angle, ...style) {
+  const turn = angle + (Math.sin(angle) > 0 ? -TAU : TAU) / 4;
+  pen.save();
+  pen.transform(Math.cos(turn), Math.sin(turn), -Math.sin(turn), Math.cos(turn), x, y);
+  write(pen, text, 0, 0, ...style);
+  pen.restore();
+}
+
 export function stroke(pen, path, from, to, width, colour, alpha = 1) {
   pen.beginPath();
   for (let k = 0; k <= 36; k++) {

@@ -88,10 +88,12 @@ export function drawCut(pen, view, cut, streams, paths, g) {
   const { run, side, paint } = view;
   if (isFence(cut)) drawFence(pen, positionOf(run, run.index.get(cut.a.length === 1 ? cut.a[0] : cut.b[0]), g), g, paint);
   const busy = streams.map((stream, k) => separates(cut, stream) ? paths[k] : null).filter(Boolean);
-  const pairs = cut.a.flatMap(a => cut.b.map(b => [run.index.get(a), run.index.get(b)]));
-  const idle = busy.length || isFence(cut) ? [] : pairs.slice(0, 12).map(([a, b]) => pathOf(view, a, b, g, { crowded: pairs.length > 2 }));
-  pen.setLineDash([3, 7]);
-  for (const path of idle) stroke(pen, path, 0, 1, 2, paint.fault);
+  // Every node gets a line; a line for every pair would fill the ring.
+  const count = cut.a.length && cut.b.length && Math.max(cut.a.length, cut.b.length);
+  const pairs = Array.from({ length: count }, (_, k) => [cut.a, cut.b].map(ids => run.index.get(ids[k % ids.length])));
+  const idle = busy.length || isFence(cut) ? [] : pairs.map(([a, b]) => pathOf(view, a, b, g, { crowded: fillsMiddle(cut) }));
+  pen.setLineDash(count > 40 ? [] : [3, 7]);
+  for (const path of idle) stroke(pen, path, 0, 1, run.many ? 1 : 2, paint.fault, Math.min(1, 30 / count));
   pen.setLineDash([]);
   const d = clamp(side / 42, 8, 12);
   if (!busy.length && fillsMiddle(cut)) drawBars(pen, f => [g.c + 100 * (f - .5), g.c], 2.5 * d, paint);

@@ -1,12 +1,12 @@
 import { clamp, escape, list, size, sum } from './format.js';
-import { markedDownBy, isDown, isGone, moved, traffic } from './run.js';
+import { downAt, load, markedDownBy, isDown, isGone, moved, traffic } from './run.js';
 import { ringAt, sharesIn } from './placement.js';
 import { fill, put } from './page.js';
 
 /** The tables of bytes streamed between nodes and of node states, at the displayed time. */
 
-const ROWS = 14;
-const COLUMNS = 8;
+const ROWS = 100;
+const COLUMNS = 30;
 const UNITS = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 const STATES = { ABSENT: 'not started', NORMAL: 'normal', LEFT: 'left the ring' };
 
@@ -21,7 +21,7 @@ function drawMatrix(run, table) {
   const all = run.nodes.map(node => node.id);
   const rows = all.filter(id => senders.has(id)).slice(0, ROWS);
   const columns = all.filter(id => receivers.has(id)).slice(0, COLUMNS);
-  const more = senders.size > rows.length || receivers.size > columns.length ? '; see streams.csv for all' : '';
+  const more = senders.size > rows.length || receivers.size > columns.length ? `; ${rows.length} of ${senders.size} senders and ${columns.length} of ${receivers.size} receivers, see streams.csv for all` : '';
   const cell = (from, to) => from === to ? '<td class="self"></td>' : `<td data-from="${escape(from)}" data-to="${escape(to)}"></td>`;
   run.peak = Math.max(1, ...rows.flatMap(from => columns.map(to => between(run, from, to, run.end))));
   run.unit = clamp(Math.floor(Math.log2(run.peak) / 10), 0, 5);
@@ -34,15 +34,15 @@ function drawMatrix(run, table) {
 const between = (run, from, to, t) => sum(run.sessions.filter(s => s.from === from && s.to === to), s => moved(s, t));
 
 function drawNodes(run, paint, table) {
-  const shown = (run.many ? run.nodes.filter(node => !run.isUninvolved(node.id)) : run.nodes).slice(0, ROWS);
+  const shown = run.many ? [...run.nodes].sort((a, b) => run.isUninvolved(a.id) - run.isUninvolved(b.id)) : run.nodes;
   const several = new Set(run.places.map(([datacenter]) => datacenter)).size > 1;
   const rows = shown.map(node => {
     const i = run.index.get(node.id);
     return `<tr data-node="${i}"><th scope="row"><span class="dot" style="background:${paint.hue(run, i)}"></span>${escape(node.id)}</th>`
-      + `<td>${escape(several ? node.place.join(' ') : node.place[1])}</td><td class="state"></td><td class="r sends"></td><td class="r receives"></td><td class="bar-cell"><div class="meter"><i style="background:${paint.hue(run, i)}"></i></div></td><td class="r share"></td></tr>`;
+      + `<td>${escape(several ? node.place.join(' ') : node.place[1])}</td><td class="state"></td><td class="r load"></td><td class="r sends"></td><td class="r receives"></td><td class="r share"></td><td class="bar-cell"><div class="meter"><i style="background:${paint.hue(run, i)}"></i></div></td></tr>`;
   });
-  fill(table, `<caption>State, streaming rates and ownership of each${run.many ? ' involved' : ''} node</caption>`
-    + '<thead><tr><th scope="col">Node</th><th scope="col">Rack</th><th scope="col">State</th><th scope="col" class="r">Sending</th><th scope="col" class="r">Receiving</th><th scope="col" class="wider bar-cell"></th><th scope="col" class="r">Owns</th></tr></thead>'
+  fill(table, '<caption></caption>'
+    + '<thead><tr><th scope="col">Node</th><th scope="col">Rack</th><th scope="col">State</th><th scope="col" class="r">Load</th><th scope="col" class="r">Sending</th><th scope="col" class="r">Receiving</th><th scope="col" colspan="2" class="wider">Owns</th></tr></thead>'
     + `<tbody>${rows.join('')}</tbody>`);
   run.largest = Math.max(1e-9, ...shown.flatMap(node => node.owns));
 }
@@ -74,19 +74,23 @@ export function fillTables(run, t, paint, matrix, nodes) {
   }
   const { states } = ringAt(run, t);
   const shares = sharesAt(run, t);
+  const dead = [...downAt(run, t)];
+  put(nodes.caption, `All nodes (${run.nodes.length.toLocaleString('en')})${dead.length ? `; down: ${list(dead)}` : ''}`
+    + (run.beliefsOmitted ? '. Too many UP and DOWN marks to show; see events.ndjson' : ''));
   for (const row of nodes.querySelectorAll('tr[data-node]')) {
     const node = run.nodes[row.dataset.node];
     const down = isDown(run, node.id, t);
     const state = row.querySelector('.state');
     const observers = down ? [] : markedDownBy(run, node.id, t);
     const word = STATES[states[row.dataset.node]] ?? states[row.dataset.node].toLowerCase();
-    state.textContent = down ? 'down' : observers.length && !isGone(states[row.dataset.node]) ? `${word}, marked down by ${list(observers)}` : word;
+    put(state, down ? 'down' : observers.length && !isGone(states[row.dataset.node]) ? `${word}, marked down by ${list(observers)}` : word);
     state.classList.toggle('no', down);
+    put(row.querySelector('.load'), isGone(states[row.dataset.node]) ? '' : size(load(run, node, t)));
     const { sends, receives } = traffic(run, node.id, t);
-    row.querySelector('.sends').textContent = sends >= 1 ? `${size(sends)}/s` : '';
-    row.querySelector('.receives').textContent = receives >= 1 ? `${size(receives)}/s` : '';
+    put(row.querySelector('.sends'), sends >= 1 ? `${size(sends)}/s` : '');
+    put(row.querySelector('.receives'), receives >= 1 ? `${size(receives)}/s` : '');
     const share = shares[row.dataset.node];
     row.querySelector('i').style.width = `${share / run.largest * 100}%`;
-    row.querySelector('.share').textContent = share ? `${(share * 100).toFixed(1)}\u00a0%` : '';
+    put(row.querySelector('.share'), share ? `${(share * 100).toFixed(1)}\u00a0%` : '');
   }
 }

@@ -1,5 +1,5 @@
 import { duration, list, simplify, sentence, size, sum } from './format.js';
-import { isCut, isGone, moved, stateOf } from './run.js';
+import { failedSession, isCut, isGone, moved, stateOf } from './run.js';
 import { faultTexts } from './faults.js';
 
 /** Summarizes a run as a timeline of about a dozen milestones. */
@@ -16,6 +16,7 @@ const BEGINS = {
   drain: o => `${o.node} starts to drain`,
   assassinate: o => `Assassination of ${o.node} starts`,
   repair: o => `${o.node} starts a repair`,
+  restart: o => `${o.node} shuts down for a restart`,
 };
 const EXPLANATIONS = {
   bootstrap: 'The node gossips its pending ranges before streaming starts.',
@@ -34,6 +35,7 @@ const ENDS = {
   drain: o => `${o.node} is drained`,
   assassinate: o => `${o.node} has been assassinated`,
   repair: o => `${o.node} has finished its repair`,
+  restart: o => `${o.node} has restarted`,
 };
 /** The end of each stream session is listed only if the run has at most this many sessions. */
 const MAX_SESSION_ENDS = 5;
@@ -58,21 +60,39 @@ export function milestonesOf(run) {
   run.operations.forEach((operation, i) => addOperation(run, operation, i, add));
   run.sessions.forEach((session, i) => addSession(run, session, i, add));
   for (const fault of groupFaults(run.faults)) addFault(run, fault, add);
+  addClientFailures(run, add);
   addViolations(run, add);
   for (const [t, name, detail] of run.unmet ?? []) {
-    if (!run.operations.some(operation => isFailureOf(operation, t, name))) add(t, 9.4, `Expectation failed: ${name}`, detail, { fault: true });
+    if (!run.operations.some(operation => isFailureOf(operation, t, name))) add(t, 9.4, `Expectation failed: ${name}`, detail, { fault: true, failure: true });
   }
   addEnd(run, add);
   return merged(entries.sort((a, b) => a.t - b.t || !!a.last - !!b.last || a.cause - b.cause || b.weight - a.weight));
 }
 
+/** Adds a milestone for each period in which client requests failed, at the end of the period's first interval. */
+function addClientFailures(run, add) {
+  const { millis, intervals = [] } = run.clients?.[0] ?? {};
+  const periods = [];
+  for (const [start, succeeded, errors] of intervals) {
+    const failed = sum(Object.values(errors), count => count);
+    if (!failed) continue;
+    if (periods.at(-1)?.end !== start) periods.push({ start, failed: 0, all: 0, errors: {} });
+    const last = periods.at(-1);
+    Object.assign(last, { end: start + millis, failed: last.failed + failed, all: last.all + failed + succeeded, errors: { ...last.errors, ...errors } });
+  }
+  for (const { start, end, failed, all, errors } of periods) {
+    const title = `${failed.toLocaleString('en')} of ${all.toLocaleString('en')} client requests ${failed > 1 ? 'fail' : 'fails'}`;
+    add(Math.min(start + millis, run.end), MINOR, title, `Between ${duration(start)} and ${duration(Math.min(end, run.end))}: ${Object.keys(errors).join(', ')}`, { fault: true });
+  }
+}
+
 /** Adds one milestone per violated invariant, at its first violation. */
 function addViolations(run, add) {
   const all = run.violations.filter(([t, , detail]) => !run.operations.some(operation => isFailureOf(operation, t, detail)));
-  const prefix = run.outcome === 'passed' ? 'Invariant violated, as expected' : 'Invariant violated';
   for (const name of new Set(all.map(([, invariant]) => invariant))) {
+    const prefix = run.checks.expected.includes(name) ? 'Invariant violated, as expected' : 'Invariant violated';
     const [[t, , detail], ...others] = all.filter(([, invariant]) => invariant === name);
-    add(t, 9.5, `${prefix}: “${name}”`, others.length ? `${sentence(detail)} Further violations: ${others.length}` : detail, { fault: true });
+    add(t, 9.5, `${prefix}: “${name}”`, others.length ? `${sentence(detail)} Further violations: ${others.length}` : detail, { fault: true, failure: true });
   }
 }
 
@@ -115,7 +135,7 @@ function addOperation(run, o, place, add) {
   if (!o.outcome || o.outcome === 'unfinished') return;
   const cause = o.end <= o.start ? CAUSE.instantaneous : good ? CAUSE.completed : CAUSE.failed;
   if (good) add(o.end, 8, (ENDS[o.name] ?? (() => `${o.name} ${o.node} has completed`))(o), o.reason, { cause });
-  else add(o.end, 9, `${o.node}’s ${NOUNS[o.name] ?? o.name} ${OUTCOMES[o.outcome] ?? o.outcome}`, simplify(o.reason), { fault: true, cause });
+  else add(o.end, 9, `${o.node}’s ${NOUNS[o.name] ?? o.name} ${OUTCOMES[o.outcome] ?? o.outcome}`, simplify(o.reason), { fault: true, failure: true, cause, session: failedSession(run, own)?.place });
 }
 
 function addSession(run, s, i, add) {
@@ -131,10 +151,10 @@ function addSession(run, s, i, add) {
 }
 
 /** Merges identical simultaneous faults on several nodes into one fault. */
-function groupFaults(faults) {
+export function groupFaults(faults) {
   const groups = new Map();
   for (const fault of faults) {
-    const key = fault.b.length || fault.all ? fault : `${fault.kind} ${fault.start} ${fault.end}`;
+    const key = fault.b.length || fault.all || fault.moot ? fault : `${fault.kind} ${fault.start} ${fault.end}`;
     const known = groups.get(key);
     groups.set(key, known ? { ...known, a: [...known.a, ...fault.a] } : fault);
   }
@@ -142,7 +162,9 @@ function groupFaults(faults) {
 }
 
 function addFault(run, fault, add) {
-  const isBack = fault.end < run.end && !fault.a.some(id => isGone(stateOf(run, run.nodes[run.index.get(id)], fault.end)));
+  if (fault.moot) return add(fault.start, MINOR, `The ${fault.kind} fault has no effect`, fault.moot, { cause: CAUSE.fault });
+  const areGone = ids => ids.length && ids.every(id => isGone(stateOf(run, run.nodes[run.index.get(id)], fault.end)));
+  const isBack = fault.end < run.end && (isCut(fault) || !areGone(fault.a));
   const [begins, means, ends] = faultTexts(fault, isBack ? duration(fault.end - fault.start) : '');
   const isHit = session => fault.b.length
     ? [...fault.a, ...fault.b].includes(session.from) && [...fault.a, ...fault.b].includes(session.to)
@@ -167,8 +189,8 @@ function addFailureDetection(run, fault, add) {
 
 function addEnd(run, add) {
   if (run.live) return;
-  const { held, all } = run.checks;
-  const title = run.outcome === 'passed' ? `${all} checks passed`
+  const { held, all, expected } = run.checks;
+  const title = run.outcome === 'passed' ? `${expected.length ? `${expected.length} failed as expected, ` : ''}${all} checks passed`
     : run.outcome === 'failed' ? all > held ? `${all - held} of ${all} checks failed` : 'The run failed' : 'The run ends without a verdict';
   add(run.end, 10, title, run.reason, { fault: run.outcome !== 'passed', last: true });
 }
@@ -186,7 +208,7 @@ function merged(entries) {
     milestones[milestones.length - 1] = {
       ...first,
       fault: first.weight > 9.9 ? first.fault : last.fault || next.fault,
-      session: first.session ?? second.session,
+      session: first.session ?? (first.fault && !second.fault ? undefined : second.session),
       also: [...last.also, sentence(second.title), second.text].filter(Boolean),
     };
   }

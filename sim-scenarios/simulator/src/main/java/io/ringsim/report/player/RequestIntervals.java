@@ -1,0 +1,114 @@
+package io.ringsim.report.player;
+
+import io.ringsim.scenario.log.RunEvent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Adds up client requests in intervals of equal length. The length doubles whenever there are too many intervals, which
+ * bounds the size of a report. Percentiles come from the merged histograms, and are never averaged.
+ */
+final class RequestIntervals {
+    private static final int INTERVALS_MAX = 500;
+
+    private record Source(String workload, String level) {}
+
+    private final Map<Source, SortedMap<Long, Counts>> sources = new LinkedHashMap<>();
+    private long millis = 5_000;
+
+    void add(RunEvent.RequestsCounted event) {
+        var intervals = sources.computeIfAbsent(new Source(event.workload(), event.level()), any -> new TreeMap<>());
+        long middle = event.at().toMillis() - (event.millis() + 1) / 2;
+        intervalAt(intervals, middle)
+                .add(event.succeeded(), event.errorCounts(), event.latencyCounts(), (event.longestMs() + 1) * 1000);
+        if (intervals.size() > INTERVALS_MAX) {
+            millis *= 2;
+            sources.replaceAll((source, narrow) -> merge(List.of(source)));
+        }
+    }
+
+    private Counts intervalAt(SortedMap<Long, Counts> intervals, long time) {
+        return intervals.computeIfAbsent(time / millis * millis, any -> new Counts());
+    }
+
+    private SortedMap<Long, Counts> merge(List<Source> selected) {
+        var merged = new TreeMap<Long, Counts>();
+        sources.forEach((source, intervals) -> {
+            if (selected.contains(source)) {
+                intervals.forEach((start, counts) -> intervalAt(merged, start)
+                        .add(counts.succeeded, counts.errors, counts.latencies, counts.longest));
+            }
+        });
+        return merged;
+    }
+
+    /** Returns the series of all requests, then those of each level, workload and pair of both that select other requests. */
+    List<Recording.RequestSeries> series() {
+        var names = new LinkedHashMap<List<Source>, String>();
+        groupBy(source -> "All requests").forEach((name, group) -> names.put(group, name));
+        groupBy(Source::level).forEach((name, group) -> names.putIfAbsent(group, name));
+        groupBy(source -> "workload " + source.workload()).forEach((name, group) -> {
+            if (group.size() < sources.size()) {
+                names.merge(group, name, (level, workload) -> level + ", " + workload);
+            }
+        });
+        groupBy(source -> source.level() + ", workload " + source.workload())
+                .forEach((name, group) -> names.putIfAbsent(group, name));
+        var series = new ArrayList<Recording.RequestSeries>();
+        names.forEach((group, name) -> series.add(new Recording.RequestSeries(
+                name,
+                millis,
+                merge(group).entrySet().stream()
+                        .map(entry -> entry.getValue().summary(entry.getKey()))
+                        .toList())));
+        return series;
+    }
+
+    private SortedMap<String, List<Source>> groupBy(Function<Source, String> name) {
+        return sources.keySet().stream().collect(Collectors.groupingBy(name, TreeMap::new, Collectors.toList()));
+    }
+
+    private static final class Counts {
+        final SortedMap<String, Long> errors = new TreeMap<>();
+        final SortedMap<Long, Long> latencies = new TreeMap<>();
+        long succeeded;
+
+        /** An upper bound in microseconds, which for a slow request is tighter than the bound of its bucket. */
+        long longest;
+
+        void add(
+                long moreSucceeded,
+                SortedMap<String, Long> moreErrors,
+                SortedMap<Long, Long> moreLatencies,
+                long bound) {
+            longest = Math.max(longest, bound);
+            succeeded += moreSucceeded;
+            moreErrors.forEach((kind, count) -> errors.merge(kind, count, Long::sum));
+            moreLatencies.forEach((micros, count) -> latencies.merge(micros, count, Long::sum));
+        }
+
+        Recording.RequestInterval summary(long start) {
+            return new Recording.RequestInterval(
+                    start, succeeded, errors, List.of(percentile(50), percentile(95), percentile(99), percentile(100)));
+        }
+
+        /** Returns the percentile by nearest rank, or 0 if there are no latencies. */
+        private long percentile(int percent) {
+            long total = latencies.values().stream().mapToLong(Long::longValue).sum();
+            long seen = 0;
+            for (var bucket : latencies.entrySet()) {
+                seen += bucket.getValue();
+                if (seen * 100 >= total * percent) {
+                    return Math.min(longest, bucket.getKey());
+                }
+            }
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+import { clamp, duration, timestamp } from './format.js';
+import { FONT, STEPS, fitted, widthOf } from './lanes.js';
+
+/** Draws one chart of series.js with uPlot. */
+
+const POWERS_OF_TWO = Array.from({ length: 50 }, (_, k) => 2 ** k);
+const dataOf = chart => [chart.x, ...chart.series.map(one => one.values)];
+const indexAt = (chart, t) => Math.max(0, chart.x.findLastIndex(start => start <= t));
+
+export class Plot {
+  /** The view is shared by all plots: { paint, bands, range(), zoom(range), seek(t) }. */
+  constructor(box, chart, view) {
+    Object.assign(this, { box, chart, view, now: 0 });
+    this.plot = new uPlot(this.options(), dataOf(chart), box);
+    const { over } = this.plot;
+    this.head = over.appendChild(Object.assign(document.createElement('div'), { className: 'playhead' }));
+    let pressedAt = 0;
+    over.onpointerdown = event => { pressedAt = event.clientX; };
+    over.onpointerup = event => {
+      if (Math.abs(event.clientX - pressedAt) < 4) view.seek(this.plot.posToVal(event.clientX - over.getBoundingClientRect().left, 'x'));
+    };
+    over.ondblclick = () => view.zoom(null);
+  }
+
+  options() {
+    const { chart, view } = this;
+    const axis = { stroke: view.paint.soft, font: FONT, grid: { stroke: view.paint.rule, width: .6 }, ticks: { show: false } };
+    return {
+      width: this.box.clientWidth,
+      height: chart.height ?? 160,
+      padding: [20, 24, 0, 0],
+      scales: { x: { time: false, range: () => view.range() }, y: this.scale() },
+      axes: [
+        { ...axis, size: 26, space: 76, incrs: [100, 200, 500, ...STEPS.map(s => s * 1000)], values: (_, times, i, space, step) => times.map(step < 60000 || times.at(-1) > 864e5 && step < 36e5 ? timestamp : duration) },
+        { ...axis, size: chart.binary ? 84 : 58, space: 26, ...this.valueAxis() },
+      ],
+      series: [{ label: 'at', value: plot => timestamp(Math.round(this.timeOf(plot) / 100) * 100) }, ...chart.series.map(one => ({
+        label: one.label, stroke: one.colour, width: one.width ?? 2, fill: one.filled ? `${one.colour}26` : undefined, points: { show: false },
+        paths: chart.rows ? () => null : uPlot.paths.stepped({ align: 1 }),
+        value: (plot, _, i) => this.valueText(plot, i - 1, indexAt(this.chart, this.timeOf(plot))),
+      }))],
+      cursor: {
+        y: !!chart.rows, points: { show: false }, sync: { key: 'run', setSeries: false }, drag: { setScale: false, dist: 4 },
+      },
+      hooks: {
+        drawAxes: [plot => { if (chart.rows) this.drawCells(plot); this.drawBands(plot); }],
+        setCursor: [plot => plot.setLegend()],
+        setSelect: [plot => { if (plot.select.width) view.zoom([0, plot.select.width].map(x => plot.posToVal(plot.select.left + x, 'x'))); }],
+      },
+    };
+  }
+
+  scale() {
+    const { rows, log, least } = this.chart;
+    if (rows) return { dir: -1, range: () => [0, this.chart.rows.length] };
+    if (log) return { distr: 3, range: (_, low, high) => high > 0 ? [10 ** Math.floor(Math.log10(low)), Math.max(high * 1.5, low * 10)] : [1, 10] };
+    return { range: (_, low, high) => [0, Math.max(least ?? 0, high * 1.08) || 1] };
+  }
+
+  valueAxis() {
+    const { rows, log, binary, least, format } = this.chart;
+    if (rows) {
+      const every = rows.length <= 32 ? 1 : Math.ceil(rows.length / 16);
+      return { grid: { show: false }, font: FONT.replace('12.5', '11'), splits: () => [...rows.keys()].filter(k => k % every === 0).map(k => k + .5), values: (_, at) => at.map(k => rows[k - .5].label) };
+    }
+    const values = (_, ticks) => ticks.map(format);
+    if (!log) return { values, ...binary && { incrs: POWERS_OF_TWO }, ...least && { incrs: [1, 2, 5, 10, 25, 50, 100, 250, 500, 1e3, 5e3, 1e4, 1e5, 1e6] } };
+    const splits = (_, i, low, high) => Array.from({ length: 12 }, (_, k) => (high / low < 150 ? [1, 2, 5] : [1]).map(m => m * 10 ** k / 1000)).flat().filter(tick => tick >= low && tick <= high);
+    return { values, splits, filter: (_, ticks) => ticks };
+  }
+
+  timeOf(plot) {
+    return plot.cursor.left >= 0 ? plot.posToVal(plot.cursor.left, 'x') : this.now;
+  }
+
+  /** Returns the text of the legend. In a heat map, it describes the row under the pointer. */
+  valueText(plot, i, k) {
+    const { rows, series, format } = this.chart;
+    const { values, names } = rows && plot.over.matches(':hover') && rows[Math.floor(plot.posToVal(plot.cursor.top, 'y'))] || series[i];
+    return values[k] == null ? '–' : `${format(values[k])}${names && (rows || values[k]) ? ` (${names[k]})` : ''}`;
+  }
+
+  drawCells(plot) {
+    const { ctx, bbox } = plot;
+    const { rows, x, peak } = this.chart;
+    const edges = x.map(t => pixelOf(plot, t));
+    const y = row => Math.round(bbox.top + bbox.height * row / rows.length);
+    ctx.save();
+    rows.forEach(({ values }, row) => values.slice(0, -1).forEach((value, k) => {
+      if (!value) return;
+      ctx.globalAlpha = Math.min(1, value / peak);
+      ctx.fillStyle = value >= 100 ? this.view.paint.fault : this.view.paint.hues[0];
+      ctx.fillRect(edges[k], y(row), edges[k + 1] - edges[k], y(row + 1) - y(row) - (rows.length <= 60));
+    }));
+    ctx.restore();
+  }
+
+  /** Shades faults and operations, and labels them where there is room. Zooming in makes room for the other labels. */
+  drawBands(plot) {
+    const { ctx, bbox } = plot;
+    const px = uPlot.pxRatio;
+    const [from, to] = this.view.range();
+    const taken = [];
+    ctx.save();
+    Object.assign(ctx, { font: FONT.replace('12.5', 12.5 * px), textAlign: 'left', textBaseline: 'bottom' });
+    for (const band of this.view.bands.filter(one => one.end >= from && one.start <= to)) {
+      const x = pixelOf(plot, band.start);
+      const width = Math.max(px, pixelOf(plot, band.end) - x);
+      ctx.fillStyle = band.isFault ? this.view.paint.fault : this.view.paint.link;
+      ctx.globalAlpha = this.chart.rows ? 0 : band.isFault ? .09 : .06;
+      ctx.fillRect(x, bbox.top, width, bbox.height);
+      ctx.globalAlpha = 1;
+      ctx.fillRect(x, bbox.top - (band.isFault ? 4 : 2) * px, width, 2 * px);
+      const room = (Math.min(ctx.canvas.width, ...taken.filter(([, end]) => end > x).map(([start]) => start)) - x) / px - 6;
+      if (room < Math.min(50, widthOf(band.label))) continue;
+      const text = fitted(band.label, room);
+      ctx.fillText(text, x, bbox.top - 5 * px);
+      taken.push([x, x + (widthOf(text) + 12) * px]);
+    }
+    ctx.restore();
+  }
+
+  /** Redraws with new values, or after the time range has changed. */
+  update(chart = this.chart) {
+    this.chart = chart;
+    this.plot.setSelect({ left: 0, width: 0 }, false);
+    this.plot.setData(dataOf(chart));
+    this.show(this.now);
+  }
+
+  /** Moves the playhead. The legend shows the values there, unless the pointer is over a chart. */
+  show(t) {
+    const [from, to] = this.view.range();
+    this.now = t;
+    this.head.hidden = t < from || t > to;
+    this.head.style.left = `${(t - from) / (to - from) * 100}%`;
+    this.plot.setLegend();
+  }
+}
+
+const pixelOf = (plot, t) => Math.round(clamp(plot.valToPos(t, 'x', true), plot.bbox.left, plot.bbox.left + plot.bbox.width));

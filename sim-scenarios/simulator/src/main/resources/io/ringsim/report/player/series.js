@@ -1,0 +1,100 @@
+import { duration, size, sum } from './format.js';
+import { movedInAll } from './run.js';
+
+/** Computes what each chart shows. A chart has times (x) and series; a value holds from its time until the next time. */
+
+export const RESOURCES = ['CPU', 'Disk', 'Network in', 'Network out'];
+
+/** Up to this many nodes have a colour, and so a line, of their own. */
+export const LINES_MAX = 9;
+const HEAT_ROWS = 125;
+
+const rate = value => `${Number(value.toPrecision(3)).toLocaleString('en', { maximumFractionDigits: 5 })}/s`;
+const percent = value => `${value}%`;
+
+/** Returns the charts of latency, throughput and errors for one selection of the requests. */
+export function clientCharts(run, { millis, intervals }, paint) {
+  const byTime = new Map([[0, null]]);
+  intervals.forEach(([start, succeeded, errors, latencies], k) => {
+    const seconds = Math.max(1000, Math.min(millis, run.end - start)) / 1000; // the run can end within an interval
+    const interval = { succeeded, errors, latencies, seconds };
+    byTime.set(start, interval);
+    if (intervals[k + 1]?.[0] !== start + millis) byTime.set(start + millis - 1, interval).set(start + millis, null);
+  });
+  const x = [...byTime.keys()];
+  const rates = count => [...byTime.values()].map(one => one ? count(one) / one.seconds : 0);
+  const latency = (label, colour, k, more) => ({ label, colour, values: [...byTime.values()].map(one => one && Math.max(1, one.latencies[k]) / 1000), ...more });
+  const failed = one => sum(Object.values(one.errors), count => count);
+  const kinds = [...new Set(run.clients[0].intervals.flatMap(([, , errors]) => Object.keys(errors)))].sort();
+  const [blue, orange, green, pink, , , violet] = paint.hues;
+  const errorColours = [paint.fault, violet, orange, pink, blue, paint.soft];
+  return [
+    { title: 'Latency', note: `per ${duration(millis)}, failed requests included`, x, format: duration, log: true, height: 220, wide: true,
+      series: [latency('max', paint.soft, 3, { width: 1 }), latency('p99', violet, 2, { width: 3 }), latency('p95', orange, 1, { width: 1 }), latency('p50', blue, 0)] },
+    { title: 'Throughput', note: kinds.length ? 'completed requests' : 'no request failed', x, format: rate, wide: !kinds.length,
+      series: [{ label: 'succeeded', colour: green, values: rates(one => one.succeeded), filled: true }, { label: 'failed', colour: paint.fault, values: rates(failed), filled: true }] },
+    { title: 'Errors', x, format: rate,
+      series: kinds.map((label, k) => ({ label, colour: errorColours[k % errorColours.length], values: rates(one => one.errors[label] ?? 0), filled: true })) },
+  ].filter(chart => chart.series.length);
+}
+
+/** Returns a node's utilization of one resource at each edge of the grid. */
+function usageOf({ utilization: { edges, nodes } }, id, resource) {
+  return edges.map((_, k) => nodes[id]?.[resource][Math.min(k, edges.length - 2)] ?? 0);
+}
+
+/** Returns the highest value of some series at each time, with the label of the series that has it. */
+function busiest(all) {
+  const top = all[0].values.map((_, k) => all.reduce((best, one) => one.values[k] > best.values[k] ? one : best));
+  return { values: top.map((one, k) => one.values[k]), names: top.map(one => one.label) };
+}
+
+const nodeSeries = (run, resource, paint) => run.nodes.map((node, i) => ({ label: node.id, colour: paint.hue(run, i), values: usageOf(run, node.id, resource), width: 1.5 }));
+
+/** Returns the indexes of the resources that any node used measurably. */
+export const usedResources = run => [...RESOURCES.keys()].filter(k => Object.values(run.utilization.nodes).some(node => node[k].length));
+
+/** Returns the chart of a resource: a line for each node or, in a large ring, the busiest, the median and one selected node. */
+export function resourceChart(run, resource, selected, paint) {
+  const x = run.utilization.edges;
+  const all = nodeSeries(run, resource, paint);
+  const series = all.length <= LINES_MAX ? all : [
+    { label: 'busiest', colour: paint.hues[1], ...busiest(all) },
+    { label: 'median', colour: paint.hues[0], filled: true, values: x.map((_, k) => all.map(one => one.values[k]).sort((a, b) => a - b)[all.length >> 1]) },
+    ...all.filter(one => one.label === selected).map(one => ({ ...one, colour: paint.ink })),
+  ];
+  return { title: RESOURCES[resource], x, format: percent, least: 10, series };
+}
+
+/** Returns a heat map of all nodes. Nodes that have to share a row are represented by the busiest of them. */
+export function heatMap(run, resource, paint) {
+  const all = nodeSeries(run, resource, paint);
+  const each = Math.ceil(all.length / HEAT_ROWS);
+  const rows = Array.from({ length: Math.ceil(all.length / each) }, (_, k) => ({ label: all[k * each].label, ...busiest(all.slice(k * each, (k + 1) * each)) }));
+  const top = busiest(all);
+  const peak = Math.max(1, ...top.values);
+  return {
+    title: `${RESOURCES[resource]} of all ${all.length.toLocaleString('en')} nodes`,
+    note: `full colour is ${Math.min(100, peak)}%${peak >= 100 ? ', red is saturated' : ''}${each > 1 ? `; a row shows the busiest of ${each} nodes` : ''}`,
+    x: run.utilization.edges, format: percent, wide: true, height: Math.min(375, rows.length * 13) + 48, rows, peak: Math.min(100, peak),
+    series: [{ label: 'node', colour: paint.hues[0], ...top }],
+  };
+}
+
+/** Returns the charts of streaming and gossip. Streams advance in chunks, so their rate is a mean over at least 10 s. */
+export function ringCharts(run, paint) {
+  const charts = [];
+  if (run.sessions.length) {
+    const first = run.sessions[0].start;
+    const last = run.sessions.reduce((most, session) => Math.max(most, session.end), first);
+    const step = 10000 * Math.max(1, Math.ceil((last - first) / 300 / 10000));
+    const x = [...new Set([0, ...Array.from({ length: Math.floor(last / step) - Math.floor(first / step) + 2 }, (_, k) => (Math.floor(first / step) + k) * step), run.end])].sort((a, b) => a - b);
+    const values = x.map(t => t >= run.end ? 0 : (movedInAll(run, t + step) - movedInAll(run, t)) / Math.min(step, run.end - t) * 1000);
+    charts.push({ title: 'Streaming', note: `mean per ${duration(step)}`, x, format: bytes => `${size(bytes)}/s`, binary: true, series: [{ label: 'all sessions', colour: paint.hues[0], values, filled: true }] });
+  }
+  if (run.gossip.some(([, stale]) => stale)) {
+    const points = new Map([[0, 0], ...run.gossip, [run.end, run.gossip.at(-1)[1]]]);
+    charts.push({ title: 'Gossip', x: [...points.keys()], format: String, least: 4, series: [{ label: 'nodes with a stale view', colour: paint.hues[6], values: [...points.values()], filled: true }] });
+  }
+  return charts;
+}
