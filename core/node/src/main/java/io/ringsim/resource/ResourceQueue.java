@@ -61,6 +61,7 @@ public final class ResourceQueue {
     private double recentRequests;
 
     private double recentBulk;
+    private double recentSlice;
     private double currentBulk;
     private long averagedAt;
     private double demand;
@@ -77,6 +78,7 @@ public final class ResourceQueue {
     public ResourceQueue(int servers, long slice, Randomness random) {
         this.random = random;
         this.slice = Math.max(1, slice);
+        this.recentSlice = (double) this.slice;
         this.smoothing = (double) Math.max(SMOOTHING_MIN, 2 * SLICES_QUEUED * slice);
         this.freeAt = new long[servers];
         this.sliceEnds = new long[SLICES_QUEUED * servers];
@@ -96,13 +98,22 @@ public final class ResourceQueue {
         average(now);
         drawBackground(now);
         recentRequests += cost / smoothing / freeAt.length;
-        demand += (double) (endOf(now, cost) - now) / freeAt.length;
+        // During bulk work the resource already counts as fully used, unless the requests alone overload it.
+        if (now >= bulkUntil || currentBulk <= BULK_SHARE_MIN) {
+            demand += (double) (endOf(now, cost) - now) / freeAt.length;
+        }
         return serve(now, cost, waitMax);
     }
 
     /** Queues bulk work, which uses one server at a time, and returns the time at which it completes. */
     public long bulk(long now, long cost) {
+        return bulk(now, cost, slice);
+    }
+
+    /** Queues bulk work that consists of operations of the given mean service time. No slice is longer than an operation. */
+    public long bulk(long now, long cost, long operation) {
         average(now);
+        recentSlice += (Math.min(slice, operation) - recentSlice) * Math.min(1, (double) cost / slice);
         while (!bulkEnds.isEmpty() && bulkEnds.peek() <= now) {
             bulkEnds.remove();
         }
@@ -215,7 +226,8 @@ public final class ResourceQueue {
             return;
         }
         long inBulk = Math.max(0, Math.min(now, bulkUntil) - averagedAt);
-        demand += elapsed * (backgroundRequests + backgroundBulk) * slowdownAt(averagedAt) + inBulk * currentBulk;
+        double steady = (backgroundRequests + backgroundBulk) * slowdownAt(averagedAt);
+        demand += elapsed * steady + inBulk * (currentBulk <= BULK_SHARE_MIN ? currentBulk : Math.max(0, 1 - steady));
         recentBulk = decay(currentBulk + decay(recentBulk - currentBulk, inBulk), elapsed - inBulk);
         recentRequests = decay(recentRequests, elapsed);
         averagedAt = now;
@@ -227,7 +239,11 @@ public final class ResourceQueue {
 
     private double sliceRate() {
         double share = recentBulk + backgroundBulk;
-        return share < NEGLIGIBLE ? 0 : share * freeAt.length / slice;
+        return share < NEGLIGIBLE ? 0 : share * freeAt.length / meanSlice();
+    }
+
+    private double meanSlice() {
+        return Math.max(1, (recentBulk * recentSlice + backgroundBulk * slice) / (recentBulk + backgroundBulk));
     }
 
     /** Returns the time after which the queue's state no longer depends on single arrivals: several relaxation times. */
@@ -242,7 +258,7 @@ public final class ResourceQueue {
             longest = Math.max(longest, arrivals.meanNanos());
         }
         double ofRequests = longest * (6 + 12 / (freeAt.length * idle * idle));
-        double ofSlices = sliceRate() == 0 ? 0 : SLICES_QUEUED * SLICES_QUEUED * slice / idle;
+        double ofSlices = sliceRate() == 0 ? 0 : SLICES_QUEUED * SLICES_QUEUED * meanSlice() / idle;
         return (long) Math.min((ofRequests + ofSlices) * slowdownAt(now), ARRIVALS_MAX / rate);
     }
 
@@ -285,7 +301,7 @@ public final class ResourceQueue {
             }
         }
         if (sliceEnds[oldestSlice] <= time) {
-            sliceEnds[oldestSlice] = serve(time, slice, WAIT_MAX);
+            sliceEnds[oldestSlice] = serve(time, (long) meanSlice(), WAIT_MAX);
             oldestSlice = (oldestSlice + 1) % sliceEnds.length;
         }
     }

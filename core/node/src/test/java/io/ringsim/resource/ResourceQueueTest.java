@@ -100,6 +100,14 @@ class ResourceQueueTest {
     }
 
     @Test
+    void bulkWorkOfSmallOperationsDelaysRequestsLess() {
+        var queue = queue(1);
+        queue.bulk(0, 100_000 * SECOND, SLICE / 8);
+
+        assertThat(percentile(responses(queue, CONSTANT, 1e-4, 1000), 99)).isLessThanOrEqualTo(SERVICE + SLICE / 2);
+    }
+
+    @Test
     void bulkWorkGetsTheCapacityThatRequestsLeave() {
         assertThat(loaded(1, CONSTANT, 0.75).bulk(0, SECOND)).isCloseTo(4 * SECOND, withinPercentage(1));
     }

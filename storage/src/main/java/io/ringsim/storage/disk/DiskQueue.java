@@ -58,14 +58,12 @@ public final class DiskQueue {
     public DiskTime timeOf(SimulatedDisk disk, Clock clock, LongUnaryOperator readCost) {
         return new DiskTime() {
             private long readBytes = -1;
+            private long writeBack;
 
             @Override
             public void beginRead() {
                 // Commit log writes are written back asynchronously. A read must not pay for them.
-                long pending = disk.takeTransferCost();
-                if (pending > 0) {
-                    resource.bulk(clock.nanos(), pending);
-                }
+                writeBack += disk.takeTransferCost();
             }
 
             @Override
@@ -76,8 +74,10 @@ public final class DiskQueue {
             @Override
             public long takeNanos() {
                 boolean isRead = readBytes >= 0;
+                long transfers = Math.max(1, disk.transfers());
                 long measured = disk.takeTransferCost();
                 long cost = isRead ? readCost.applyAsLong(readBytes) : measured;
+
                 long sync = disk.takeCost();
                 readBytes = -1;
                 if (sync == Long.MAX_VALUE || (cost == 0 && sync == 0)) {
@@ -86,7 +86,11 @@ public final class DiskQueue {
                 long now = clock.nanos();
                 long end = isRead
                         ? resource.requestOrShed(now, cost)
-                        : cost <= slice ? resource.request(now, cost) : resource.bulk(now, cost);
+                        : cost <= slice ? resource.request(now, cost) : resource.bulk(now, cost, cost / transfers);
+                if (writeBack > 0) {
+                    resource.bulk(now, writeBack);
+                    writeBack = 0;
+                }
                 // An fsync makes its caller wait, while the device serves other requests.
                 return pendingUntil(now, resource.endOf(end, sync));
             }

@@ -33,6 +33,7 @@ public final class SimulatedDisk implements Disk {
     private long operations;
     private long cost;
     private long forceCost;
+    private long transfers;
     private LongSupplier occupied = () -> 0;
     private boolean isInspected;
 
@@ -92,6 +93,7 @@ public final class SimulatedDisk implements Disk {
     long takeTransferCost() {
         long taken = cost == Long.MAX_VALUE ? 0 : cost - forceCost;
         cost -= taken;
+        transfers = 0;
         return taken;
     }
 
@@ -99,11 +101,13 @@ public final class SimulatedDisk implements Disk {
     public <T> T untimed(Supplier<T> action) {
         long before = cost;
         long forceBefore = forceCost;
+        long transfersBefore = transfers;
         try {
             return action.get();
         } finally {
             cost = before;
             forceCost = forceBefore;
+            transfers = transfersBefore;
         }
     }
 
@@ -323,11 +327,21 @@ public final class SimulatedDisk implements Disk {
     }
 
     void chargeRead(long bytes) {
-        charge((double) bytes * SECOND / settings.readBytesPerSecond());
+        chargeTransfer(bytes, settings.readBytesPerSecond());
     }
 
     void chargeWrite(long bytes) {
-        charge((double) bytes * SECOND / settings.writeBytesPerSecond());
+        chargeTransfer(bytes, settings.writeBytesPerSecond());
+    }
+
+    private void chargeTransfer(long bytes, long bytesPerSecond) {
+        transfers += isInspected ? 0 : 1;
+        charge((double) bytes * SECOND / bytesPerSecond);
+    }
+
+    /** Returns the number of reads and writes in the cost that has not been taken yet. */
+    long transfers() {
+        return transfers;
     }
 
     private void charge(double nanos) {

@@ -12,6 +12,7 @@ import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.log.ResourceUse;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,6 +24,8 @@ final class RunPrinter {
 
     /** The utilization that a stream at full speed does not reach by itself. */
     private static final double OVERLOADED = 1.05;
+
+    private static final Duration SUSTAINED = Duration.ofSeconds(10);
 
     private final Shell shell;
     private final Format format;
@@ -136,7 +139,7 @@ final class RunPrinter {
                 use.saturated().isZero() ? "-" : Amounts.duration(use.saturated())));
         text.append(table).append('\n');
         resources.stream()
-                .filter(use -> use.peak() > OVERLOADED)
+                .filter(use -> use.peak() > OVERLOADED && use.saturated().compareTo(SUSTAINED) >= 0)
                 .forEach(use -> text.append("Warning: " + use.node() + " was overloaded: the demand for its "
                         + use.resource().label() + " reached " + Amounts.percentage(use.peak())
                         + " of the capacity\n\n"));
