@@ -1,175 +1,221 @@
 package io.ringsim.live;
 
+import io.ringsim.input.BadInput;
 import io.ringsim.report.LiveSnapshot;
+import io.ringsim.report.LiveSnapshot.State;
 import io.ringsim.report.Report;
 import io.ringsim.report.RunRecord;
-import io.ringsim.ring.Location;
+import io.ringsim.report.StoredRun;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.file.ScenarioWriter;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.NodeRun;
+import io.ringsim.scenario.run.ScenarioRunner;
+import io.ringsim.scenario.trace.StepTrace;
+import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
- * A listener that paces a run for interactive viewing. The run starts paused, and then advances at a set number of
- * virtual seconds per real second, or step by step. This class queues the faults that the user injects, and provides
- * snapshots of the run's state.
+ * A playground session: a run that is paced by the wall clock, and to whose timeline the user adds steps.
  *
- * <p>Thread-safe. The simulation thread blocks in this listener; other threads only submit requests and read snapshots.
+ * <p>A running simulation is never modified. After each added step, the scenario is simulated again from time zero, at
+ * full speed until it has caught up. The page therefore always shows an ordinary run of the scenario that it saves, and
+ * a step that the ring refuses can be withdrawn.
+ *
+ * <p>Thread-safe. One thread calls {@link #simulate}; other threads submit commands and read snapshots.
  */
 @RealWorld("paces the run by the wall clock")
-public final class LiveRun implements RunListener {
-    private static final int FRAMES_PER_SECOND = 5;
+public final class LiveRun {
+    private static final Duration FRAME_INTERVAL = Duration.ofMillis(200);
 
-    private static final Duration FRAME_INTERVAL = Duration.ofMillis(TimeUnit.SECONDS.toMillis(1) / FRAMES_PER_SECOND);
+    /** The virtual time by which a step advances a paused run, so that its first messages arrive. */
+    private static final Duration STEP_EFFECT = Duration.ofMillis(100);
 
-    /** The maximum virtual time by which an injected action advances a paused run. */
-    private static final Duration PAUSED_STEP = Duration.ofMillis(1);
+    private final PlaygroundScript initial;
 
-    private final String scenario;
-    private final long seed;
-    private final RunRecord record = new RunRecord();
-    private final Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
-    private final List<Step.Action> pendingActions = new ArrayList<>();
-    private Duration now = Duration.ZERO;
-    /** The virtual time up to which a paused run advances after a step request. */
-    private Duration stepsTo = Duration.ZERO;
+    /** Serializes the commands that replace the simulation. Acquired before this object's monitor. */
+    private final Object commands = new Object();
 
-    private Duration shown = Duration.ZERO;
-    private long shownNanos = System.nanoTime();
+    private PlaygroundScript script;
+    private Pass current;
+    private View view;
+
+    /** The time of the last step, while the run is still paused there. Further steps get the same time. */
+    private Optional<Duration> instant = Optional.empty();
+
+    private State state = State.READY;
     private double speed;
-    private boolean paused = true;
-    private boolean started;
-    private boolean idle;
-    private boolean ending;
     private boolean stopped;
-    private Optional<RunResult> result = Optional.empty();
-    private long version;
+    private long version = 1;
+
+    /** The published state of a simulation. */
+    private record View(StoredRun run, List<StepTrace.Traced> requests, long events, boolean idle) {}
 
     /**
-     * Creates a run that is paused and has not started.
+     * Creates a session that is paused at its start.
      *
      * @param speed virtual seconds per real second
      */
-    public LiveRun(String scenario, long seed, double speed) {
-        this.scenario = scenario;
-        this.seed = seed;
+    public LiveRun(Scenario scenario, long seed, double speed) {
+        this.initial = PlaygroundScript.of(scenario, seed);
+        this.script = initial;
         this.speed = speed;
+        this.current = new Pass(initial.openEnded(), Duration.ZERO);
+        this.view = current.view(current.undecided(Duration.ZERO), 0, false);
     }
 
-    @Override
-    public synchronized void onStart(List<NodeRun> all) {
-        record.onStart(all);
-        all.forEach(node -> nodes.put(node.node(), node));
-        changed();
-    }
-
-    @Override
-    public synchronized void onEvent(RunEvent event) {
-        now = event.at();
-        record.onEvent(event);
-        if (event instanceof RunEvent.StateChanged changed
-                && !changed.datacenter().isEmpty()) {
-            var location = new Location(changed.datacenter(), changed.rack());
-            nodes.putIfAbsent(changed.node(), new NodeRun(changed.node(), location, List.of(), "", true, 0, 0, 0, 0));
-        }
-    }
-
-    @Override
-    public synchronized Duration pace() {
-        if (ending) {
-            return NO_PACE;
-        }
-        return isHalted() ? PAUSED_STEP : virtual(FRAME_INTERVAL);
-    }
-
-    private boolean isHalted() {
-        return paused && now.compareTo(stepsTo) >= 0;
-    }
-
-    /** Converts a real duration to virtual time at the current speed. */
-    private Duration virtual(Duration real) {
-        return Duration.ofNanos((long) (speed * real.toNanos()));
-    }
-
-    @Override
-    public synchronized boolean onProgress(Progress progress) {
-        now = progress.virtualTime();
-        record.onStreams(now, progress.streams());
-        changed();
+    /** Simulates on the calling thread until {@link #stop}, and passes the result of each finished run to the consumer. */
+    public void simulate(ScenarioRunner runner, Consumer<RunResult> results) {
         try {
-            waitFor(untilDue(), () -> ending);
-            while (isHalted() && !ending && pendingActions.isEmpty()) {
-                wait();
+            for (var next = nextPass(); next.isPresent(); next = nextPass()) {
+                var pass = next.get();
+                try {
+                    var result = runner.run(pass.scenario, pass.scenario.seed(), pass);
+                    if (finish(pass, result)) {
+                        results.accept(result);
+                    }
+                } catch (RuntimeException failure) {
+                    withdraw(pass, failure);
+                }
             }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        } finally {
+            stop();
+        }
+    }
+
+    /** Treats a failure to start an added step, such as an error of a token allocator, as a refusal of that step. */
+    private synchronized void withdraw(Pass pass, RuntimeException failure) {
+        if (pass.added.isEmpty()) {
+            throw failure;
+        }
+        pass.refusal = Optional.of(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+        pass.publish(view);
+        await(pass::isObsolete);
+    }
+
+    private synchronized Optional<Pass> nextPass() {
+        await(() -> state != State.ENDED);
+        return stopped ? Optional.empty() : Optional.of(current);
+    }
+
+    private synchronized boolean finish(Pass pass, RunResult result) {
+        if (pass.isObsolete()) {
             return false;
         }
-        shown = now;
-        shownNanos = System.nanoTime();
-        idle = false;
-        return !stopped;
+        pass.publish(pass.view(result, result.events(), false));
+        if (pass.refusal.isEmpty()) {
+            state = State.ENDED;
+        } else {
+            await(pass::isObsolete);
+        }
+        return pass.refusal.isEmpty();
     }
 
     /**
-     * Returns the real time to wait before the next frame. The result is not positive if the simulation is slower than
-     * the requested speed.
+     * Adds a step at the current time, and blocks until it has started.
+     *
+     * @param keys the step without its trigger, such as {@code fault: crash, node: n1}
+     * @throws BadInput if the step is invalid or the ring refuses it; the run is then unchanged
      */
-    private Duration untilDue() {
-        var due = Duration.ofNanos((long) (now.minus(shown).toNanos() / speed));
-        var passed = Duration.ofNanos(System.nanoTime() - shownNanos);
-        return (due.compareTo(FRAME_INTERVAL) < 0 ? due : FRAME_INTERVAL).minus(passed);
-    }
-
-    @Override
-    public synchronized List<Step.Action> pollInteractiveActions() {
-        var taken = List.copyOf(pendingActions);
-        pendingActions.clear();
-        return taken;
-    }
-
-    @Override
-    public synchronized boolean keepsRunning() {
-        idle = true;
-        return !ending;
-    }
-
-    /**
-     * Queues actions for immediate execution, even while the run is paused. Returns false if the run is ending or has
-     * ended.
-     */
-    synchronized boolean submit(List<? extends Step.Action> actions) {
-        if (ending || result.isPresent()) {
-            return false;
+    void add(String keys) {
+        synchronized (commands) {
+            tryStep(keys);
         }
-        pendingActions.addAll(actions);
-        notifyAll();
-        return true;
+    }
+
+    private synchronized void tryStep(String keys) {
+        requireOpen();
+        var before = now();
+        var at = instant.orElseGet(this::nextMillisecond);
+        var extended = script.with(at, keys);
+        var pass = new Pass(extended.openEnded(), at.plus(STEP_EFFECT));
+        pass.added = Optional.of(extended.lastStep());
+        catchUp(pass);
+        if (pass.refusal.isPresent()) {
+            catchUp(new Pass(script.openEnded(), before));
+            throw BadInput.in(
+                    "step",
+                    extended.lastStep().label() + " was refused: " + pass.refusal.get(),
+                    "the step was not added");
+        }
+        script = extended;
+        state = state == State.READY ? State.PAUSED : state;
+        boolean staysAtInstant = state == State.PAUSED && !(extended.lastStep().action() instanceof ClientStep);
+        instant = staysAtInstant ? Optional.of(at) : Optional.empty();
+        changed();
+    }
+
+    private void catchUp(Pass pass) {
+        current = pass;
+        changed();
+        await(() -> pass.hasCaughtUp);
+    }
+
+    /** Discards the added steps, and returns to the start of the scenario. */
+    void restart() {
+        synchronized (commands) {
+            synchronized (this) {
+                script = initial;
+                state = State.READY;
+                instant = Optional.empty();
+                catchUp(new Pass(script.openEnded(), Duration.ZERO));
+            }
+        }
+    }
+
+    /** Runs the scenario that {@link #saved} returns to its end, at full speed. Does not wait for the result. */
+    void end() {
+        synchronized (commands) {
+            synchronized (this) {
+                requireOpen();
+                current = new Pass(soFar(), RunListener.NO_PACE);
+                state = State.ENDING;
+                changed();
+            }
+        }
+    }
+
+    /** Returns the scenario file that replays the session. */
+    synchronized String saved() {
+        return ScenarioWriter.write(current.target.equals(RunListener.NO_PACE) ? current.scenario : soFar());
+    }
+
+    private Scenario soFar() {
+        return script.until(nextMillisecond(), view.events());
     }
 
     synchronized void pause(boolean on) {
-        paused = on;
-        started |= !on;
+        requireOpen();
+        state = on ? State.PAUSED : State.RUNNING;
+        instant = Optional.empty();
         changed();
     }
 
-    /** Advances the run by the virtual time that corresponds to one real second, and then pauses it. */
-    synchronized void step() {
-        paused = true;
-        started = true;
-        stepsTo = now.plus(virtual(Duration.ofSeconds(1)));
-        changed();
+    /** Advances the run by the virtual time of one real second, and pauses it. Blocks until then. */
+    void step() {
+        synchronized (commands) {
+            synchronized (this) {
+                pause(true);
+                current.target = now().plus(virtual(Duration.ofSeconds(1)));
+                current.hasCaughtUp = false;
+                catchUp(current);
+            }
+        }
     }
 
     synchronized void speed(double next) {
@@ -177,29 +223,37 @@ public final class LiveRun implements RunListener {
         changed();
     }
 
-    /** Lets the run finish at full speed and produce its result. */
-    public synchronized void end() {
-        ending = true;
-        changed();
-    }
-
-    /** Aborts the run without waiting for its result. */
+    /** Aborts the session without a result. */
     public synchronized void stop() {
         stopped = true;
-        end();
-    }
-
-    /**
-     * Records the result of the finished run. The result of an aborted run is not published, because the server is
-     * stopping and the browser could not reload the page.
-     */
-    public synchronized void ended(RunResult finalResult) {
-        result = stopped ? Optional.empty() : Optional.of(finalResult);
         changed();
     }
 
-    synchronized List<NodeId> nodes() {
-        return List.copyOf(nodes.keySet());
+    private void requireOpen() {
+        if (state == State.ENDING || state == State.ENDED) {
+            throw BadInput.in("step", "the run has ended", "press Restart run");
+        }
+    }
+
+    private Duration now() {
+        return view.run().result().virtualTime();
+    }
+
+    private Duration nextMillisecond() {
+        return Duration.ofMillis(now().toMillis() + 1);
+    }
+
+    private Duration virtual(Duration real) {
+        return Duration.ofNanos((long) (speed * real.toNanos()));
+    }
+
+    private void await(BooleanSupplier condition) {
+        try {
+            waitFor(RunListener.NO_PACE, () -> stopped || condition.getAsBoolean());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            stop();
+        }
     }
 
     private synchronized void waitFor(Duration timeout, BooleanSupplier condition) throws InterruptedException {
@@ -215,35 +269,145 @@ public final class LiveRun implements RunListener {
         notifyAll();
     }
 
-    /** A versioned snapshot of the run. After the last frame, the page shows the report. */
-    record Frame(long version, String json, boolean isLast) {}
+    /** A versioned snapshot of the run. */
+    record Frame(long version, String json) {}
 
     /** Blocks until the version differs from {@code last} or the timeout expires, and returns the current frame. */
     synchronized Frame awaitFrame(long last, Duration timeout) throws InterruptedException {
         waitFor(timeout, () -> version != last);
-        return new Frame(
-                version, result.isPresent() ? LiveSnapshot.OVER : picture().json(), result.isPresent());
+        return new Frame(version, snapshot().json());
     }
 
-    /** Returns the live HTML page, or the report once the run has ended. */
+    /** Returns the HTML page of the playground. Blocks until the ring has started. */
     public synchronized String page() {
-        return result.map(run -> Report.render(LiveSnapshot.of(record, run), "html"))
-                .orElseGet(() -> picture().page());
+        await(() -> current.hasCaughtUp || !view.run().before().isEmpty());
+        return snapshot().page();
     }
 
-    private LiveSnapshot picture() {
-        var run = RunResult.undecided(scenario, seed, "", now, List.copyOf(nodes.values()));
+    /** Returns the HTML report, or empty if the run has not ended. */
+    synchronized Optional<String> report() {
+        return state == State.ENDED ? Optional.of(Report.render(view.run(), "html")) : Optional.empty();
+    }
+
+    private LiveSnapshot snapshot() {
+        var racks = script.scenario().ring().datacenters().stream()
+                .flatMap(datacenter -> datacenter.racks().stream().map(rack -> List.of(datacenter.name(), rack)))
+                .toList();
+        var playground = new LiveSnapshot.Playground(script.unusedName(), racks, view.requests());
         return new LiveSnapshot(
-                LiveSnapshot.of(record, run), Optional.of(new LiveSnapshot.Control(speed, state(), idle)));
+                view.run(), Optional.of(new LiveSnapshot.Control(speed, state, view.idle(), playground)));
     }
 
-    private LiveSnapshot.State state() {
-        if (ending && !stopped) {
-            return LiveSnapshot.State.ENDING;
+    /** One simulation of the scenario. It publishes nothing before it has reached its target time. */
+    private final class Pass implements RunListener {
+        private final Scenario scenario;
+        private final RunRecord record = new RunRecord();
+        private final Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
+        private Optional<SimulatedRing> ring = Optional.empty();
+        private Optional<StepTrace> trace = Optional.empty();
+        private Optional<Step> added = Optional.empty();
+        private Optional<String> refusal = Optional.empty();
+        private Duration target;
+        private boolean hasCaughtUp;
+        private Duration pace = Duration.ZERO;
+        private long shownNanos = System.nanoTime();
+
+        Pass(Scenario scenario, Duration target) {
+            this.scenario = scenario;
+            this.target = target;
         }
-        if (!paused) {
-            return LiveSnapshot.State.RUNNING;
+
+        @Override
+        public void onRing(SimulatedRing started) {
+            ring = Optional.of(started);
+            trace = Optional.of(new StepTrace(started));
+            started.network().observe(trace.get());
         }
-        return started ? LiveSnapshot.State.PAUSED : LiveSnapshot.State.READY;
+
+        @Override
+        public void onStart(List<NodeRun> all) {
+            record.onStart(all);
+            all.forEach(node -> nodes.put(node.node(), node));
+        }
+
+        @Override
+        public void onEvent(RunEvent event) {
+            record.onEvent(event);
+            trace.ifPresent(requests -> requests.onEvent(event));
+            if (event instanceof RunEvent.OperationEnded ended
+                    && ended.outcome() == Expectation.Outcome.REFUSED
+                    && added.filter(step -> isOf(step, ended)).isPresent()) {
+                refusal = Optional.of(ended.reason());
+            }
+        }
+
+        private static boolean isOf(Step step, RunEvent.OperationEnded ended) {
+            return step.start() instanceof Step.At at
+                    && at.time().compareTo(ended.at()) <= 0
+                    && step.node().equals(Optional.of(ended.node()));
+        }
+
+        @Override
+        public Duration pace() {
+            return pace;
+        }
+
+        @Override
+        public boolean onProgress(Progress progress) {
+            var time = progress.virtualTime();
+            record.onStreams(time, progress.streams());
+            synchronized (LiveRun.this) {
+                boolean awaitsResponse =
+                        added.isPresent() && trace.orElseThrow().hasOpenRequests();
+                if (!isObsolete() && time.compareTo(target) >= 0 && !awaitsResponse) {
+                    show(progress);
+                }
+                pace = hasCaughtUp ? virtual(FRAME_INTERVAL) : target.minus(time);
+                return !isObsolete();
+            }
+        }
+
+        /** Publishes a frame, and blocks until the next one is due. */
+        private void show(Progress progress) {
+            var time = progress.virtualTime();
+            long dueNanos = hasCaughtUp ? (long) (time.minus(now()).toNanos() / speed) : 0;
+            boolean idle = progress.operations().isEmpty() && !script.hasStepsAfter(time);
+            publish(view(undecided(time), progress.events(), idle));
+            try {
+                waitFor(Duration.ofNanos(shownNanos + dueNanos - System.nanoTime()), this::isObsolete);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                stop();
+            }
+            await(() -> isObsolete() || !hasCaughtUp || (state == State.RUNNING && refusal.isEmpty()));
+            shownNanos = System.nanoTime();
+        }
+
+        private void publish(View next) {
+            view = refusal.isEmpty() ? next : view;
+            added = Optional.empty();
+            hasCaughtUp = true;
+            changed();
+        }
+
+        private boolean isObsolete() {
+            return stopped || !equals(current);
+        }
+
+        private RunResult undecided(Duration time) {
+            var all = new LinkedHashMap<>(nodes);
+            ring.ifPresent(started -> started.nodes()
+                    .forEach(node -> all.computeIfAbsent(
+                            node.id(), id -> new NodeRun(id, node.location(), node.tokens(), "", true, 0, 0, 0, 0))));
+            return RunResult.undecided(scenario.name(), scenario.seed(), "", time, List.copyOf(all.values()));
+        }
+
+        private View view(RunResult result, long events, boolean idle) {
+            return new View(
+                    LiveSnapshot.of(record, result),
+                    trace.map(StepTrace::requests).orElse(List.of()),
+                    events,
+                    idle);
+        }
     }
 }

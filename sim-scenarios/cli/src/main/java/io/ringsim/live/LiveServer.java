@@ -1,6 +1,6 @@
 package io.ringsim.live;
 
-import io.ringsim.ring.NodeId;
+import io.ringsim.input.BadInput;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.server.HttpListener;
 import io.ringsim.server.HttpPage;
@@ -13,12 +13,9 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP server that shows a run in a browser. It listens on the loopback address only. To prevent cross-site
@@ -63,21 +60,31 @@ public final class LiveServer implements Closeable {
             response.stream(stream -> events(stream, run.get()));
         } else if (path.equals("/do") && run.isPresent()) {
             command(response, run.get());
+        } else if (path.equals("/scenario.yaml") && run.isPresent()) {
+            response.send(200, "application/yaml; charset=utf-8", run.get().saved());
+        } else if (path.equals("/report") && run.isPresent()) {
+            run.get()
+                    .report()
+                    .ifPresentOrElse(
+                            html -> response.sendPage(path, () -> HttpPage.html(html)),
+                            () -> response.send(404, "text/plain", "the run has no report yet; press End run\n"));
         } else {
-            response.send(404, "text/plain", "not found; the paths are / and, during a live run, /play and /do\n");
+            response.send(
+                    404,
+                    "text/plain",
+                    "not found; the paths are / and, in the playground, /play, /do, /scenario.yaml and /report\n");
         }
     }
 
-    /** Streams frames as server-sent events until the run ends or the client disconnects. */
+    /** Streams frames as server-sent events until the client disconnects. */
     private static void events(HttpResponder response, LiveRun run) throws IOException {
         response.startStream("text/event-stream");
         response.sendChunk(RETRY_FIELD);
         long last = 0;
         try {
-            for (boolean isLast = false; !isLast; ) {
+            while (true) {
                 var frame = run.awaitFrame(last, KEEP_ALIVE_INTERVAL);
                 last = frame.version();
-                isLast = frame.isLast();
                 response.sendChunk("data: " + frame.json() + "\n\n");
             }
         } catch (InterruptedException closing) {
@@ -90,60 +97,38 @@ public final class LiveServer implements Closeable {
             response.send(403, "text/plain", "use POST with the header X-Ringsim\n");
             return;
         }
-        var error = execute(run, parameters(response.query()));
-        response.send(error.isEmpty() ? 200 : 400, "text/plain; charset=utf-8", error.isEmpty() ? "done\n" : error);
+        response.runAuthorized(worker -> execute(worker, run));
     }
 
-    /** Parses a query string such as {@code cut=n1%20n2&from=n3}, preserving the order of the parameters. */
-    private static Map<String, String> parameters(@Nullable String query) {
-        var parameters = new LinkedHashMap<String, String>();
-        for (String part : (query == null ? "" : query).split("&", -1)) {
-            String[] pair = part.split("=", 2);
-            parameters.put(pair[0], pair.length > 1 ? URLDecoder.decode(pair[1], StandardCharsets.UTF_8) : "");
+    /** Executes the command in the query. Blocks while the simulation catches up. */
+    private static void execute(HttpResponder response, LiveRun run) {
+        String[] command = Objects.requireNonNullElse(response.query(), "").split("=", 2);
+        try {
+            execute(run, command[0], command.length > 1 ? URLDecoder.decode(command[1], StandardCharsets.UTF_8) : "");
+            response.send(200, "text/plain", "done\n");
+        } catch (BadInput invalid) {
+            var problem = invalid.problems().get(0);
+            response.send(400, "text/plain; charset=utf-8", problem.what() + "; " + problem.remedy() + "\n");
         }
-        return parameters;
     }
 
-    /** Executes the command named by the first parameter. Returns an error message, or an empty string on success. */
-    private static String execute(LiveRun run, Map<String, String> parameters) {
-        var command = parameters.entrySet().iterator().next();
-        String value = command.getValue();
-        switch (command.getKey()) {
-            case "pause", "go" -> run.pause(command.getKey().equals("pause"));
+    private static void execute(LiveRun run, String command, String value) {
+        switch (command) {
+            case "pause", "go" -> run.pause(command.equals("pause"));
             case "step" -> run.step();
             case "end" -> run.end();
+            case "restart" -> run.restart();
+            case "add" -> run.add(value);
             case "speed" -> {
                 if (!value.matches("[1-9]\\d{0,4}")) {
-                    return "The speed must be a number from 1 to 99999.";
+                    throw BadInput.in(command, "invalid speed", "use a number from 1 to 99999");
                 }
                 run.speed(Integer.parseInt(value));
             }
-            default -> {
-                return injectFault(run, command.getKey(), value, parameters.getOrDefault("from", ""));
-            }
+            default ->
+                throw BadInput.in(
+                        command, "unknown command", "use pause, go, step, end, restart, speed=60 or add=STEP");
         }
-        return "";
-    }
-
-    private static String injectFault(LiveRun run, String word, String targets, String from) {
-        var all = run.nodes();
-        for (String name : (targets + " " + from).strip().split(" +", -1)) {
-            if (!word.equals("heal")
-                    && all.stream().noneMatch(node -> node.value().equals(name))) {
-                return "Unknown node '" + name + "'.";
-            }
-        }
-        var actions = InteractiveFaults.of(word, named(targets, all), from.isBlank() ? all : named(from, all));
-        if (actions.isEmpty()) {
-            return "Unknown command. Use pause, go, step, end, speed=60, crash=n3, restart=n3, slow=n3, cut=n3, cut=n3&from=n1 or"
-                    + " heal.";
-        }
-        return run.submit(actions) ? "" : "The run has ended.";
-    }
-
-    private static List<NodeId> named(String names, List<NodeId> all) {
-        var wanted = List.of(names.split(" +", -1));
-        return all.stream().filter(node -> wanted.contains(node.value())).toList();
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class HttpResponder {
     }
 
     /** Runs the request of an authenticated client on another thread. The connection is never evicted. */
-    void runAuthorized(HttpListener.Handler body) {
+    public void runAuthorized(HttpListener.Handler body) {
         connection.runAuthorized(this, body);
     }
 

@@ -12,6 +12,7 @@ import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,7 @@ class LivePageTest {
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");
 
     private @Nullable Browser browser;
-    private LiveRun run = new LiveRun("", 42, 1);
+    private LiveRun run = new LiveRun(LiveServerTest.read(LiveServerTest.RING), 42, 1);
     private @Nullable LiveServer server;
     private Thread simulation = new Thread();
 
@@ -54,11 +55,14 @@ class LivePageTest {
 
     @BeforeEach
     void simulate() throws IOException, InterruptedException {
-        var scenario =
-                ScenarioReader.read(Source.read(SUITES.resolve("story-join.yaml")), SUITES, List.of(), new Problems());
-        run = new LiveRun(scenario.name(), 42, 60);
+        var scenario = ScenarioReader.read(
+                Source.read(SUITES.resolve("story-join.yaml")),
+                SUITES,
+                List.of("keyspaces.shop.tables.users={ rows: 10, row: 100B }"),
+                new Problems());
+        run = new LiveRun(scenario, 42, 60);
         server = LiveServer.start(0, run::page, Optional.of(run));
-        simulation = new Thread(() -> run.ended(new RingRunner().run(scenario, 42, run)));
+        simulation = new Thread(() -> run.simulate(new RingRunner(), result -> {}));
         simulation.start();
         page().open(server.address());
     }
@@ -103,7 +107,8 @@ class LivePageTest {
 
         choose("live-speed", "600");
         page().click("live-go");
-        awaitText("#live-status", "The scenario has finished");
+        awaitText("#live-status", "No operation is running");
+        page().await("parseFloat(document.querySelectorAll('#nodes-now td.share')[4].textContent) > 0");
         assertThat(page().errors()).isEmpty();
     }
 
@@ -145,7 +150,27 @@ class LivePageTest {
         page().click("live-end");
 
         awaitText("h1", "Passed");
+        page().open(URI.create(
+                page().evaluate("document.getElementById('live-report').href").asText()));
         awaitText("#caption", "checks passed");
+        page().open(Objects.requireNonNull(server).address());
+        page().click("live-again");
+        awaitText("h1", "Ready");
+    }
+
+    @Test
+    void clicksSendRequestsAndAddNodes() throws Exception {
+        page().click("live-write");
+        awaitText("#request-outcome", "acknowledged by");
+        page().click("live-read");
+        awaitText("#request-diagram", "READ");
+        page().await("document.querySelectorAll('#request-ring .hop').length >= 2");
+        page().click("live-add");
+        awaitText("#live-target", "n6");
+        assertThat(page().evaluate("document.getElementById('play').checkVisibility()")
+                        .asBoolean())
+                .isFalse();
+        assertThat(page().errors()).isEmpty();
     }
 
     @Test

@@ -54,9 +54,12 @@ final class HtmlReport {
     static String live(StoredRun run, String json) {
         var body = new ArrayList<Element>();
         body.add(Headline.live(run));
-        body.add(element("main").add(new Markup.Verbatim(Player.HTML)));
+        body.add(element("main")
+                .add(new Markup.Verbatim(Script.resource("live.html")))
+                .add(new Markup.Verbatim(Player.HTML)));
         body.add(data(json));
-        return HtmlPage.live(run.result().scenario() + ", live", Player.CSS, body, Player.SCRIPT);
+        return HtmlPage.live(
+                run.result().scenario() + ", live", Player.CSS + Script.resource("live.css"), body, Player.SCRIPT);
     }
 
     private static Element data(String json) {

@@ -1,7 +1,9 @@
 package io.ringsim.report;
 
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.trace.StepTrace;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,8 +13,6 @@ import java.util.Optional;
  * @param control the state of the simulation controls; empty if the page is read-only
  */
 public record LiveSnapshot(StoredRun run, Optional<Control> control) {
-    /** The last message that the live page receives. The page then reloads to fetch the final report. */
-    public static final String OVER = "{\"over\":true}";
 
     /**
      * The state of an interactive simulation. It is {@code READY} until the user starts it, and {@code ENDING} once the
@@ -22,7 +22,8 @@ public record LiveSnapshot(StoredRun run, Optional<Control> control) {
         READY,
         RUNNING,
         PAUSED,
-        ENDING
+        ENDING,
+        ENDED
     }
 
     /**
@@ -31,7 +32,15 @@ public record LiveSnapshot(StoredRun run, Optional<Control> control) {
      * @param speed virtual seconds per second of wall-clock time
      * @param idle whether the scenario has finished and the simulation continues only for its viewers
      */
-    public record Control(double speed, State state, boolean idle) {}
+    public record Control(double speed, State state, boolean idle, Playground playground) {}
+
+    /**
+     * The data for the forms and diagrams of the playground.
+     *
+     * @param next the name for the next node that the user adds
+     * @param racks the datacenter and name of each rack
+     */
+    public record Playground(String next, List<List<String>> racks, List<StepTrace.Traced> requests) {}
 
     /** Returns the recording as a run that has no folder on disk. */
     public static StoredRun of(RunRecord run, RunResult now) {

@@ -131,7 +131,12 @@ final class PlayJson {
             List<PlayedClients> clients,
             UtilizationGrid utilization) {}
 
-    record Live(boolean live, Optional<Long> speed, Optional<LiveSnapshot.State> pace, Optional<Boolean> idle) {}
+    record Live(
+            boolean live,
+            Optional<Long> speed,
+            Optional<LiveSnapshot.State> pace,
+            Optional<Boolean> idle,
+            Optional<LiveSnapshot.Playground> playground) {}
 
     record Replication(int simple, Map<String, Integer> factors) {}
 
@@ -168,7 +173,8 @@ final class PlayJson {
                 true,
                 control.map(pace -> (long) pace.speed()),
                 control.map(LiveSnapshot.Control::state),
-                control.map(LiveSnapshot.Control::idle));
+                control.map(LiveSnapshot.Control::idle),
+                control.map(LiveSnapshot.Control::playground));
         return escaped(Json.compact(new PlayJson(run).play(Optional.of(live))));
     }
 

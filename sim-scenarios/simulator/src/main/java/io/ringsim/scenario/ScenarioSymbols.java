@@ -1,6 +1,7 @@
 package io.ringsim.scenario;
 
 import io.ringsim.check.Check;
+import io.ringsim.data.TableId;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
@@ -33,6 +34,7 @@ public final class ScenarioSymbols {
     private final Map<Token, Owner> tokens = new HashMap<>();
     private final List<String> checks = new ArrayList<>(Check.titles());
     private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
+    private List<TableId> rowTables = List.of();
     private List<String> keyspaces = List.of();
     private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
     private boolean hasClients;
@@ -56,6 +58,13 @@ public final class ScenarioSymbols {
 
     public void keyspaces(List<KeyspaceSpec> specs) {
         keyspaces = specs.stream().map(KeyspaceSpec::name).toList();
+        rowTables = specs.stream()
+                .flatMap(spec -> spec.rowTables().stream().map(table -> new TableId(spec.name(), table.name())))
+                .toList();
+    }
+
+    public List<TableId> rowTables() {
+        return rowTables;
     }
 
     /** Records that the scenario has clients. The list is empty with hosts, or if the workloads are invalid. */

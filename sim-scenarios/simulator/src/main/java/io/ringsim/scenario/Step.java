@@ -45,6 +45,9 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
 
     /** Returns the node to which the action applies, or empty if it applies to links or to several nodes. */
     public Optional<NodeId> node() {
+        if (action instanceof ClientStep.Send send) {
+            return Optional.of(send.node());
+        }
         if (action instanceof OperatorAction operation) {
             return Optional.of(operation.node());
         }
@@ -53,8 +56,8 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
                 : Optional.empty();
     }
 
-    /** An operator action, a fault, or a step of a scenario with hosts. */
-    public sealed interface Action permits OperatorAction, Fault, HostStep {
+    /** An operator action, a fault, a client step, or a step of a scenario with hosts. */
+    public sealed interface Action permits OperatorAction, Fault, ClientStep, HostStep {
         /** Returns the name used in scenario files and reports. */
         String name();
 

@@ -57,7 +57,7 @@ final class Recoveries {
     private static List<NodeId> subject(Step step) {
         return step.action() instanceof OperatorAction operation
                 ? List.of(operation.node())
-                : ((Fault) step.action()).restarted();
+                : step.action() instanceof Fault fault ? fault.restarted() : List.of();
     }
 
     private static boolean mayFollow(Step later, Step earlier) {

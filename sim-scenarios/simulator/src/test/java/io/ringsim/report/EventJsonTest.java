@@ -31,6 +31,14 @@ class EventJsonTest {
     static List<Example> examples() {
         return List.of(
                 new Example(
+                        new RunEvent.RequestSent(AT, N3, 1, "read", "k", "read k at ONE"),
+                        "'kind':'request','node':'n3','action':'read','key':'k','request':'1','text':'read k at ONE'",
+                        "n3 request 1: read k at ONE"),
+                new Example(
+                        new RunEvent.RequestEnded(AT, N3, 1, true, "no value from n1"),
+                        "'kind':'response','node':'n3','request':'1','result':'no value from n1','succeeded':'true'",
+                        "n3 request 1 succeeded: no value from n1"),
+                new Example(
                         new RunEvent.HostChanged(AT, "host1", "loses power"),
                         "'kind':'host','change':'loses power','host':'host1'",
                         "ring host1 loses power"),

@@ -2,6 +2,7 @@ package io.ringsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -16,9 +17,10 @@ class LiveSnapshotTest {
 
     @Test
     void aSimulationsSnapshotAlsoHasItsSpeedAndState() {
-        var control = new LiveSnapshot.Control(60, LiveSnapshot.State.PAUSED, false);
+        var control = new LiveSnapshot.Control(
+                60, LiveSnapshot.State.PAUSED, false, new LiveSnapshot.Playground("n5", List.of(), List.of()));
 
         assertThat(new LiveSnapshot(run, Optional.of(control)).json())
-                .startsWith("{\"live\":true,\"speed\":60,\"pace\":\"paused\",\"idle\":false,\"format\":");
+                .startsWith("{\"live\":true,\"speed\":60,\"pace\":\"paused\",\"idle\":false,\"playground\":");
     }
 }

@@ -171,6 +171,7 @@ class ArchitectureTest {
         node: Operation$Step Operation$Streaming
         operation: RangeStreamer$Prepared RangeStreamer$Progress
         report.player: RunEvent$StepReached RunEvent$Untyped RunEvent$HostChanged RunEvent$StatementEnded
+        report.player: RunEvent$RequestSent RunEvent$RequestEnded
         scenario.check: Operation$Ended Operation$PersistState
         scenario.check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
         scenario.check.availability: ClientCommand$Traced ClientCommand$Truncate

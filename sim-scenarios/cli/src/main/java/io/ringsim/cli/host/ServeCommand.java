@@ -6,12 +6,14 @@ import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
 import io.ringsim.live.LiveRun;
 import io.ringsim.live.LiveServer;
 import io.ringsim.report.Report;
 import io.ringsim.report.RunFolder;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.file.ScenarioReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,12 +35,13 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "serve",
-        description = "Shows a running simulation in your browser, where you can pause it and inject faults.",
+        description = "Opens a playground in your browser: add and remove nodes, inject faults and send requests.",
         footer = {
             "",
             "The page is served on the loopback address only. Press Ctrl-C to stop.",
             "",
             "Examples:",
+            "  ringsim serve",
             "  ringsim serve bootstrap",
             "  ringsim serve mine.yaml --speed 1",
             "  ringsim serve out/latest",
@@ -46,6 +49,20 @@ import picocli.CommandLine.Parameters;
         })
 @RealWorld("blocks until the user stops the server")
 public final class ServeCommand implements java.util.concurrent.Callable<Integer> {
+    private static final String SMALL_RING = """
+            ringsim: 1
+            name: playground
+            description: A small ring with three replicas of each row.
+            profile: "4.1"
+            ring:
+              datacenters:
+                dc1: { racks: [r1, r2], nodes: 4, num_tokens: 8 }
+            keyspaces:
+              shop:
+                replication: { class: NetworkTopologyStrategy, dc1: 3 }
+                tables: { users: { rows: 200, row: 1KiB } }
+            """;
+
     private final Shell shell;
 
     @Parameters(
@@ -53,8 +70,8 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
             paramLabel = "SCENARIO|RUN|HOST:PORT",
             description =
                     "A scenario file, a name from suite list, a run folder, or the admin address of a host (default:"
-                            + " bootstrap).")
-    private String name = "bootstrap";
+                            + " a ring of four nodes with rows).")
+    private String name = "";
 
     @Option(names = "--seed", paramLabel = "N", description = "The random seed (default: 42).")
     private Optional<Long> seed = Optional.empty();
@@ -89,26 +106,30 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
             return ExitCode.OK;
         }
         trust.checkAbsent();
-        if (Files.isDirectory(Path.of(name)) || Path.of(name).endsWith("latest")) {
+        if ((!name.isEmpty() && Files.isDirectory(Path.of(name)))
+                || Path.of(name).endsWith("latest")) {
             String page = Report.render(RunFolder.read(Path.of(name)), "html");
-            serve(() -> page, Optional.empty(), () -> "");
+            serve(() -> page, Optional.empty(), () -> {});
             return ExitCode.INTERRUPTED;
         }
         var problems = new Problems();
-        Scenario scenario = ScenarioFiles.read(name, settings, problems, shell).requireRing();
+        Scenario scenario = name.isEmpty()
+                ? ScenarioReader.read(Source.of("playground", SMALL_RING), Path.of("."), settings, problems)
+                : ScenarioFiles.read(name, settings, problems, shell).requireRing();
         shell.warn(problems.warnings());
         long chosen = seed.orElse(scenario.seed());
-        var run = new LiveRun(scenario.name(), chosen, Math.max(1, speed));
-        serve(run::page, Optional.of(run), () -> {
-            var result = shell.runner().get().run(scenario, chosen, run);
-            run.ended(result);
-            return scenario.name() + ", seed " + chosen + ": "
-                    + result.outcome().name().toLowerCase(Locale.ROOT) + "; the report is on the page";
-        });
+        var run = new LiveRun(scenario, chosen, Math.max(1, speed));
+        serve(
+                run::page,
+                Optional.of(run),
+                () -> run.simulate(
+                        shell.runner().get(),
+                        result -> shell.printErr(scenario.name() + ", seed " + chosen + ": "
+                                + result.outcome().name().toLowerCase(Locale.ROOT) + "; the report is on the page")));
         return ExitCode.INTERRUPTED;
     }
 
-    private void serve(Supplier<String> page, Optional<LiveRun> run, Supplier<String> simulation) {
+    private void serve(Supplier<String> page, Optional<LiveRun> run, Runnable simulation) {
         var stopRequested = new CountDownLatch(1);
         try (var interrupt = Interrupt.watch();
                 var server = LiveServer.start(port, page, run)) {
@@ -118,10 +139,7 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
             });
             shell.printErr("Open " + server.address() + " in a browser" + (run.isPresent() ? " and press Start" : "")
                     + "; press Ctrl-C to stop.");
-            String end = simulation.get();
-            if (!end.isEmpty() && !interrupt.isRequested()) {
-                shell.printErr(end);
-            }
+            simulation.run();
             stopRequested.await();
         } catch (IOException bindFailure) {
             throw new UncheckedIOException("port " + port + ": " + bindFailure.getMessage(), bindFailure);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
+import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.yaml.MappingSchema;
@@ -44,7 +45,8 @@ public final class ScenarioSchema {
                             .replace(
                                     "\"OPERATIONS\"",
                                     all(Stream.concat(
-                                            RequestForms.ALL.stream().map(ScenarioSchema::operation), restarts())))
+                                            RequestForms.ALL.stream().map(ScenarioSchema::operation),
+                                            Stream.concat(restarts(), clientSteps()))))
                             .replace("\"STEP_KEYS\": {}", STEP_KEYS.properties())
                             .replace("\"TRIGGERS\"", TRIGGERS)
                             .replace("\"FAULTS\"", all(faults()))
@@ -109,6 +111,10 @@ public final class ScenarioSchema {
                         .optionalKey("node", "nodes")
                         .optionalKey("by", MappingSchema.enumOf(List.of("node", "rack")))
                         .and(keys));
+    }
+
+    private static Stream<MappingSchema> clientSteps() {
+        return ClientStep.NAMES.stream().map(name -> step("do", name).and(ClientStepReader.shape(name)));
     }
 
     private static Stream<MappingSchema> faults() {

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.file;
 
 import io.ringsim.input.Units;
+import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.HostStep;
 import io.ringsim.scenario.OperatorAction;
@@ -33,6 +34,8 @@ public final class StepText {
             yaml.put("do", operation.name()).text("node", operation.node().value());
             operation.write(yaml, ring);
             step.retry().ifPresent(after -> yaml.put("retry", Units.formatDuration(after)));
+        } else if (step.action() instanceof ClientStep client) {
+            client.write(yaml.put("do", client.name()));
         } else if (step.action() instanceof HostStep action) {
             HostTimelineReader.write(action, step.retry(), yaml);
         } else {

@@ -11,6 +11,7 @@ import io.ringsim.operation.RequestForms;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Model;
@@ -42,7 +43,8 @@ final class TimelineReader {
     private static final Duration SHORTEST_RETRY = Duration.ofSeconds(1);
 
     static final String ROLLING_RESTART = "rolling-restart";
-    static final List<String> OPERATIONS = Stream.concat(OperatorAction.NAMES.stream(), Stream.of(ROLLING_RESTART))
+    static final List<String> OPERATIONS = Stream.of(OperatorAction.NAMES, List.of(ROLLING_RESTART), ClientStep.NAMES)
+            .flatMap(List::stream)
             .toList();
 
     /** The entries that have been read, by the position of their item. */
@@ -315,6 +317,11 @@ final class TimelineReader {
                     "use do: bootstrap or fault: crash");
             step.forEach((key, value) -> {});
             return Optional.empty();
+        }
+        for (String name : ClientStep.NAMES) {
+            if (is(step, "do", name)) {
+                return ClientStepReader.read(name, step, known);
+            }
         }
         return kinds.get(0).equals("fault") ? fault(step) : operation(step);
     }

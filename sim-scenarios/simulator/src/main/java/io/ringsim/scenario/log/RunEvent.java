@@ -443,6 +443,29 @@ public sealed interface RunEvent {
         }
     }
 
+    /**
+     * A {@code read} or {@code write} step sent its request to a coordinator.
+     *
+     * @param request the number of the request in the run, from 1
+     */
+    @JsonTypeName("request")
+    record RequestSent(Duration at, NodeId node, int request, String action, String key, String text)
+            implements OfNode {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("request " + request + ": " + text);
+        }
+    }
+
+    /** The request of a {@code read} or {@code write} step ended. */
+    @JsonTypeName("response")
+    record RequestEnded(Duration at, NodeId node, int request, boolean succeeded, String result) implements OfNode {
+        @Override
+        public Optional<String> logText() {
+            return Optional.of("request " + request + (succeeded ? " succeeded: " : " failed: ") + result);
+        }
+    }
+
     /** An invariant check failed. */
     @JsonTypeName("violation")
     record InvariantViolated(Duration at, String invariant, String detail) implements RunEvent {

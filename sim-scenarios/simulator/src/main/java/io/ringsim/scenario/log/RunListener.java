@@ -2,7 +2,6 @@ package io.ringsim.scenario.log;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
-import io.ringsim.scenario.Step;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.History;
 import java.time.Duration;
@@ -52,22 +51,9 @@ public interface RunListener {
         return true;
     }
 
-    /** Returns the maximum virtual time between two progress reports. */
+    /** Returns the virtual time after which the next progress report is due. Reports do not affect the run. */
     default Duration pace() {
         return NO_PACE;
-    }
-
-    /**
-     * Returns and clears the actions that a user has requested interactively, in addition to the timeline. Polled after
-     * each progress report.
-     */
-    default List<Step.Action> pollInteractiveActions() {
-        return List.of();
-    }
-
-    /** Returns whether the run should continue after its timeline has finished or a limit has been reached. */
-    default boolean keepsRunning() {
-        return false;
     }
 
     /** A snapshot of a run's progress. */

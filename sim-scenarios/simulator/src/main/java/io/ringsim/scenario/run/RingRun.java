@@ -11,6 +11,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.ActorFailed;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
@@ -104,6 +105,7 @@ final class RingRun implements AutoCloseable {
     private final StrictSources sources;
     private final OperationDriver operations;
 
+    private final StepClient stepClient;
     private final HangDetector hangs;
     private final RingHealth health;
     private final List<RunClients> clients = new ArrayList<>();
@@ -126,6 +128,7 @@ final class RingRun implements AutoCloseable {
         this.ring = SimulatedRing.start(
                 start.design(), start.settings(), SimulationSettings.defaults().seed(seed), subsystems);
         this.log = new RunLog(listener, ring);
+        this.stepClient = new StepClient(ring, agenda, listener);
         this.health = new RingHealth(scenario);
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), health);
         this.settling = new SettlingTracker(ring, faults);
@@ -364,30 +367,23 @@ final class RingRun implements AutoCloseable {
                 invariants.checkAlways(Invariant.writesReachAllReplicas());
             }
             clients.stream().filter(RunClients::hasFindings).forEach(this::checkClients);
-            listener.pollInteractiveActions().forEach(this::runInteractive);
-            if ((invariants.hasFatalViolation() || isFinished.getAsBoolean()) && !listener.keepsRunning()) {
+            if (invariants.hasFatalViolation() || isFinished.getAsBoolean()) {
                 return Optional.empty();
             }
             var limit = limitReached();
-            if (limit.isPresent() && (isStopped || !listener.keepsRunning())) {
+            if (limit.isPresent()) {
                 return limit;
             }
             ended = ring.endedOperations();
             log.clearNewEvents();
             ring.runUntil(() -> wantsAttention() || wakeUp.getAsBoolean(), untilNext());
-            if (ring.now().compareTo(nextReport()) >= 0) {
-                reportedAt = ring.now();
-                reportProgress();
-            }
         }
     }
 
-    /** Looks for hanging operations, now and periodically. The user of an interactive run may still unblock them. */
+    /** Looks for hanging operations, now and periodically. */
     private void pollHangs() {
         rethrowPluginFailure();
-        if (!listener.keepsRunning()) {
-            hangs.poll();
-        }
+        hangs.poll();
         scheduledChecks.at(ring.now().plus(HangDetector.INTERVAL), this::pollHangs);
     }
 
@@ -417,7 +413,12 @@ final class RingRun implements AutoCloseable {
     }
 
     private boolean wantsAttention() {
-        return afterTurn() || log.hasNewEvents() || ring.endedOperations() > ended || timeline.hasLivenessTrigger();
+        return stepClient.poll()
+                || afterTurn()
+                || keepPace()
+                || log.hasNewEvents()
+                || ring.endedOperations() > ended
+                || timeline.hasLivenessTrigger();
     }
 
     /** Counts a turn of an actor, and reports progress every few thousand turns; returns whether it did. */
@@ -431,11 +432,16 @@ final class RingRun implements AutoCloseable {
         return true;
     }
 
-    private Duration nextReport() {
-        return reportedAt.plus(listener.pace());
+    /** Reports progress if the listener's pace requires it. Returns whether the listener has stopped the run. */
+    private boolean keepPace() {
+        if (ring.now().minus(reportedAt).compareTo(listener.pace()) >= 0) {
+            reportProgress();
+        }
+        return isStopped;
     }
 
     private void reportProgress() {
+        reportedAt = ring.now();
         var underway = ring.operations().stream()
                 .filter(operation -> !operation.isDone())
                 .map(this::underway)
@@ -461,9 +467,8 @@ final class RingRun implements AutoCloseable {
     private Duration untilNext() {
         var limits = Stream.of(deadline(), Optional.of(scenario.limits().virtual()))
                 .flatMap(Optional::stream)
-                .filter(limit -> limit.compareTo(ring.now()) > 0); // an interactive run may continue past its limits
-        var plans = Stream.of(agenda.next(), scheduledChecks.next(), Optional.of(nextReport()))
-                .flatMap(Optional::stream);
+                .filter(limit -> limit.compareTo(ring.now()) > 0);
+        var plans = Stream.of(agenda.next(), scheduledChecks.next()).flatMap(Optional::stream);
         var next = Stream.concat(limits, plans).min(Comparator.naturalOrder()).orElseThrow();
         var left = next.minus(ring.now());
         return isGossipSpreading() && left.compareTo(POLL_INTERVAL) > 0 ? POLL_INTERVAL : left;
@@ -679,7 +684,7 @@ final class RingRun implements AutoCloseable {
         return delay.compareTo(MIN_GOSSIP_LAG) > 0 ? delay : MIN_GOSSIP_LAG;
     }
 
-    /** Executes an action that was requested interactively or by a test. */
+    /** Executes an action that a test has requested. */
     void runInteractive(Step.Action action) {
         var step = new Step(new Step.At(ring.now()), action);
         timeline.add(step, act(step));
@@ -687,6 +692,9 @@ final class RingRun implements AutoCloseable {
     }
 
     private StepProgress act(Step step) {
+        if (step.action() instanceof ClientStep client) {
+            return stepClient.start(client);
+        }
         return step.action() instanceof Fault fault
                 ? faults.start(fault)
                 : operations.start(step, (OperatorAction) step.action());

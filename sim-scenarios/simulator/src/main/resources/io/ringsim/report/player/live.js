@@ -1,5 +1,7 @@
-import { list } from './format.js';
+import { escape, list } from './format.js';
 import { isDown, activeFaults } from './run.js';
+import { ringAt, sharesIn } from './placement.js';
+import { requestViews } from './request.js';
 import { fill, put } from './page.js';
 
 /** The live page: receives snapshots from the server that runs the simulation, and sends it the user's commands. */
@@ -7,9 +9,9 @@ import { fill, put } from './page.js';
 const $l = id => document.getElementById(id);
 
 const STATE_LABELS = { ready: 'Ready', running: 'Running', paused: 'Paused', ending: 'Ending' };
-const BUTTON_LABELS = { ready: 'Start', running: 'Pause', paused: 'Resume', ending: 'Pause' };
-const IDLE = 'The scenario has finished. Inject a fault, or end the run.';
-const HINTS = { ready: 'Press Start.', ending: 'Running to the end of the scenario at full speed.' };
+const BUTTON_LABELS = { ready: 'Start', running: 'Pause', paused: 'Resume', ending: 'Pause', ended: 'Start' };
+const IDLE = 'No operation is running. Add a step, or end the run.';
+const HINTS = { ready: 'Press Start, or send a request.', ending: 'Running to the end of the scenario at full speed.' };
 
 /** Returns the groups of nodes that can be the target of a fault: racks and datacenters. */
 export function groupsOf(run) {
@@ -27,34 +29,71 @@ export function groupsOf(run) {
 export function rejectionReason(run, fault, nodes, others) {
   const down = nodes.filter(id => isDown(run, id, run.end));
   const are = nodes.length > 1 ? 'are' : 'is';
+  if (fault === 'remove' && nodes.length > 1) return 'Choose a single node as the target.';
   if (fault === 'crash' && down.length === nodes.length) return `${list(nodes)} ${are} already down.`;
   if (fault === 'restart' && !down.length) return `${list(nodes)} ${are} running.`;
   if (fault === 'cut' && others.length && others.every(id => nodes.includes(id))) return 'Choose different nodes for the other side of the partition.';
   const heals = activeFaults(run, run.end).some(each => each.kind !== 'crash');
-  return fault === 'heal' && !heals ? 'There is no fault to heal. Use Restart for a crashed node.' : '';
+  return fault === 'heal' && !heals ? 'There is no fault to heal. Use Start node for a crashed node.' : '';
 }
+
+/** Sets the latest ownership from the current ring, because a running simulation reports only the initial one. */
+export function updateOwnership(run) {
+  const ring = ringAt(run, run.end);
+  if (!run.pace || run.pace === 'ended' || ring === ringAt(run, 0)) return;
+  const shares = sharesIn(run, ring);
+  run.nodes.forEach((node, i) => { node.owns = [node.owns[0], shares?.[i] ?? 0]; });
+}
+
+const quoted = JSON.stringify;
+
+/** The timeline step that each button adds for the selected nodes. */
+const STEPS = {
+  remove: (run, [id]) => `do: ${isDown(run, id, run.end) ? 'remove' : 'decommission'}, node: ${quoted(id)}`,
+  crash: (run, nodes) => `fault: crash, node: ${quoted(nodes.filter(id => !isDown(run, id, run.end)))}`,
+  restart: (run, nodes) => `fault: restart, node: ${quoted(nodes.filter(id => isDown(run, id, run.end)))}`,
+  slow: (run, nodes) => `fault: slow-disk, node: ${quoted(nodes)}, factor: 100`,
+  cut: (run, nodes, others) => `fault: partition, groups: ${quoted([nodes, (others.length ? others : run.nodes.map(node => node.id)).filter(id => !nodes.includes(id))])}`,
+  heal: () => 'fault: heal',
+};
 
 /** Subscribes to the server and displays each new snapshot. The page argument is { run, show, choose, toEnd }. */
 export function live(first, page) {
   let now = first;
   let status = '';
+  let unanswered = 0;
+  let lastAdded = 0;
+  let queue = Promise.resolve();
+  const requests = first.pace && requestViews(page.run);
   let isDisconnected = false;
   const showStatus = text => {
     status = text;
-    put($l('live-status'), status || (now.idle && now.pace !== 'ending' ? IDLE : HINTS[now.pace] ?? ''));
+    const hint = now.pace === 'ended' ? now.reason || 'The run has ended.' : HINTS[now.pace] ?? (now.idle ? IDLE : '');
+    put($l('live-status'), status || (unanswered ? 'Simulating…' : hint));
+    $l('live-status').classList.toggle('error', !!status);
   };
   const showHeader = (word, kind) => {
     document.querySelector('header').className = `panel ${kind}`;
     put(document.querySelector('header h1'), word);
   };
-  const send = async command => {
+  const post = async command => {
     page.toEnd();
     try {
       const response = await fetch(`do?${command}`, { method: 'POST', headers: { 'X-Ringsim': '1' } });
-      showStatus(response.ok ? '' : await response.text());
+      if (!response.ok) showStatus(await response.text());
     } catch {
       onDisconnect();
     }
+  };
+  /** Sends commands one at a time, so that they keep the order of the clicks. */
+  const send = command => {
+    unanswered++;
+    showStatus('');
+    queue = queue.then(() => post(command)).then(() => { unanswered--; showStatus(status); });
+  };
+  const add = step => {
+    requests.showStreams();
+    send(`add=${encodeURIComponent(step)}`);
   };
   const onDisconnect = () => {
     isDisconnected = true;
@@ -63,43 +102,67 @@ export function live(first, page) {
   };
   const render = state => {
     now = state;
-    showHeader(STATE_LABELS[state.pace] ?? 'Running', 'running');
+    if (state.pace === 'ended') showHeader(state.outcome[0].toUpperCase() + state.outcome.slice(1), state.outcome);
+    else showHeader(STATE_LABELS[state.pace] ?? 'Running', 'running');
     if (!state.pace) return;
     put($l('live-go'), BUTTON_LABELS[state.pace]);
     const speed = String(state.speed);
     if (![...$l('live-speed').options].some(option => option.value === speed)) $l('live-speed').add(new Option(`${speed}× real time`, speed));
     if ($l('live-speed').value !== speed) $l('live-speed').value = speed;
     const run = page.run();
-    const option = ([name, ids]) => `<option value="${ids.join(' ')}">${name}</option>`;
-    const targets = [...run.nodes.map(node => [node.id, [node.id]]), ...groupsOf(run)].map(option).join('');
+    const option = ([name, ids]) => `<option value="${ids.join(' ')}">${escape(name)}</option>`;
+    const { states } = ringAt(run, run.end);
+    const nodes = run.nodes.filter((_, i) => states[i] !== 'LEFT').map(node => option([node.id, [node.id]])).join('');
+    const targets = nodes + groupsOf(run).map(option).join('');
+    setOptions($l('live-coordinator'), nodes);
+    setOptions($l('live-rack'), state.playground.racks.map((rack, k) => option([rack.join(' '), [k]])).join(''));
+    for (const button of $l('live-bar').querySelectorAll('button:not(#live-again)')) button.disabled = state.pace.startsWith('end');
+    $l('live-report').hidden = state.pace !== 'ended';
+    requests.draw();
     setOptions($l('live-target'), targets);
     setOptions($l('live-from'), `<option value="">all other nodes</option>${targets}`);
   };
   const setOptions = (select, options) => {
     const { value } = select;
-    if (fill(select, options) && value) select.value = value;
+    if (fill(select, options) && [...select.options].some(option => option.value === value)) select.value = value;
   };
   const nodesOf = select => select.value.split(' ').filter(Boolean);
   const inject = fault => {
     const [nodes, others] = [$l('live-target'), $l('live-from')].map(nodesOf);
     const rejection = rejectionReason(page.run(), fault, nodes, others);
     if (rejection) showStatus(rejection);
-    else send(`${fault}=${encodeURIComponent(nodes.join(' '))}${fault === 'cut' ? `&from=${encodeURIComponent(others.join(' '))}` : ''}`);
+    else add(STEPS[fault](page.run(), nodes, others));
   };
   $l('live-bar').hidden = !first.pace;
   $l('live-go').onclick = () => send(now.pace === 'running' ? 'pause' : 'go');
+  document.body.classList.toggle('playground', !!first.pace);
+  const field = name => quoted($l(`live-${name}`).value);
+  const request = () => `node: ${field('coordinator')}, key: ${field('key')}, consistency: ${field('level')}`;
+  $l('live-read').onclick = () => add(`do: read, ${request()}`);
+  $l('live-write').onclick = () => add(`do: write, ${request()}, value: ${field('value')}`);
+  $l('live-add').onclick = () => {
+    const [datacenter, rack] = now.playground.racks[$l('live-rack').value];
+    // The server suggests a new name only after it has added the previous node.
+    lastAdded = Math.max(+now.playground.next.slice(1), unanswered ? lastAdded + 1 : 0);
+    add(`do: bootstrap, node: n${lastAdded}, dc: ${quoted(datacenter)}, rack: ${quoted(rack)}`);
+  };
+  $l('live-other').onsubmit = event => {
+    event.preventDefault();
+    add($l('live-keys').value.trim().replace(/^\{(.*)}$/, '$1'));
+  };
+  $l('live-save').download = `${first.name}.yaml`;
+  $l('live-again').onclick = () => { page.choose([]); send('restart'); };
   $l('live-step').onclick = () => send('step');
   $l('live-end').onclick = () => send('end');
   $l('live-speed').onchange = () => send(`speed=${$l('live-speed').value}`);
   $l('live-target').onchange = () => page.choose(nodesOf($l('live-target')));
-  for (const fault of ['crash', 'restart', 'slow', 'cut', 'heal']) $l(`live-${fault}`).onclick = () => inject(fault);
+  for (const fault of Object.keys(STEPS)) $l(`live-${fault}`).onclick = () => inject(fault);
   const source = new EventSource('play');
   source.onmessage = event => {
     const state = JSON.parse(event.data);
-    if (state.over || state.name !== first.name) {
+    if (state.name !== first.name) {
       source.close();
-      location.hash = state.over ? 'verdict' : '';
-      location.reload(); // the server now serves the final report, or another run
+      location.reload(); // the server now serves another run
       return;
     }
     page.show(state);

@@ -11,7 +11,7 @@ import { lanesOf } from './lanes.js';
 import { sequenceDiagramOf } from './sequence.js';
 import { drawTables, fillTables } from './tables.js';
 import { pictureOf } from './picture.js';
-import { live } from './live.js';
+import { live, updateOwnership } from './live.js';
 import { fill, put } from './page.js';
 
 /** The player: keeps all views at the same point in time, and handles playback and navigation. */
@@ -45,6 +45,7 @@ let reached = -2;
 /** Parses the run, and fills the timeline and the list of stream sessions. */
 function read() {
   run = readRun(raw);
+  if (run.live) updateOwnership(run);
   milestones = milestonesOf(run);
   axis = axisOf(run, milestones);
   fill($('timeline'), milestones.map((milestone, k) => `<li${milestone.fault ? ' class="fault"' : ''}><button type="button" data-milestone="${k}">`

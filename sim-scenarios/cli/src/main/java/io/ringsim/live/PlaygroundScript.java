@@ -1,0 +1,81 @@
+package io.ringsim.live;
+
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.input.Units;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.Limits;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.generate.ScenarioGenerator;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A scenario without random parts, to which the clicks of the user are added as steps. Immutable. */
+record PlaygroundScript(Scenario scenario) {
+    private static final Duration LONGEST_SESSION = Duration.ofDays(365);
+
+    /** Generates the random steps once, so that added steps do not change them. */
+    static PlaygroundScript of(Scenario written, long seed) {
+        return new PlaygroundScript(ScenarioGenerator.of(written, seed).withSeed(seed));
+    }
+
+    /**
+     * Returns the script with a further step.
+     *
+     * @param keys the step without its trigger, such as {@code fault: crash, node: n1}
+     * @throws BadInput if the scenario reader rejects the step
+     */
+    PlaygroundScript with(Duration at, String keys) {
+        if (keys.lines().count() != 1) {
+            throw BadInput.in("step", "a step must be one line", "use a step such as fault: crash, node: n1");
+        }
+        String text = ScenarioWriter.write(until(at, 0).withTimeline(scenario.timeline()))
+                .replace("\ntimeline: []", "\ntimeline:")
+                .replace("\nexpect:", "\n  - { at: " + Units.formatDuration(at) + ", " + keys + " }\nexpect:");
+        var read = ScenarioReader.read(Source.of("step", text), Path.of("."), List.of(), new Problems());
+        return new PlaygroundScript(scenario.withTimeline(read.timeline()));
+    }
+
+    /** Returns the scenario that runs while the user watches. */
+    Scenario openEnded() {
+        return until(LONGEST_SESSION, Long.MAX_VALUE / 2);
+    }
+
+    /** Returns a scenario that runs at least until the given time. Its limits count from that time and event count. */
+    Scenario until(Duration time, long events) {
+        var steps = new ArrayList<>(scenario.timeline());
+        steps.add(new Step(new Step.At(time), new ClientStep.Wait()));
+        var limits = scenario.limits();
+        return scenario.withTimeline(steps)
+                .with(new Limits(
+                        limits.virtual().plusMinutes(time.toMinutes() + 1),
+                        Math.max(limits.events(), limits.events() + events)));
+    }
+
+    Step lastStep() {
+        return scenario.timeline().get(scenario.timeline().size() - 1);
+    }
+
+    boolean hasStepsAfter(Duration time) {
+        return scenario.timeline().stream()
+                .anyMatch(
+                        step -> step.start() instanceof Step.At at && at.time().compareTo(time) > 0);
+    }
+
+    /** Returns a node name that neither the ring nor a step uses. */
+    String unusedName() {
+        var used = scenario.nodes();
+        int number = used.size() + 1;
+        while (used.contains(new NodeId("n" + number))) {
+            number++;
+        }
+        return "n" + number;
+    }
+}
