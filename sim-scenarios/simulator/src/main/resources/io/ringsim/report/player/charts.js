@@ -1,7 +1,7 @@
 import { escape, list, timestamp } from './format.js';
 import { faultLabel } from './faults.js';
 import { groupFaults } from './timeline.js';
-import { LINES_MAX, RESOURCES, clientCharts, heatMap, resourceChart, ringCharts, usedResources } from './series.js';
+import { LINES_MAX, RESOURCES, clientCharts, heatMap, peakOf, resourceChart, ringCharts } from './series.js';
 import { Plot } from './plot.js';
 import { fill, put } from './page.js';
 
@@ -66,10 +66,10 @@ function redraw() {
   const { run, paint } = view;
   const name = offer($('requests'), run.clients.map(series => [series.name, series.name]));
   drawPanel('client-charts', name ? clientCharts(run, run.clients.find(series => series.name === name), paint) : []);
-  const used = run.nodes.length ? usedResources(run) : [];
+  const used = run.nodes.length ? [...RESOURCES.keys()].filter(k => peakOf(run, k)) : [];
   const isLarge = run.nodes.length > LINES_MAX && used.length > 0;
   const node = offer($('plotted-node'), isLarge ? [...new Set([...run.involved, ...run.index.keys()])].map(id => [id, `Node ${id}`]) : []);
-  const mapped = offer($('mapped'), isLarge ? used.map(k => [k, `Heat map: ${RESOURCES[k]}`]) : []);
+  const mapped = offer($('mapped'), isLarge ? [...used].sort((a, b) => peakOf(run, b) - peakOf(run, a)).map(k => [k, `Heat map: ${RESOURCES[k]}`]) : []);
   drawPanel('node-charts', [...isLarge ? [heatMap(run, +mapped, paint)] : [], ...used.map(k => resourceChart(run, k, node, paint)), ...ringCharts(run, paint)]);
   const unused = RESOURCES.filter((_, k) => !used.includes(k));
   put($('unused'), !used.length ? 'No utilization of 1% or more was recorded.' : unused.length ? `${list(unused)} stayed below 1% on every node.` : '');

@@ -37,6 +37,7 @@ let scrolled = -1;
 let lastFrame = 0;
 let slowUntil = 0;
 let filledAt = 0;
+let areTablesVisible = false;
 let messages = [];
 let reached = -2;
 
@@ -128,7 +129,7 @@ function show(t, moving = false) {
   followMessages();
   if (!moving || performance.now() - filledAt > 200) {
     filledAt = performance.now();
-    fillTables(run, now, paint, $('matrix'), $('nodes-now'));
+    if (!moving || areTablesVisible) fillTables(run, now, paint, $('matrix'), $('nodes-now'));
     showCharts(now);
   }
 }
@@ -307,6 +308,7 @@ function listen() {
   $('lanes').onpointerdown = onLanes;
   canvas.onclick = onRing;
   addEventListener('keydown', onKey);
+  new IntersectionObserver(changes => { areTablesVisible = changes.at(-1).isIntersecting; }).observe($('matrix').closest('.more'));
   let width = document.body.clientWidth;
   new ResizeObserver(() => {
     if (document.body.clientWidth !== width || Math.floor(canvas.clientWidth) !== side) {

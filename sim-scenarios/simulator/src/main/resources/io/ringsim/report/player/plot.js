@@ -31,7 +31,7 @@ export class Plot {
       padding: [20, 24, 0, 0],
       scales: { x: { time: false, range: () => view.range() }, y: this.scale() },
       axes: [
-        { ...axis, size: 26, space: 76, incrs: [100, 200, 500, ...STEPS.map(s => s * 1000)], values: (_, times, i, space, step) => times.map(step < 60000 || times.at(-1) > 864e5 && step < 36e5 ? timestamp : duration) },
+        { ...axis, size: 26, space: this.box.clientWidth < 500 ? 60 : 84, incrs: [100, 200, 500, ...STEPS.map(s => s * 1000)], values: (_, times, i, space, step) => times.map(step < 60000 || times.at(-1) > 864e5 && step < 36e5 ? timestamp : duration) },
         { ...axis, size: chart.binary ? 84 : 58, space: 26, ...this.valueAxis() },
       ],
       series: [{ label: 'at', value: plot => timestamp(Math.round(this.timeOf(plot) / 100) * 100) }, ...chart.series.map(one => ({
@@ -53,7 +53,7 @@ export class Plot {
   scale() {
     const { rows, log, least } = this.chart;
     if (rows) return { dir: -1, range: () => [0, this.chart.rows.length] };
-    if (log) return { distr: 3, range: (_, low, high) => high > 0 ? [10 ** Math.floor(Math.log10(low)), Math.max(high * 1.5, low * 10)] : [1, 10] };
+    if (log) return { distr: 3, range: (_, low, high) => high > 0 ? [low / 1.5, Math.max(high * 1.5, low * 5)] : [1, 10] };
     return { range: (_, low, high) => [0, Math.max(least ?? 0, high * 1.08) || 1] };
   }
 
@@ -111,11 +111,12 @@ export class Plot {
       ctx.fillRect(x, bbox.top, width, bbox.height);
       ctx.globalAlpha = 1;
       ctx.fillRect(x, bbox.top - (band.isFault ? 4 : 2) * px, width, 2 * px);
-      const room = (Math.min(ctx.canvas.width, ...taken.filter(([, end]) => end > x).map(([start]) => start)) - x) / px - 6;
+      const left = Math.max(0, Math.min(x, ctx.canvas.width - (widthOf(band.label) + 7) * px));
+      const room = (Math.min(ctx.canvas.width, ...taken.filter(([, end]) => end > left).map(([start]) => start)) - left) / px - 6;
       if (room < Math.min(50, widthOf(band.label))) continue;
       const text = fitted(band.label, room);
-      ctx.fillText(text, x, bbox.top - 5 * px);
-      taken.push([x, x + (widthOf(text) + 12) * px]);
+      ctx.fillText(text, left, bbox.top - 5 * px);
+      taken.push([left, left + (widthOf(text) + 12) * px]);
     }
     ctx.restore();
   }

@@ -51,8 +51,8 @@ function busiest(all) {
 
 const nodeSeries = (run, resource, paint) => run.nodes.map((node, i) => ({ label: node.id, colour: paint.hue(run, i), values: usageOf(run, node.id, resource), width: 1.5 }));
 
-/** Returns the indexes of the resources that any node used measurably. */
-export const usedResources = run => [...RESOURCES.keys()].filter(k => Object.values(run.utilization.nodes).some(node => node[k].length));
+/** Returns the highest utilization of a resource on any node. */
+export const peakOf = (run, resource) => Object.values(run.utilization.nodes).reduce((peak, node) => Math.max(peak, ...node[resource]), 0);
 
 /** Returns the chart of a resource: a line for each node or, in a large ring, the busiest, the median and one selected node. */
 export function resourceChart(run, resource, selected, paint) {

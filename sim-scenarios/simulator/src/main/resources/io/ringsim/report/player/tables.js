@@ -75,7 +75,7 @@ export function fillTables(run, t, paint, matrix, nodes) {
   const { states } = ringAt(run, t);
   const shares = sharesAt(run, t);
   const dead = [...downAt(run, t)];
-  put(nodes.caption, `All nodes (${run.nodes.length.toLocaleString('en')})${dead.length ? `; down: ${list(dead)}` : ''}`
+  put(nodes.caption, `All nodes (${run.nodes.length.toLocaleString('en')})${run.nodes.length > 30 ? ', scroll for more' : ''}${dead.length ? `; down: ${list(dead)}` : ''}`
     + (run.beliefsOmitted ? '. Too many UP and DOWN marks to show; see events.ndjson' : ''));
   for (const row of nodes.querySelectorAll('tr[data-node]')) {
     const node = run.nodes[row.dataset.node];
