@@ -54,6 +54,10 @@ public sealed interface HostStep extends Step.Action {
                 return compareTo(CRASH) < 0 ? "do" : "fault";
             }
 
+            public boolean endsProcess() {
+                return this == STOP || this == CRASH || this == KILL || this == LOSE_DISK;
+            }
+
             public boolean hasLength() {
                 return this == PAUSE || this == PARTITION;
             }

@@ -3,6 +3,7 @@ package io.ringsim.scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public final class StepOrder {
 
     private final List<Step> steps;
     private final Map<String, Range> named = new TreeMap<>();
-    private final Map<Integer, Duration> earliest = new TreeMap<>();
+    private final Map<Integer, Duration> earliest = new LinkedHashMap<>();
 
     public StepOrder(List<Step> steps) {
         this.steps = List.copyOf(steps);
@@ -78,6 +79,11 @@ public final class StepOrder {
         }
         int first = isOwn && isPrevious ? index - 1 : other.from();
         return Optional.of(new Range(first, first + 1));
+    }
+
+    /** Returns the steps that can start, each after those that it waits for. */
+    public List<Integer> inDependencyOrder() {
+        return List.copyOf(earliest.keySet());
     }
 
     /** Returns a time before which the step cannot start, or empty if it depends on a cycle or an unknown step. */

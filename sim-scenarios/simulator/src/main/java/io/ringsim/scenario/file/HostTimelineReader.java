@@ -10,7 +10,9 @@ import io.ringsim.scenario.HostStep;
 import io.ringsim.scenario.HostStep.Control;
 import io.ringsim.scenario.HostStep.Statement;
 import io.ringsim.scenario.HostsSpec;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.StepOrder;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -35,7 +38,6 @@ final class HostTimelineReader {
 
     private final HostsSpec hosts;
     private final Problems problems;
-    private final SortedSet<String> labels = new TreeSet<>();
 
     // The state of the hosts after the steps that have been validated so far.
     private final SortedSet<Integer> started = new TreeSet<>();
@@ -62,55 +64,81 @@ final class HostTimelineReader {
             }
             return kind.changesTable() ? step.optionalKey("retry", "time") : step;
         });
-        return Stream.concat(controls, statements);
+        var restarts = Stream.of(
+                        shape("do", "restart").requiredKey("host", "nodes"),
+                        shape("do", TimelineReader.ROLLING_RESTART).optionalKey("host", "nodes"))
+                .map(step -> step.optionalKey("down", "time"));
+        return Stream.concat(Stream.concat(controls, restarts), statements);
     }
 
     private static MappingSchema shape(String verb, String name) {
         return MappingSchema.EMPTY
                 .requiredKey(verb, "{ \"const\": \"" + name + "\" }")
-                .optionalKey("name", "word")
-                .requiredKey("at", "time");
+                .and(StepSequence.KEYS)
+                .where(MappingSchema.exactlyOne("at", "after", "with"));
     }
 
     List<Step> read(Keys root) {
-        var entries = new ArrayList<Entry>();
-        var items = root.list("timeline");
+        var written = root.list("timeline");
+        var items = written.stream()
+                .flatMap(item -> Keys.of(item, "timeline", problems).stream())
+                .toList();
+        var sequence = new StepSequence(items, problems);
         for (var item : items) {
-            Keys.of(item, "timeline", problems).flatMap(this::entry).ifPresent(entries::add);
+            if (item.peek("when").isPresent()) {
+                item.error(
+                        "when",
+                        "conditions are not available in a scenario with hosts",
+                        "use at: 10s or after: previous");
+            } else {
+                sequence.add(item, Optional.empty(), actions(StepSequence.actionKeys(item)));
+            }
         }
-        if (entries.size() == items.size()) { // otherwise the errors below could follow from a step that is missing
-            validate(root, entries);
+        var steps = sequence.finish();
+        if (sequence.isValid() && items.size() == written.size()) { // otherwise errors could follow from a missing step
+            var order = new StepOrder(steps);
+            validate(
+                    root,
+                    order.inDependencyOrder().stream()
+                            .map(i ->
+                                    new Entry(order.earliestStart(i).orElseThrow(), steps.get(i), sequence.placeOf(i)))
+                            .toList());
         }
-        return entries.stream().map(Entry::step).toList();
+        return steps;
     }
 
-    private Optional<Entry> entry(Keys keys) {
+    /** Expands a restart into a stop, which drains the hosts, and a start. */
+    private Optional<StepSequence.Actions> restart(Keys written, String name) {
+        boolean isRolling = name.equals(TimelineReader.ROLLING_RESTART);
+        var keys = isRolling && !written.has("host") ? written.with("host", "all") : written;
+        var down = keys.read("down", Units::time).orElse(OperatorAction.DrainAndRestart.DEFAULT_DOWNTIME);
+        var targets = control(Control.Kind.STOP, keys).map(stop -> ((Control) stop).hosts());
+        keys.finish();
+        return targets.map(all -> {
+            var batches = new ArrayList<List<Step.Action>>();
+            var gaps = new TreeMap<Integer, Duration>();
+            List<List<Integer>> turns =
+                    isRolling ? all.stream().map(host -> List.of(host)).toList() : List.of(all);
+            for (var turn : turns) {
+                batches.add(List.of(new Control(Control.Kind.STOP, turn, Duration.ZERO)));
+                gaps.put(batches.size(), down);
+                batches.add(List.of(new Control(Control.Kind.START, turn, Duration.ZERO)));
+            }
+            return new StepSequence.Actions(batches, name, Optional.empty(), false, gaps);
+        });
+    }
+
+    private Optional<StepSequence.Actions> actions(Keys keys) {
         var verbs = keys.present(List.of("do", "fault"));
         if (verbs.size() != 1) {
             problems.error(keys.place(), "a step needs exactly one action", "use either do: or fault:");
             return Optional.empty();
         }
         var verb = verbs.get(0);
-        for (var key : List.of("when", "after", "with", "repeat")) {
-            if (keys.peek(key).isPresent()) {
-                keys.error(key, key + " is not available in a scenario with hosts", "use at: 10s for each step");
-                return Optional.empty();
-            }
-        }
         if (keys.peek("do").orElse(null) instanceof Yaml.Scalar word
-                && word.text().endsWith("restart")) {
-            keys.error(
-                    "do",
-                    "hosts have no do: " + word.text(),
-                    "use do: stop, which drains the host, and then do: start");
-            return Optional.empty();
+                && word.text().matches("(rolling-)?restart")) {
+            return restart(keys, word.text());
         }
-        var label = keys.text("name");
-        if (label.isPresent() && !labels.add(label.get())) {
-            keys.error("name", "a step named " + label.get() + " is already defined", "give each step a unique name");
-        }
-        keys.require("at", "use at: 10s");
-        var at = keys.read("at", Units::time);
         var kind = keys.read(verb, name -> named(name, kinds(verb), "hosts have no " + verb + ": " + name));
         if (kind.isEmpty()) {
             return Optional.empty();
@@ -122,8 +150,7 @@ final class HostTimelineReader {
                 ? keys.read("retry", HostsReader::positive)
                 : Optional.<Duration>empty();
         keys.finish();
-        return at.flatMap(time -> action.map(
-                known -> new Entry(time, new Step(new Step.At(time), known, retry, label, false), keys.place())));
+        return action.map(known -> new StepSequence.Actions(List.of(List.of(known)), known.name(), retry, false));
     }
 
     private static Map<String, Enum<?>> kinds(String verb) {

@@ -15,8 +15,10 @@ import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,8 +47,18 @@ final class StepSequence {
      *
      * @param batches the batches run one after the other, and the actions of a batch start together
      * @param label the name of an item that has several entries and no name
+     * @param gaps the delay before a batch, by its index, where that is not the item's {@code pause}
      */
-    record Actions(List<List<Step.Action>> batches, String label, Optional<Duration> retry, boolean ifPresent) {}
+    record Actions(
+            List<List<Step.Action>> batches,
+            String label,
+            Optional<Duration> retry,
+            boolean ifPresent,
+            Map<Integer, Duration> gaps) {
+        Actions(List<List<Step.Action>> batches, String label, Optional<Duration> retry, boolean ifPresent) {
+            this(batches, label, retry, ifPresent, new TreeMap<>());
+        }
+    }
 
     private final Problems problems;
     private final List<Step> steps = new ArrayList<>();
@@ -112,8 +124,10 @@ final class StepSequence {
                     : every.isEmpty()
                             ? next
                             : new Step.With(name.orElseThrow(), every.get().multipliedBy(round), Optional.empty());
-            for (var batch : batches) {
-                for (var action : batch) {
+            for (int batch = 0; batch < batches.size(); batch++) {
+                var gap = actions.get().gaps().get(batch);
+                trigger = gap == null ? trigger : new Step.After(Step.PREVIOUS, gap, Optional.empty());
+                for (var action : batches.get(batch)) {
                     steps.add(new Step(
                             trigger,
                             action,
@@ -135,7 +149,7 @@ final class StepSequence {
         if (item.has("every") && !item.has("repeat")) {
             item.error("every", "every needs repeat", "use repeat: 3");
         }
-        boolean isSequence = actions.batches().size() > 1
+        boolean isSequence = actions.batches().size() - actions.gaps().size() > 1
                 || actions.label().startsWith(TimelineReader.ROLLING_RESTART)
                 || (item.has("repeat") && !item.has("every"));
         if (item.has("pause") && !isSequence) {

@@ -69,12 +69,24 @@ final class HostOperator {
         return () -> switch (step.kind()) {
             case START, REPLACE, STOP, CRASH, KILL, LOSE_DISK ->
                 step.hosts().stream()
-                        .map(fleet::host)
-                        .allMatch(host -> (host.isWanted() && host.isServing()) || host.fate() == Host.Fate.REMOVED);
+                                .map(fleet::host)
+                                .allMatch(host ->
+                                        (host.isWanted() && host.isServing()) || host.fate() == Host.Fate.REMOVED)
+                        && isMarkedUp(step);
             case PAUSE, PARTITION, CORRUPT_TRANSFER -> agenda.now().compareTo(end) >= 0;
             case REMOVE, DECOMMISSION, CLEANUP -> Collections.disjoint(own, tasks);
             case REPAIR -> isIdle();
         };
+    }
+
+    /** Returns whether the step's hosts and the other serving hosts mark each other up. */
+    private boolean isMarkedUp(Control step) {
+        var serving = fleet.members().stream().filter(Host::isServing).toList();
+        return serving.stream()
+                .filter(host -> step.hosts().contains(host.number()))
+                .allMatch(host -> serving.stream()
+                        .allMatch(peer ->
+                                Fleet.peerMarkedDown(List.of(host, peer)).isEmpty()));
     }
 
     private void apply(Control step) {

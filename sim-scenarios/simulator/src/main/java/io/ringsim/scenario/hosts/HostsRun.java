@@ -74,7 +74,7 @@ public final class HostsRun {
     private final Fleet fleet;
     private final HostClients clients;
     private final HostOperator operator;
-    private final HostStepLog steps;
+    private final HostTimeline steps;
     private final RingAgreement agreement;
     private final List<String> tables;
     private final Map<Check, CheckTally> tallies = new EnumMap<>(Check.class);
@@ -94,7 +94,12 @@ public final class HostsRun {
         this.fleet = new Fleet(spec, machines, agenda, log);
         this.clients = new HostClients(simulation, agenda, fleet, log);
         this.operator = new HostOperator(fleet, agenda, log);
-        this.steps = new HostStepLog(agenda::now);
+        this.steps = new HostTimeline(
+                scenario.timeline(),
+                agenda,
+                step -> step.action() instanceof HostStep.Statement statement
+                        ? clients.run(statement, step.retry())
+                        : operator.run((HostStep.Control) step.action()));
         this.agreement = new RingAgreement(fleet);
         this.tables = scenario.timeline().stream()
                 .map(Step::action)
@@ -153,19 +158,20 @@ public final class HostsRun {
                 scenario.description(),
                 HostsSpec.KEYSPACE,
                 "NetworkTopologyStrategy " + HostsSpec.DATACENTER + ":" + HostsSpec.REPLICATION_FACTOR));
-        for (var step : scenario.timeline()) {
-            agenda.at(((Step.At) step.start()).time(), () -> {
-                steps.started(
-                        step.label(),
-                        step.action() instanceof HostStep.Statement statement
-                                ? clients.run(statement, step.retry())
-                                : operator.run((HostStep.Control) step.action()));
-            });
-        }
+        steps.begin();
         spec.clients().ifPresent(load -> agenda.at(load.every(), () -> clients.runRandomly(load, tables)));
-        while (!agenda.isEmpty() || !clients.isIdle()) {
-            tick();
-        }
+        do {
+            while (!agenda.isEmpty() || !clients.isIdle()) {
+                tick();
+            }
+        } while (steps.waiting().isPresent()
+                && await(() -> !agenda.isEmpty(), agenda.now().plus(SETTLING_MAX)));
+        steps.waiting().ifPresent(label -> {
+            report(
+                    Check.OPERATIONS_COMPLETE,
+                    CheckResult.of(1, List.of(label + " waits for a step that did not finish")));
+            throw new EarlyEnd("a step was never triggered");
+        });
     }
 
     private void tick() {

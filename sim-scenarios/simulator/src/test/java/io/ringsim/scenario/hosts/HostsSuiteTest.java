@@ -9,6 +9,7 @@ import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.file.ScenarioWriter;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
@@ -159,5 +160,28 @@ class HostsSuiteTest {
                 .asString()
                 .startsWith("cleanup host4-1 did not complete");
         assertThat(check(run, Check.HINTS_ARE_DELIVERED).status()).isEqualTo(CheckResult.Status.SKIPPED);
+    }
+
+    @Test
+    void aRollingRestartOfHostsIsOneStepAndLosesNoRow() {
+        var scenario = parse("""
+                ringsim: 1
+                hosts: { count: 3 }
+                timeline:
+                  - { at: 0s, do: start, host: all }
+                  - { after: previous, do: create, table: t, via: host1, retry: 2s }
+                  - { after: previous, wait: 5s, do: write, table: t, via: host1, rows: 5 }
+                  - { after: previous, do: rolling-restart, host: [host1, host2], down: 5s }
+                """);
+
+        var run = run(scenario, 1);
+
+        assertThat(parse(ScenarioWriter.write(scenario))).isEqualTo(scenario);
+        assertThat(run.reason()).isEmpty();
+        assertThat(run.steps())
+                .extracting(RunResult.StepRun::label)
+                .containsExactly("start", "create", "write", "rolling-restart");
+        assertThat(run.faults().get(1).started())
+                .isGreaterThan(run.faults().get(0).ended());
     }
 }
