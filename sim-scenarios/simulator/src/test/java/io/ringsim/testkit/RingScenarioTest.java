@@ -137,7 +137,7 @@ class RingScenarioTest {
             ring.node("n2").crash().during(ofSeconds(10));
 
             assertThat(ring.clients(QUORUM).acknowledgedWritesLost()).isZero();
-            assertThatThrownBy(() -> ring.clients(QUORUM)).hasMessageContaining("one workload");
+            assertThatThrownBy(() -> ring.clients(QUORUM)).hasMessageContaining("already been started");
         }
     }
 
