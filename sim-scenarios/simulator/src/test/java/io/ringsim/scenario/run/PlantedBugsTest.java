@@ -38,9 +38,9 @@ class PlantedBugsTest {
 
     /**
      * Seeds that found an earlier bug are tried first, because they often find the next one too. Of the initial seeds,
-     * one crashes a node that has just joined, and one has competing Paxos rounds, which few seeds do.
+     * one crashes a node that has just joined, one has competing Paxos rounds, and one writes during a decommission.
      */
-    private static final NavigableSet<Long> FINDERS = new TreeSet<>(List.of(10L, 14L));
+    private static final NavigableSet<Long> FINDERS = new TreeSet<>(List.of(10L, 14L, 16L));
 
     /** The bugs that lose no data, but make requests fail on healthy nodes. */
     private static final Set<Bug> UNAVAILABLE = EnumSet.range(Bug.REJECTS_WRITES, Bug.FORGETS_ONE_READ_IN_TEN);
