@@ -1,5 +1,5 @@
 # How do bootstrap time and client p99 change with stream throughput and token count?
-#   ringsim run examples/experiments/bootstrap-throughput.yaml
+#   ./ringsim run examples/experiments/bootstrap-throughput.yaml
 ringsim: 1
 name: bootstrap-throughput
 profile: "4.1"
@@ -15,10 +15,11 @@ keyspaces:
 model:
   disk: { read: 250MiB/s, write: 250MiB/s, iops: 16k } # a cloud volume
   network: { latency: "lognormal(p50=150us, p99=500us)" }
-workload: { rate: 2/s, for: 15m }
+workload: { rate: 2/s }
 timeline:
-  - { at: 10m, do: bootstrap, node: n13 }
+  - { name: join, at: 10m, do: bootstrap, node: n13 }
+  - { after: join, wait: 10m, do: wait }
 vary:
-  model.stream_throughput_outbound: [12MiB/s, 24MiB/s, 48MiB/s, 96MiB/s]
-  ring.datacenters.dc1.num_tokens: [4, 16, 256]
+  model.stream_throughput_outbound: [25MiB/s, 50MiB/s, 100MiB/s, 200MiB/s]
+  ring.datacenters.dc1.num_tokens: [16, 64, 256]
 seeds: 1..3

@@ -16,7 +16,7 @@ workloads:
   local: { datacenter: dc1, consistency: LOCAL_QUORUM, rate: 10/s, for: 3m }
   global: { datacenter: dc1, consistency: QUORUM, rate: 10/s, for: 3m }
 timeline:
-  - { name: outage, at: 50s, fault: partition, groups: [[n1, n2, n3, n4], [n5, n6, n7, n8]], for: 90s }
+  - { name: outage, at: 50s, fault: partition, between: [dc1, dc2], for: 90s }
 expect:
   - { failed_requests: 0, level: LOCAL_QUORUM }
   - { p99: 50ms, level: LOCAL_QUORUM, during: outage }

@@ -278,7 +278,12 @@ public final class ResourceQueue {
     private void drawBackground(long now) {
         skipBackground(now - memory(now));
         double rate = backgroundRate + sliceRate();
-        for (double offset = 0; rate > 0; ) {
+        if (rate == 0) {
+            drawnUntil = now;
+            return;
+        }
+        double offset = 0;
+        while (true) {
             long bits = random.nextLong();
             offset += GAPS[(int) bits & (GAPS.length - 1)] / rate;
             if (offset >= (double) (now - drawnUntil)) {

@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
@@ -24,6 +25,7 @@ final class NodeDisks {
     private static final long MEMORY = 4L << 20;
 
     private final RingDesign design;
+    private final TokenRing members;
     private final StorageSettings settings;
     private final Simulation simulation;
     private final SortedMap<NodeId, SizedStore> initial;
@@ -31,6 +33,7 @@ final class NodeDisks {
 
     NodeDisks(RingDesign design, RingSettings ring, Simulation simulation) {
         this.design = design;
+        this.members = design.ring();
         this.settings = ring.storage();
         this.simulation = simulation;
         this.initial = design.tables().isEmpty() ? new TreeMap<>() : design.stores();
@@ -62,9 +65,9 @@ final class NodeDisks {
     NodeDisk ofMember(NodeId member) {
         var disk = disk(member, initial.getOrDefault(member, SizedStore.EMPTY));
         if (disk instanceof RowsNodeDisk withRows) {
-            var ring = design.ring();
+
             for (var keyspace : design.keyspaces()) {
-                var owned = Coverage.of(keyspace.replication().rangesOf(ring, member));
+                var owned = Coverage.of(keyspace.replication().rangesOf(members, member));
                 design.tablesOf(keyspace.name()).stream()
                         .flatMap(table -> Stream.ofNullable(shared.tables().get(table)))
                         .forEach(rows -> withRows.load(rows, owned));

@@ -138,7 +138,7 @@ class PrintedCommandsTest {
     void aScenarioOnAkkaClusterRunsAndReplays() throws IOException, InterruptedException {
         assertWorked(run(Guide.shell(script("""
             ./ringsim run story-leave story-join --set membership=akka-cluster
-            ./ringsim replay out/story-join/42
+            ./ringsim replay out/story-join/*/42
             """))));
     }
 
