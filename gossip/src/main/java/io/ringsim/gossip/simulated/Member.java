@@ -18,6 +18,7 @@ import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,6 +71,8 @@ final class Member extends AbstractBehavior<Member.Message>
     private boolean announced;
     private boolean isDiscoveryComplete;
     private List<Endpoint> savedPeers = List.of();
+    /** On a contact point, the states of the peers that it knows only from its disk. */
+    private final List<AnnouncedState> unconfirmed = new ArrayList<>();
 
     static Behavior<Message> create(
             SimulatedClusterLayer layer, NodeId node, Location location, int generation, String schema) {
@@ -177,10 +180,15 @@ final class Member extends AbstractBehavior<Member.Message>
     }
 
     private void completeDiscovery() {
-        merge(savedPeers.stream()
+        var saved = savedPeers.stream()
                 .map(peer -> new AnnouncedState(layer.number(peer.node()), peer, 0, List.of(), Long.MAX_VALUE))
+                .toList();
+        merge(saved.stream()
                 .filter(state -> row.table.state(state.number()) == null)
                 .toList());
+        if (settings.contactPoints().contains(row.node)) {
+            unconfirmed.addAll(saved);
+        }
         savedPeers = List.of();
         isDiscoveryComplete = true;
         listener.publishDiscoveryComplete();
@@ -190,11 +198,21 @@ final class Member extends AbstractBehavior<Member.Message>
      * Sends a Join to the contact points while this node can reach no peer. This applies even if it knows members: they
      * may have retracted unreachability reports, but cannot send the update until they know this node. It then retries
      * at the gossip interval, because peers must know it before its data moves.
+     *
+     * <p>A contact point also sends it to the peers that it knows only from its disk. Otherwise contact points that
+     * restart together would find each other, and stay apart from the members that kept running.
      */
     private Behavior<Message> contact() {
-        if ((!row.joined || row.reachable().isEmpty()) && !contacts.isEmpty()) {
-            contacts.forEach(contact -> layer.send(row, contact, new ClusterMessage.Join(self.generation())));
-            boolean isCutOff = row.joined && !row.members.isEmpty();
+        unconfirmed.removeIf(saved -> {
+            var known = row.table.state(saved.number());
+            return known == null || known.isNewerThan(saved);
+        });
+        boolean isAlone = !row.joined || row.reachable().isEmpty();
+        var targets = new LinkedHashSet<NodeId>(isAlone ? contacts : List.of());
+        unconfirmed.forEach(saved -> targets.add(saved.node()));
+        if (!targets.isEmpty()) {
+            targets.forEach(contact -> layer.send(row, contact, new ClusterMessage.Join(self.generation())));
+            boolean isCutOff = isAlone && row.joined && !row.members.isEmpty();
             timers.startSingleTimer(Signal.CONTACT, isCutOff ? settings.gossipInterval() : settings.contactRetry());
         }
         return this;

@@ -65,6 +65,16 @@ class TimelineTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ringsim", "4.1"})
+    void seedsThatRestartTogetherRejoinTheOtherMembers(String profile) {
+        pass("""
+                profile: "%s"
+                timeline: [{ at: 5s, do: restart, node: dc1 }]
+                expect: [{ operation: restart dc1, outcome: completed, within: 2m }]
+                """.formatted(profile));
+    }
+
     @Test
     void aGroupHasTheNodesThatAreInTheRingWhenTheStepRuns() {
         var result = pass("""
