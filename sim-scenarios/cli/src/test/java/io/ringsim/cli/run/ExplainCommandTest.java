@@ -76,6 +76,27 @@ class ExplainCommandTest {
     }
 
     @Test
+    void explainsKeysAndRangesOfARingWithBothKindsOfTable() throws IOException {
+        Path file = Files.writeString(out.resolve("mixed.yaml"), """
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
+                keyspaces:
+                  shop:
+                    replication: { class: SimpleStrategy, replication_factor: 3 }
+                    tables: { orders: { rows: 3, row: 20B }, events: { data_per_node: 1GiB, writes: 100/s } }
+                workload: { rate: 5/s, keys: { count: 2 }, for: 3s }
+                """);
+        CommandResult.with("run", file.toString(), "--out", out.toString());
+        String run = out.resolve("mixed").resolve("42").toString();
+
+        var key = CommandResult.with("explain", run, "--key", "k0");
+        var range = CommandResult.with("explain", run, "--key", "(0,4000000000000000000]");
+
+        assertThat(key.out()).as(key.err()).contains("shop.orders");
+        assertThat(range.out()).as(range.err()).contains("shop.events", "initial data");
+    }
+
+    @Test
     void rejectsAnUnknownKey() {
         CommandResult ran = CommandResult.with("explain", run().toString(), "--key", "k77");
 

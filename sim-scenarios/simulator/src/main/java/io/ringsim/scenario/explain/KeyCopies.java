@@ -118,12 +118,12 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
 
     @Override
     public void loaded(NodeId node, SizedStore store) {
-        throw new IllegalStateException(node + " models only sizes, but " + table + " has rows");
+        // Size-only tables on the same disk have no keys.
     }
 
     @Override
     public void resized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
-        loaded(node, store);
+        // Size-only tables on the same disk have no keys.
     }
 
     @Override

@@ -33,7 +33,7 @@ final class RangeCopies implements DiskObserver {
 
     @Override
     public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
-        throw new IllegalStateException(node + " stores rows, but " + table + " models only sizes");
+        // The engine stores only the tables with rows.
     }
 
     @Override
