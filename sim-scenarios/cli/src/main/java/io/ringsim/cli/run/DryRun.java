@@ -199,6 +199,10 @@ final class DryRun {
                 lines.add(new PlannedStep(text(scenario, step), Optional.empty()));
                 continue;
             }
+            if (step.ifPresent()
+                    && step.node().filter(members.nodes()::contains).isEmpty()) {
+                continue; // as in a run, a group leaves out the nodes that are not members
+            }
             PlanResult result =
                     Planner.plan(request(scenario, ring, members, tables, operation.get(), scenario.downAt(step)));
             lines.add(new PlannedStep(text(scenario, step), Optional.of(result)));

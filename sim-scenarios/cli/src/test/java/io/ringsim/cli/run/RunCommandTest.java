@@ -210,6 +210,23 @@ class RunCommandTest {
     }
 
     @Test
+    void aDryRunDoesNotPlanAGroupOperationOnANodeThatHasLeft() throws IOException {
+        Path file = Files.writeString(folder.resolve("group.yaml"), """
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
+                keyspaces:
+                  shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { t: { data_per_node: 1GiB } } }
+                timeline:
+                  - { at: 1s, do: decommission, node: n2 }
+                  - { after: previous, do: cleanup, node: all }
+                """);
+
+        assertThat(run(file.toString(), "--dry-run").out())
+                .contains("cleanup, node: n3")
+                .doesNotContain("cleanup, node: n2", "refused");
+    }
+
+    @Test
     void allErrorsAreReportedAndNothingIsRun() {
         String bad = Golden.resource("scenarios/bad-shape/typos.yaml").toString();
         CommandResult files = run(SMALL, bad, folder + "/none.yaml", "bootstrapp");
