@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -63,6 +65,10 @@ final class HostClients {
 
     private final List<Call> calls = new ArrayList<>();
     private final List<Mutation> mutations = new ArrayList<>();
+
+    /** The tables that a step has created, or may have created, and that no step has dropped since. */
+    private final SortedSet<String> created = new TreeSet<>();
+
     private int sent;
     private long lastTimestamp;
 
@@ -112,6 +118,11 @@ final class HostClients {
 
     private void attempt(Statement step, Optional<Duration> retry, Duration arrival, int retries, Consumer<Call> then) {
         send(step.kind(), step.table(), Call.ALL_KEYS, step.via(), CqlFrames.QUORUM, call -> {
+            if (step.kind() == Kind.CREATE && call.response().status() != Status.REJECTED) {
+                created.add(step.table());
+            } else if (step.kind() == Kind.DROP && call.isAcknowledged()) {
+                created.remove(step.table());
+            }
             boolean isDecided = call.isAcknowledged() || call.response().status() == Status.INVALID;
             if (!isDecided && retry.isPresent() && agenda.now().compareTo(arrival.plus(RETRYING_MAX)) < 0) {
                 agenda.after(retry.get(), () -> attempt(step, retry, arrival, retries + 1, then));
@@ -127,7 +138,10 @@ final class HostClients {
         });
     }
 
-    /** Sends a random request, and schedules the next one. */
+    /**
+     * Sends a random request, and schedules the next one. A request to a table that does not exist is sent for the
+     * checks, but not measured, because its failure is no outage.
+     */
     void runRandomly(HostsSpec.Clients settings, List<String> tables) {
         var nodes = fleet.hosts().stream()
                 .filter(Host::isRunning)
@@ -137,10 +151,15 @@ final class HostClients {
         int percent = random.nextInt(100);
         var kind = percent < 55 ? Kind.WRITE : percent < 70 ? Kind.DELETE : Kind.READ;
         int key = percent < 98 ? random.nextInt(settings.keys()) : Call.ALL_KEYS;
-        if (nodes.isEmpty()) {
+        if (!nodes.isEmpty()) {
+            String table = random.pick(tables);
+            if (created.contains(table)) {
+                sendMeasured(kind, table, key, random.pick(nodes), call -> {});
+            } else {
+                send(kind, table, key, random.pick(nodes));
+            }
+        } else if (!created.isEmpty()) {
             measure(kind, key, agenda.now(), 0, MeasuredRequest.NO_COORDINATOR);
-        } else {
-            sendMeasured(kind, random.pick(tables), key, random.pick(nodes), call -> {});
         }
         if (agenda.now().plus(settings.every()).compareTo(settings.duration()) <= 0) {
             agenda.after(settings.every(), () -> runRandomly(settings, tables));
@@ -172,7 +191,7 @@ final class HostClients {
                 Optional.empty()));
     }
 
-    /** Sends a request of the final checks at QUORUM. The client metrics leave it out. */
+    /** Sends a request for the checks at QUORUM. The client metrics leave it out. */
     void send(Kind kind, String table, int key, NodeId via) {
         send(kind, table, key, via, CqlFrames.QUORUM, call -> {});
     }

@@ -135,8 +135,8 @@ class HostsSuiteTest {
                 .contains("replace", "repair");
         assertThat(replay.expectations()).singleElement().matches(RunResult.ExpectationRun::passed);
         assertThat(run.clients().orElseThrow().total().count())
-                .as("300 random requests and 6 statements")
-                .isEqualTo(306);
+                .as("6 statements, 130 random requests while both tables exist, and some of the 50 while one does")
+                .isStrictlyBetween(136L, 186L);
         assertThat(run.steps().get(7).ended())
                 .as("the end of lose-disk")
                 .isStrictlyBetween(Duration.ofSeconds(35), run.virtualTime());
