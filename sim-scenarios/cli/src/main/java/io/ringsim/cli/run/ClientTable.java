@@ -78,7 +78,7 @@ final class ClientTable {
                     Amounts.count(unhealthy) + " because too few replicas were healthy or a node they used was faulty");
         }
         if (all.overloaded() > 0) {
-            causes.add(Amounts.count(all.overloaded()) + " because a disk or link was too slow for the timeout");
+            causes.add(Amounts.count(all.overloaded()) + " because a CPU, disk or link was too slow for the timeout");
         }
         if (all.contended() > 0) {
             causes.add(Amounts.count(all.contended()) + " because of Paxos contention");
