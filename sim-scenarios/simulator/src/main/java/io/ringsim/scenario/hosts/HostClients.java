@@ -18,6 +18,7 @@ import io.ringsim.workload.RequestType;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -69,6 +70,9 @@ final class HostClients {
     /** The tables that a step has created, or may have created, and that no step has dropped since. */
     private final SortedSet<String> created = new TreeSet<>();
 
+    /** The numbers of the random calls that failed while their table did not exist. */
+    private final BitSet withoutTable = new BitSet();
+
     private int sent;
     private long lastTimestamp;
 
@@ -91,6 +95,10 @@ final class HostClients {
 
     List<Mutation> mutations() {
         return List.copyOf(mutations);
+    }
+
+    boolean failedWithoutTable(Call call) {
+        return withoutTable.get(call.number());
     }
 
     boolean isIdle() {
@@ -156,7 +164,13 @@ final class HostClients {
             if (created.contains(table)) {
                 sendMeasured(kind, table, key, random.pick(nodes), call -> {});
             } else {
-                send(kind, table, key, random.pick(nodes));
+                send(
+                        kind,
+                        table,
+                        key,
+                        random.pick(nodes),
+                        CqlFrames.QUORUM,
+                        call -> withoutTable.set(call.number(), !call.isAcknowledged()));
             }
         } else if (!created.isEmpty()) {
             measure(kind, key, agenda.now(), 0, MeasuredRequest.NO_COORDINATOR);

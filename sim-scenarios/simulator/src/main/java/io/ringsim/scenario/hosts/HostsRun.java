@@ -448,6 +448,9 @@ public final class HostsRun {
     private List<RequestCounts> counts() {
         var counts = new EnumMap<Kind, RequestCounts>(Kind.class);
         for (var call : clients.calls()) {
+            if (clients.failedWithoutTable(call) && !required.contains(call)) {
+                continue;
+            }
             var one = new RequestCounts(call.kind().word(), 1, call.isAcknowledged() ? 1 : 0, 0, 0, 0);
             counts.merge(call.kind(), one, RequestCounts::plus);
         }

@@ -137,6 +137,11 @@ class HostsSuiteTest {
         assertThat(run.clients().orElseThrow().total().count())
                 .as("6 statements, 130 random requests while both tables exist, and some of the 50 while one does")
                 .isStrictlyBetween(136L, 186L);
+        assertThat(run.clients().orElseThrow().requests().stream()
+                        .mapToLong(counts -> counts.sent() - counts.succeeded())
+                        .sum())
+                .as("the failed attempts, without the 120 before the first table")
+                .isLessThan(120);
         assertThat(run.steps().get(7).ended())
                 .as("the end of lose-disk")
                 .isStrictlyBetween(Duration.ofSeconds(35), run.virtualTime());
