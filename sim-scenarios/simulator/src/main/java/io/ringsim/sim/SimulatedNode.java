@@ -75,7 +75,7 @@ public final class SimulatedNode {
         this.cpu = cpu;
         this.ring = ring;
         this.id = id;
-        this.index = ring.nodes().size();
+        this.index = ring.indexOf(id);
         this.location = location;
         this.tokens = List.copyOf(tokens);
         this.disk = disk;
@@ -525,9 +525,9 @@ public final class SimulatedNode {
 
     void onMembershipEvent(Membership.Event event) {
         if (event instanceof Membership.PeersUp up) {
-            up.peers().forEach(peer -> peersUp.set(ring.node(peer).index));
+            up.peers().forEach(peer -> peersUp.set(ring.indexOf(peer)));
         } else if (event instanceof Membership.PeersDown down) {
-            down.peers().forEach(peer -> peersUp.clear(ring.node(peer).index));
+            down.peers().forEach(peer -> peersUp.clear(ring.indexOf(peer)));
         }
     }
 

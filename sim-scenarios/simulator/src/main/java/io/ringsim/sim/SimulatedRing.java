@@ -101,6 +101,7 @@ public final class SimulatedRing implements AutoCloseable {
     private final SimulatedNetwork network;
     private final ActorSystem<Guardian.Command> system;
     private final SortedMap<NodeId, SimulatedNode> nodes = new TreeMap<>();
+    private final SortedMap<NodeId, Integer> indexes = new TreeMap<>();
     private final List<RingListener> listeners = new ArrayList<>();
 
     /** The node of each process, by the name of its actor. */
@@ -646,6 +647,11 @@ public final class SimulatedRing implements AutoCloseable {
                     .forEach(operation -> operation.progress().add(now(), part.event()));
         }
         listeners.forEach(listener -> listener.onEvent(now(), event));
+    }
+
+    /** Numbers nodes from 0. While the ring is built, a node can mark a member up that is not created yet. */
+    int indexOf(NodeId id) {
+        return indexes.computeIfAbsent(id, any -> indexes.size());
     }
 
     void onProcessChanged(SimulatedNode node) {
