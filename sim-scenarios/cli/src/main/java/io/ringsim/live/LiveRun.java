@@ -299,6 +299,7 @@ public final class LiveRun {
     }
 
     /** One simulation of the scenario. It publishes nothing before it has reached its target time. */
+    @RealWorld("paces the run by the wall clock; a nested class does not inherit the annotation")
     private final class Pass implements RunListener {
         private final Scenario scenario;
         private final RunRecord record = new RunRecord();
