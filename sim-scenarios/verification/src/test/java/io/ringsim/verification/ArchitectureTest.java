@@ -184,6 +184,7 @@ class ArchitectureTest {
         scenario.trace: StreamMessage$StreamInitiateDone
         server: Node$StreamedForPeer Operation$PersistState Operation$Streaming RangeStreamer$Finished
         sim: Clients$Counted Operation$Ended RangeStreamer$Finished
+        sim: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
         streaming: RangeStreamer$Finished
         streaming.files: StreamStore$Discard StreamStore$Open StreamStore$Receive
         """;
