@@ -49,8 +49,9 @@ public final class SimulatedHostDisks implements HostDisks, VirtualDevice {
         var disk = disk(node);
         var queue =
                 new DiskQueue(SimulatedDiskSettings.defaults().readBytesPerSecond(), random.fork("queue of " + node));
-        // Hosts have no load model, so each read costs what its own operations cost.
-        return new HostDisks.NodeDisk(disk, queue.timeOf(disk, clock, bytes -> 0)::takeNanos);
+        var time = queue.timeOf(disk, clock, bytes -> 0);
+        // Hosts have no load model. Without beginRead and endRead, a read costs what its own operations cost.
+        return new HostDisks.NodeDisk(disk, () -> time.takeNanos());
     }
 
     @Override

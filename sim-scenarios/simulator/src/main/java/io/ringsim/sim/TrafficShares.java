@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -73,7 +73,7 @@ final class TrafficShares {
                 .filter(node -> view.ring().isMember(node)
                         && datacenters.contains(view.location(node).datacenter()))
                 .toList();
-        var groups = new LinkedHashMap<Group, SortedSet<NodeId>>();
+        var groups = new LinkedHashMap<Group, NavigableSet<NodeId>>();
         for (var node : coordinators) {
             var unreachable =
                     nodes.stream().filter(peer -> !reaches.test(node, peer)).toList();
@@ -114,7 +114,7 @@ final class TrafficShares {
     }
 
     /** Returns the replicas in a group and one other node of it, each with the number of nodes that it stands for. */
-    private static Map<NodeId, Integer> representatives(SortedSet<NodeId> group, List<NodeId> replicas) {
+    private static Map<NodeId, Integer> representatives(NavigableSet<NodeId> group, List<NodeId> replicas) {
         var counts = new LinkedHashMap<NodeId, Integer>();
         replicas.stream().filter(group::contains).forEach(node -> counts.put(node, 1));
         group.stream()

@@ -145,7 +145,7 @@ final class StepScheduler {
     private boolean isPresent(Step step) {
         return step.node()
                 .flatMap(run::find)
-                .filter(node -> step.action() instanceof Fault || step.action() instanceof OperatorAction.Resume
+                .filter(node -> (step.action() instanceof Fault || step.action() instanceof OperatorAction.Resume)
                         ? node.isPresent()
                         : node.ownsTokens())
                 .isPresent();
