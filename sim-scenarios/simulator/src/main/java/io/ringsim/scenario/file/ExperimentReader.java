@@ -130,7 +130,7 @@ public final class ExperimentReader {
 
     private List<Variant> variants(Yaml document, List<VariedKey> keys) {
         if (keys.isEmpty()) {
-            return List.of(new Variant(ScenarioReader.read(document, source, folder, problems), Map.of()));
+            return List.of(new Variant(ScenarioReader.read(document, source, folder, problems), new TreeMap<>()));
         }
         List<List<Yaml>> combinations = List.of(List.of());
         for (var key : keys) {
