@@ -44,10 +44,10 @@ public final class RunMetrics {
     }
 
     private static Map<RunMetric, Double> of(RunResult run, Predicate<String> isMeasuredStep) {
-        if (StoredRun.isPartial(run)) {
-            return Map.of();
-        }
         var metrics = new RunMetrics();
+        if (StoredRun.isPartial(run)) {
+            return metrics.values;
+        }
         metrics.addOperations(run);
         if (run.outcome() == RunResult.Verdict.PASSED) { // otherwise the end of the run may have cut a step short
             metrics.addDurations(
