@@ -164,7 +164,8 @@
       .map(variant => ({ ...variant.means[metric], line: lineOf(variant) }));
     const highest = Math.max(0, ...points.map(point => point.y + point.margin), ...bands.map(band => band.mean + (band.ci95 ?? 0)));
     const [unitName, size] = UNITS[unit].findLast(([, one]) => highest >= 3 * one) ?? UNITS[unit][0];
-    add(figure, 'h3', { textContent: name + (unitName && ` (${unitName})`) });
+    const title = name + (unitName && ` (${unitName})`);
+    const heading = add(figure, 'h3', { textContent: title });
     if (!points.length) {
       const textContent = bands.length
         ? `Mean: ${bands.map(band => band.text).join('; ')}. To plot each seed, run the sweep again with --metric ${name}.`
@@ -198,10 +199,12 @@
         { ...style, size: 58, values: (self, splits) => splits.map(round) },
       ],
       series: [{}, ...lines.map(line => ({
+        label: keys[view.line] ? `${keys[view.line].name} ${keys[view.line].values[line]}` : ' ',
         stroke: colour(line), width: axis.isJoined ? 2 : 0, dash: DASHES[Math.floor(line / COLOURS) % DASHES.length], points: { show: false },
       }))],
       hooks: { draw: [self => drawMarks(self, points, bands, size)] },
     }, uPlot.join(tables), figure);
+    addSvgButton(heading, chart, title);
     const caption = add(figure, 'figcaption');
     chart.over.onpointermove = chart.over.onpointerdown = ({ offsetX, offsetY }) => {
       const distance = point => Math.hypot(chart.valToPos(point.x, 'x') - offsetX, chart.valToPos(point.y / size, 'y') - offsetY);

@@ -17,7 +17,7 @@ public final class HtmlPage {
 
     /** The charting library, loaded once for all pages. */
     private static final class Uplot {
-        static final String SCRIPT = StyleSheet.read(UPLOT + ".iife.min.js");
+        static final String SCRIPT = StyleSheet.read(UPLOT + ".iife.min.js") + StyleSheet.read("save-svg.js");
         static final String CSS = StyleSheet.read(UPLOT + ".min.css");
     }
 

@@ -12,6 +12,7 @@ export class Plot {
   constructor(box, chart, view) {
     Object.assign(this, { box, chart, view, now: 0 });
     this.plot = new uPlot(this.options(), dataOf(chart), box);
+    addSvgButton(box.firstChild, this.plot, chart.title);
     const { over } = this.plot;
     this.head = over.appendChild(Object.assign(document.createElement('div'), { className: 'playhead' }));
     let pressedAt = 0;
