@@ -78,6 +78,9 @@
   function pointsOf(metric, axis) {
     const position = new Map(axis.labels.map((label, index) => [label, axis.positions[index]]));
     const lines = keys[view.line]?.values.length ?? 1;
+    // The points of one value lie side by side, so that their confidence intervals do not hide each other.
+    const gaps = [...axis.positions].sort((a, b) => a - b).map((value, i, sorted) => value - sorted[i - 1]).slice(1);
+    const spread = axis.isCategorical ? 0.4 : gaps.length && 0.15 * Math.min(...gaps);
     return variants.flatMap((variant, index) => {
       const mean = variant.means[metric];
       if (!mean || !isVisible(variant)) return [];
@@ -88,7 +91,7 @@
           label: [...variant.values, 'seed ' + run.seed].join(', '), outcome: run.outcome, link: run.link ?? '#variant-' + index,
         }));
       }
-      const shift = axis.isCategorical ? ((line - (lines - 1) / 2) * 0.4) / lines : 0;
+      const shift = ((line - (lines - 1) / 2) * spread) / lines;
       return {
         x: position.get(variant.values[view.axis]) + shift, y: mean.mean, margin: mean.ci95 ?? 0, line, passed: variant.passed,
         label: variant.values.join(', '), text: mean.text, outcome: variant.outcomes, link: '#variant-' + index,
