@@ -53,7 +53,8 @@ function onRing(view, request) {
   });
   const [x, y] = place(request.node);
   const outcome = request.end < 0 ? 'link' : request.succeeded ? 'good' : 'fault';
-  return `<circle data-start="${request.start}" cx="${x}" cy="${y}" r="${g.disc + 5}" fill="none" stroke="var(--${outcome})" stroke-width="3"/>${arrows.join('')}`;
+  // The circle is open at the bottom, where the label of the node's state is.
+  return `<circle data-start="${request.start}" cx="${x}" cy="${y}" r="${g.disc + 5}" fill="none" stroke="var(--${outcome})" stroke-width="3" pathLength="100" stroke-dasharray="10 30 60 0"/>${arrows.join('')}`;
 }
 
 /** Moves the request views into the player. Returns functions that redraw them, and that switch to the stream sessions. */
