@@ -1,6 +1,7 @@
 package io.ringsim.live;
 
 import io.ringsim.input.BadInput;
+import io.ringsim.input.Units;
 import io.ringsim.report.LiveSnapshot;
 import io.ringsim.report.LiveSnapshot.State;
 import io.ringsim.report.Report;
@@ -195,6 +196,21 @@ public final class LiveRun {
         return ScenarioWriter.write(current.target.equals(RunListener.NO_PACE) ? current.scenario : soFar());
     }
 
+    /** Returns a description of how far the simulation has caught up, or an empty string if it has. */
+    synchronized String progress() {
+        if (current.hasCaughtUp) {
+            return "";
+        }
+        String target = current.target.equals(RunListener.NO_PACE) ? "" : " of " + rounded(current.target);
+        return current.reached
+                .map(time -> "Simulated " + rounded(time) + target)
+                .orElse("Starting the ring again from time zero");
+    }
+
+    private static String rounded(Duration time) {
+        return Units.formatDuration(Duration.ofMillis(time.toMillis()));
+    }
+
     private Scenario soFar() {
         return script.until(nextMillisecond(), view.events());
     }
@@ -308,6 +324,7 @@ public final class LiveRun {
         private Optional<StepTrace> trace = Optional.empty();
         private Optional<Step> added = Optional.empty();
         private Optional<String> refusal = Optional.empty();
+        private Optional<Duration> reached = Optional.empty();
         private Duration target;
         private boolean hasCaughtUp;
         private Duration pace = Duration.ZERO;
@@ -358,6 +375,7 @@ public final class LiveRun {
             var time = progress.virtualTime();
             record.onStreams(time, progress.streams());
             synchronized (LiveRun.this) {
+                reached = Optional.of(time);
                 boolean awaitsResponse =
                         added.isPresent() && trace.orElseThrow().hasOpenRequests();
                 if (!isObsolete() && time.compareTo(target) >= 0 && !awaitsResponse) {

@@ -60,6 +60,8 @@ public final class LiveServer implements Closeable {
             response.stream(stream -> events(stream, run.get()));
         } else if (path.equals("/do") && run.isPresent()) {
             command(response, run.get());
+        } else if (path.equals("/progress") && run.isPresent()) {
+            response.send(200, "text/plain; charset=utf-8", run.get().progress());
         } else if (path.equals("/scenario.yaml") && run.isPresent()) {
             response.send(200, "application/yaml; charset=utf-8", run.get().saved());
         } else if (path.equals("/report") && run.isPresent()) {
@@ -72,7 +74,7 @@ public final class LiveServer implements Closeable {
             response.send(
                     404,
                     "text/plain",
-                    "not found; the paths are / and, in the playground, /play, /do, /scenario.yaml and /report\n");
+                    "not found; the paths are / and, in the playground, /play, /do, /progress, /scenario.yaml and /report\n");
         }
     }
 

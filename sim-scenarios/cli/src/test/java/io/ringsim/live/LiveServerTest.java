@@ -141,6 +141,14 @@ class LiveServerTest {
     }
 
     @Test
+    void progressIsReportedOnlyUntilTheSimulationHasCaughtUp() throws Exception {
+        assertThat(run.progress()).startsWith("Starting the ring");
+        serve("");
+        click("step");
+        assertThat(get("progress")).isEmpty();
+    }
+
+    @Test
     void aRequestShowsItsMessagesAndOutcome() throws Exception {
         serve("");
         click("do: write, node: n1, key: k, value: hello", "do: read, node: n2, key: k");

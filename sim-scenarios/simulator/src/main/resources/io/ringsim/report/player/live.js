@@ -62,15 +62,25 @@ export function live(first, page) {
   let now = first;
   let status = '';
   let unanswered = 0;
+  let progress = '';
+  let busySeconds = 0;
   let lastAdded = 0;
   let queue = Promise.resolve();
   const requests = first.pace && requestViews(page.run);
   let isDisconnected = false;
+  const isBusy = () => unanswered > 0 || now.pace === 'ending';
   const showStatus = text => {
     status = text;
     const hint = now.pace === 'ended' ? now.reason || 'The run has ended.' : HINTS[now.pace] ?? (now.idle ? IDLE : '');
-    put($l('live-status'), status || (unanswered ? 'Simulating…' : hint));
+    put($l('live-status'), status || (isBusy() && progress) || (unanswered ? 'Simulating…' : hint));
     $l('live-status').classList.toggle('error', !!status);
+  };
+  /** Polls the progress of a slow command. The server sends no snapshot until the simulation has caught up. */
+  const pollProgress = async () => {
+    busySeconds = isBusy() ? busySeconds + 1 : 0;
+    const text = busySeconds ? await fetch('progress').then(response => response.text()).catch(() => '') : '';
+    progress = text && `${text}… (busy for ${busySeconds}s)`;
+    showStatus(status);
   };
   const showHeader = (word, kind) => {
     document.querySelector('header').className = `panel ${kind}`;
@@ -171,6 +181,7 @@ export function live(first, page) {
     isDisconnected = false;
   };
   source.onerror = onDisconnect;
+  if (first.pace) setInterval(pollProgress, 1000);
   render(first);
   showStatus('');
 }
