@@ -3,12 +3,18 @@ package io.ringsim.yaml;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.SourceSpan;
+import io.ringsim.input.Suggestion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Applies command-line overrides, such as {@code model.ring_delay=10s}, to a YAML document. */
 public final class Overrides {
+    /** The paths of the maps whose keys are user-defined names, in which no reader can recognize a typo. */
+    private static final Pattern NAMED =
+            Pattern.compile("workloads|ring\\.datacenters|keyspaces|keyspaces\\.[^.]+\\.tables");
+
     private Overrides() {}
 
     public static Yaml apply(Yaml root, List<String> settings, Problems problems) {
@@ -36,20 +42,20 @@ public final class Overrides {
 
     /** Returns the document with a value at a dotted path. Errors in the path are reported at {@code place}. */
     public static Yaml set(Yaml root, String path, Yaml value, SourceSpan place, Problems problems) {
-        return replaced(root, List.of(path.split("\\.", -1)), value, place, problems);
+        return replaced(root, List.of(path.split("\\.", -1)), 0, value, place, problems);
     }
 
-    private static Yaml replaced(Yaml in, List<String> path, Yaml value, SourceSpan place, Problems problems) {
-        if (path.isEmpty()) {
+    private static Yaml replaced(
+            Yaml in, List<String> path, int depth, Yaml value, SourceSpan place, Problems problems) {
+        if (depth == path.size()) {
             return value;
         }
-        String key = path.get(0);
-        List<String> rest = path.subList(1, path.size());
+        String key = path.get(depth);
         if (in instanceof Yaml.Sequence sequence && key.matches("\\d{1,6}")) {
             int index = Integer.parseInt(key);
             if (index < sequence.items().size()) {
                 var items = new ArrayList<>(sequence.items());
-                items.set(index, replaced(items.get(index), rest, value, place, problems));
+                items.set(index, replaced(items.get(index), path, depth + 1, value, place, problems));
                 return new Yaml.Sequence(sequence.place(), items);
             }
         }
@@ -67,8 +73,17 @@ public final class Overrides {
             entries.putAll(mapping.entries());
         }
         Yaml.Entry before = entries.get(key);
+        String parent = String.join(".", path.subList(0, depth));
+        if (before == null && depth + 1 < path.size() && NAMED.matcher(parent).matches()) {
+            String add = "to add it, set the whole entry: " + parent + "." + key + "={...}";
+            problems.error(
+                    place,
+                    parent + " has no entry '" + key + "'",
+                    entries.isEmpty() ? add : Suggestion.remedy(key, List.copyOf(entries.keySet())) + " (" + add + ")");
+            return in;
+        }
         Yaml old = before == null ? new Yaml.Scalar(place, "", true, false, false) : before.value();
-        entries.put(key, new Yaml.Entry(place, replaced(old, rest, value, place, problems)));
+        entries.put(key, new Yaml.Entry(place, replaced(old, path, depth + 1, value, place, problems)));
         return new Yaml.Mapping(in.place(), entries);
     }
 }
