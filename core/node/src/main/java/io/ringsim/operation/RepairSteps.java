@@ -57,8 +57,7 @@ final class RepairSteps {
         }
         var sessions = RepairSession.of(request, now.view().ring(), now.keyspaces());
         steps.report("Starting repair command, repairing "
-                + sessions.stream().mapToInt(session -> session.ranges().size()).sum() + " ranges with options "
-                + request.options());
+                + sessions.stream().mapToInt(session -> session.ranges().size()).sum() + " ranges");
         return next(now, sessions);
     }
 
