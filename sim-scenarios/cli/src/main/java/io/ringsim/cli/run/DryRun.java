@@ -111,7 +111,7 @@ final class DryRun {
                 plans.put(variant, plan(variant.scenario(), seed));
             }
             switch (format) {
-                case TEXT -> plans.forEach((variant, lines) -> text(variant, seed, lines));
+                case TEXT -> text(seed, plans);
                 case CSV -> csv(experiment.variants().get(0).values().keySet(), plans);
                 case JSON, NDJSON -> json(seed, plans);
             }
@@ -157,7 +157,26 @@ final class DryRun {
         shell.out().print(format.json(documents.size() == 1 ? documents.get(0) : documents, documents));
     }
 
-    private void text(Variant variant, long seed, List<PlannedStep> lines) {
+    /** Prints each variant, and then once the warnings that several variants all have. */
+    private void text(long seed, Map<Variant, List<PlannedStep>> plans) {
+        var common = new ArrayList<String>();
+        if (plans.size() > 1) {
+            common.addAll(warnings(plans.values().iterator().next()));
+            plans.values().forEach(lines -> common.retainAll(warnings(lines)));
+        }
+        plans.forEach((variant, lines) -> text(variant, seed, lines, common));
+        if (!common.isEmpty()) {
+            shell.out().print("\nIn every variant:\n" + String.join("", common));
+        }
+    }
+
+    private static List<String> warnings(List<PlannedStep> lines) {
+        return lines.stream()
+                .flatMap(line -> line.risks().stream().map(risk -> "! " + line.step + ": " + risk + "\n"))
+                .toList();
+    }
+
+    private void text(Variant variant, long seed, List<PlannedStep> lines, List<String> omitted) {
         Scenario scenario = variant.scenario();
         var text = new StringBuilder();
         text.append(variant.label(scenario.name()))
@@ -172,14 +191,7 @@ final class DryRun {
         var table = new TextTable("Step", ">Streams", ">Duration", "Limited by");
         lines.forEach(line -> table.row(line.step, line.bytes(), line.duration(), line.limitedBy()));
         text.append(table).append('\n');
-        for (PlannedStep line : lines) {
-            line.risks()
-                    .forEach(risk -> text.append("! ")
-                            .append(line.step)
-                            .append(": ")
-                            .append(risk)
-                            .append('\n'));
-        }
+        warnings(lines).stream().filter(warning -> !omitted.contains(warning)).forEach(text::append);
         text.append(scenario.expect().size()).append(" expectations; limited to ");
         text.append(Amounts.duration(scenario.limits().virtual())).append(" of virtual time or ");
         text.append(Amounts.count(scenario.limits().events())).append(" events. Nothing was run.\n");
