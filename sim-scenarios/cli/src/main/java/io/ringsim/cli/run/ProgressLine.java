@@ -9,11 +9,12 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
+import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.Locale;
 
 /**
- * A listener that prints a run's progress to standard error: the completed fraction of the operations, the event rate,
+ * A listener that prints a run's progress to standard error: the completed fraction of the run, the event rate,
  * the remaining wall time, and the remaining virtual time of the current operation. It stops the run on an interrupt.
  */
 @RealWorld("progress is shown in wall-clock time and does not affect the run")
@@ -31,6 +32,9 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private final Interrupt interrupt;
     private final String name;
     private final long operations;
+    /** The virtual time for which clients send requests at least. */
+    private final Duration clientTime;
+
     private final long startNanos = System.nanoTime();
     private long lastDrawn;
     private long ended;
@@ -45,6 +49,11 @@ final class ProgressLine implements RunListener, AutoCloseable {
         operations = scenario.timeline().stream()
                 .filter(step -> step.action() instanceof OperatorAction)
                 .count();
+        clientTime = scenario.workloads().stream()
+                .filter(workload -> workload.requests() == Workload.UNLIMITED)
+                .map(Workload::duration)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
     }
 
     @Override
@@ -75,7 +84,17 @@ final class ProgressLine implements RunListener, AutoCloseable {
         for (Underway underway : progress.operations()) {
             done += underway.total() > 0 ? (double) underway.bytes() / underway.total() : 0;
         }
-        return operations == 0 ? 0 : Math.min(1, done / operations);
+        return fraction(done, operations, progress.virtualTime(), clientTime);
+    }
+
+    /** Returns the progress of the operations or of the clients, whichever is behind. A running run is below 100%. */
+    static double fraction(double done, long operations, Duration now, Duration clientTime) {
+        if (operations == 0 && clientTime.isZero()) {
+            return 0;
+        }
+        double ofOperations = operations == 0 ? 1 : done / operations;
+        double ofClients = clientTime.isZero() ? 1 : (double) now.toNanos() / clientTime.toNanos();
+        return Math.min(0.99, Math.min(ofOperations, ofClients));
     }
 
     private static String bar(double fraction) {
