@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The requests to which a {@link ClientThreshold} applies: those that are in all of the given groups. */
@@ -99,7 +100,42 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             throw new MalformedText(
                     "no request arrives before '" + label + "', which starts at 0s", "start the step later");
         }
+        var before = earlier.get(Dimension.BEFORE);
+        if (before != null && neverStartsBefore(label, before, timeline)) {
+            throw new MalformedText(
+                    "no request is before '" + before + "' and " + phase.word() + " '" + label
+                            + "', which does not start earlier",
+                    "use one entry for each phase");
+        }
         return label;
+    }
+
+    /** Returns whether the timeline alone shows that no step with the first label starts before the second label. */
+    private static boolean neverStartsBefore(String label, String other, List<Step> timeline) {
+        return IntStream.range(0, timeline.size())
+                .filter(index -> timeline.get(index).label().equals(label))
+                .allMatch(index -> follows(index, other, timeline));
+    }
+
+    private static boolean follows(int index, String other, List<Step> timeline) {
+        var labels = timeline.stream().map(Step::label).toList();
+        // The bound ends a cycle of references, which has its own error.
+        for (int hops = 0; index >= 0 && hops < timeline.size(); hops++) {
+            var start = timeline.get(index).start();
+            if (labels.get(index).equals(other)) {
+                return true;
+            } else if (start instanceof Step.At at) {
+                return timeline.stream()
+                        .anyMatch(step -> step.label().equals(other)
+                                && step.start() instanceof Step.At first
+                                && first.time().compareTo(at.time()) <= 0);
+            } else if (start instanceof Step.Relative relative) {
+                index = relative.step().equals(Step.PREVIOUS) ? index - 1 : labels.indexOf(relative.step());
+            } else {
+                return false;
+            }
+        }
+        return false;
     }
 
     /** Returns the workloads, request types, levels or datacenters that the requests of a scenario can have. */

@@ -182,12 +182,18 @@ class ClientMetricsTest {
                 "type: scan | no request has type scan",
                 "during: repair | the timeline has no step",
                 "before: pause n3 | which starts at 0s",
-                "during: pause n3, after: pause n3 | two phases"
+                "during: pause n3, after: pause n3 | two phases",
+                "before: second, during: third | 'third', which does not start earlier",
+                "before: second, after: fourth | 'fourth', which does not start earlier"
             })
     void aSelectorThatCannotMatchIsAnInputError(String selector, String error) {
         var text = RING + """
             workloads: { web: { datacenter: dc1 }, jobs: { consistency: ONE } }
-            timeline: [{ at: 0s, fault: pause, node: n3, for: 1s }]
+            timeline:
+              - { at: 0s, fault: pause, node: n3, for: 1s }
+              - { name: second, at: 2s, fault: pause, node: n1, for: 1s }
+              - { name: third, after: previous, fault: pause, node: n2, for: 1s }
+              - { name: fourth, at: 9s, fault: pause, node: n2, for: 1s }
             """ + "expect: [{ p99: 1s, " + selector + " }]";
 
         assertThatThrownBy(() -> read(text)).isInstanceOf(BadInput.class).hasMessageContaining(error);
