@@ -65,7 +65,10 @@ public final class Overrides {
                     problems,
                     place,
                     "the scenario has no entry " + key,
-                    "give the full path of the key, separated by dots");
+                    in instanceof Yaml.Sequence list
+                            ? "use the index of a list item, counted from 0; the list has "
+                                    + list.items().size()
+                            : "give the full path of the key, separated by dots");
             return in;
         }
         var entries = new LinkedHashMap<String, Yaml.Entry>();

@@ -192,7 +192,7 @@ final class DryRun {
         lines.forEach(line -> table.row(line.step, line.bytes(), line.duration(), line.limitedBy()));
         text.append(table).append('\n');
         warnings(lines).stream().filter(warning -> !omitted.contains(warning)).forEach(text::append);
-        text.append(scenario.expect().size()).append(" expectations; limited to ");
+        text.append(Amounts.count(scenario.expect().size(), "expectation")).append("; limited to ");
         text.append(Amounts.duration(scenario.limits().virtual())).append(" of virtual time or ");
         text.append(Amounts.count(scenario.limits().events())).append(" events. Nothing was run.\n");
         shell.out().print(text);

@@ -68,8 +68,9 @@ final class ScenarioSweep {
     List<VariantResult> run(ProgressStyle style, Consumer<TrialQueue> workers) {
         var executor =
                 new TrialExecutor(() -> this::runLocally, options.jobs, recorder.isInterrupted()).sharedWith(workers);
-        log((variants.size() > 1 ? variants.size() + " variants, " : "") + "seeds " + seeds.first() + ".."
-                + seeds.last() + ", " + executor.jobs() + " in parallel, " + profiles());
+        log((variants.size() > 1 ? variants.size() + " variants, " : "")
+                + (seeds.count() == 1 ? "seed " + seeds.first() : "seeds " + seeds.first() + ".." + seeds.last()) + ", "
+                + executor.jobs() + " in parallel, " + profiles());
         int count = options.isFresh ? (int) experiment.runs() : resume();
         int[] pending =
                 IntStream.range(0, count).filter(run -> !finished.get(run)).toArray();

@@ -126,8 +126,9 @@ public final class ValidateCommand implements Callable<Integer> {
 
     private static String describe(Experiment experiment) {
         var scenario = experiment.first();
-        return scenario.name() + ", " + scenario.ring().nodes().size() + " nodes, "
-                + scenario.timeline().size() + " steps, " + scenario.expect().size() + " expectations"
+        return scenario.name() + ", " + Amounts.count(scenario.ring().nodes().size(), "node") + ", "
+                + Amounts.count(scenario.timeline().size(), "step") + ", "
+                + Amounts.count(scenario.expect().size(), "expectation")
                 + (experiment.isSweep()
                         ? ", " + Amounts.count(experiment.variants().size(), "variant") + " with "
                                 + Amounts.count(experiment.seedRange().count(), "seed")
