@@ -226,7 +226,7 @@ public final class RingScenario implements Extension {
         var strategy = datacenters.size() > 1 || racks.size() > 1
                 ? "NetworkTopologyStrategy" + factors
                 : "SimpleStrategy, replication_factor: " + replicas;
-        all.add("keyspaces.ks.replication={ class: " + strategy + " }");
+        all.add("keyspaces.ks={ replication: { class: " + strategy + " } }");
         all.addAll(settings);
         try {
             var experiment = ScenarioFolder.read(Source.of(name, "ringsim: 1"), Path.of(""), all);
