@@ -30,7 +30,9 @@ import java.util.zip.CRC32C;
  * atomically.
  */
 public final class NodeRecordFile {
-    private static final String NAME = "node-record";
+    /** The name of the file in the node's directory. */
+    public static final String NAME = "node-record";
+
     private static final String TEMPORARY = "node-record.tmp";
     private static final int MAGIC = 0x524E5234; // "RNR4" in ASCII; the last character is the format version.
     private static final int HEAD_BYTES = 2 * Integer.BYTES;

@@ -81,6 +81,15 @@ final class JsonEmitter {
         return this;
     }
 
+    JsonEmitter value(DumpTypes.Printed value) throws IOException {
+        if (!value.isJson()) {
+            return value(value.text());
+        }
+        beforeValue();
+        out.append(value.text());
+        return this;
+    }
+
     JsonEmitter value(long value) throws IOException {
         beforeValue();
         out.append(Long.toString(value));

@@ -2,40 +2,38 @@ package io.ringsim.storage.dump;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
-import io.ringsim.data.ComparatorType;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.RangeTombstoneMarker;
 import io.ringsim.data.Row;
-import io.ringsim.data.TableMetadata;
 import io.ringsim.data.UnfilteredRows;
 import java.io.IOException;
+import java.util.stream.Collectors;
 
 /** Prints one row per line, like {@code sstabledump -d}. */
 final class RowLines {
-    private final TableMetadata table;
+    private final DumpTypes types;
     private final boolean rawTimes;
     private final Appendable out;
 
-    RowLines(TableMetadata table, boolean rawTimes, Appendable out) {
-        this.table = table;
+    RowLines(DumpTypes types, boolean rawTimes, Appendable out) {
+        this.types = types;
         this.rawTimes = rawTimes;
         this.out = out;
     }
 
     void print(UnfilteredRows partition, long position) throws IOException {
-        var start = "[" + ReadableText.bytes(partition.key().bytes()) + "]@" + position + " ";
+        var start = "[" + DumpTypes.joined(types.key(partition.key().bytes())) + "]@" + position + " ";
         if (!partition.deletion().isLive()) {
             out.append(start).append(deletion(partition.deletion())).append('\n');
         }
         if (!partition.staticRow().isEmpty()) {
-            out.append(start).append(row("STATIC", partition.staticRow(), ComparatorType.BYTES));
+            out.append(start).append(row("STATIC", partition.staticRow(), true));
         }
         while (partition.hasNext()) {
             var item = partition.next();
             out.append(start);
             if (item instanceof Row row) {
-                out.append(
-                        row(name(row.clustering()), row, table.subcomparator().orElse(ComparatorType.BYTES)));
+                out.append(row(name(row.clustering()), row, false));
             } else if (item instanceof RangeTombstoneMarker marker) {
                 out.append(marker(marker));
             }
@@ -43,12 +41,12 @@ final class RowLines {
     }
 
     private String name(Bytes clustering) {
-        return table.comparator() == ComparatorType.BYTES
-                ? ReadableText.bytes(clustering)
-                : table.comparator().print(clustering);
+        return types.clustering(clustering).stream()
+                .map(DumpTypes.Printed::text)
+                .collect(Collectors.joining(", "));
     }
 
-    private String row(String name, Row row, ComparatorType columns) {
+    private String row(String name, Row row, boolean isStatic) {
         var text = new StringBuilder("Row[info=[ts=");
         text.append(row.liveness().isEmpty() ? "-" : micros(row.liveness().timestamp()));
         if (row.liveness().isExpiring()) {
@@ -61,15 +59,15 @@ final class RowLines {
         }
         text.append(" ]: ").append(name).append(" |");
         for (int i = 0; i < row.size(); i++) {
-            text.append(i == 0 ? " " : ", ").append(cell(row.cell(i), columns));
+            text.append(i == 0 ? " " : ", ").append(cell(row.cell(i), isStatic));
         }
         return text.append('\n').toString();
     }
 
-    private String cell(Cell cell, ComparatorType columns) {
-        var name = columns == ComparatorType.BYTES ? ReadableText.bytes(cell.column()) : columns.print(cell.column());
-        name += cell.isElement() ? "[" + ReadableText.bytes(cell.element()) + "]" : "";
-        var value = cell.isTombstone() ? "<tombstone>" : ReadableText.bytes(cell.value());
+    private String cell(Cell cell, boolean isStatic) {
+        var name = types.column(cell, isStatic);
+        name += cell.isElement() ? "[" + types.path(cell) + "]" : "";
+        var value = cell.isTombstone() ? "<tombstone>" : types.value(cell).text();
         var text = "[" + name + "=" + value + " ts=" + micros(cell.timestamp());
         if (cell.isExpiring()) {
             text += " ttl=" + cell.ttl();

@@ -2,8 +2,6 @@ package io.ringsim.storage.dump;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
-import io.ringsim.data.ComparatorType;
-import io.ringsim.data.CompositeType;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
 import io.ringsim.data.Position;
@@ -21,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prints SSTables as JSON in the format of Cassandra's {@code sstabledump}. Keys, names and values appear as text if
- * they are printable, and otherwise as {@code 0x} followed by hexadecimal digits.
+ * Prints SSTables as JSON in the format of Cassandra's {@code sstabledump}. {@link DumpTypes} formats the keys,
+ * names and values.
  */
 public final class SSTableDump {
     /** The output formats of a dump. */
@@ -50,16 +48,31 @@ public final class SSTableDump {
         }
     }
 
+    /** An SSTable and the types of its table. */
+    public record Source(SSTableReader sstable, DumpTypes types) {
+
+        /**
+         * Parses a key in the form that the dump prints.
+         *
+         * @throws IllegalArgumentException if the text is not a key for the table and the SSTable's partitioner
+         */
+        public Key key(String text) {
+            return Key.of(sstable.partitioner(), types.parseKey(text));
+        }
+    }
+
     private final Options options;
     private final Appendable out;
     private final boolean named;
     private JsonEmitter json;
     private SSTableReader source;
+    private DumpTypes types;
     /** The offset, in the uncompressed data, of the next item to print. */
     private long position;
 
-    private SSTableDump(SSTableReader first, boolean named, Options options, Appendable out) {
-        this.source = first;
+    private SSTableDump(Source first, boolean named, Options options, Appendable out) {
+        this.source = first.sstable();
+        this.types = first.types();
         this.named = named;
         this.options = options;
         this.out = out;
@@ -72,15 +85,14 @@ public final class SSTableDump {
      * @param sources the SSTables; must not be empty
      * @throws IllegalArgumentException if a key in the options is not valid for the table's partitioner
      */
-    public static void print(List<SSTableReader> sources, Options options, Appendable out) throws IOException {
+    public static void print(List<Source> sources, Options options, Appendable out) throws IOException {
         var dump = new SSTableDump(sources.get(0), sources.size() > 1, options, out);
         boolean isArray = options.layout() == Layout.ARRAY || options.layout() == Layout.KEYS;
         if (isArray) {
             dump.json.array();
         }
         for (var source : sources) {
-            dump.source = source;
-            dump.printSource();
+            dump.printSource(source);
         }
         if (isArray) {
             dump.json.end();
@@ -88,16 +100,9 @@ public final class SSTableDump {
         }
     }
 
-    /**
-     * Parses a key in the form that the dump prints.
-     *
-     * @throws IllegalArgumentException if the text is not a key for the SSTable's partitioner
-     */
-    public static Key key(SSTableReader source, String text) {
-        return Key.of(source.partitioner(), ReadableText.parse(text));
-    }
-
-    private void printSource() throws IOException {
+    private void printSource(Source next) throws IOException {
+        source = next.sstable();
+        types = next.types();
         if (options.keys().isEmpty()) {
             var scanner = source.scan(List.of());
             while (scanner.hasNext()) {
@@ -106,7 +111,7 @@ public final class SSTableDump {
             }
         } else {
             for (var key : options.keys()) {
-                print(key(source, key));
+                print(next.key(key));
             }
         }
     }
@@ -128,12 +133,16 @@ public final class SSTableDump {
                 out.append('\n');
             }
             case KEYS -> key(partition.key());
-            case ROWS -> new RowLines(source.table(), options.rawTimes(), out).print(partition, position);
+            case ROWS -> new RowLines(types, options.rawTimes(), out).print(partition, position);
         }
     }
 
     private void key(Key key) throws IOException {
-        json.flatArray().value(ReadableText.bytes(key.bytes())).end();
+        json.flatArray();
+        for (var component : types.key(key.bytes())) {
+            json.value(component);
+        }
+        json.end();
     }
 
     private void json(UnfilteredRows partition) throws IOException {
@@ -150,7 +159,7 @@ public final class SSTableDump {
         json.end().name("rows").array();
         position += PartitionHeader.lengthBeforeStatic(partition.key().bytes(), partition.deletion());
         if (!partition.staticRow().isEmpty()) {
-            row("static_block", partition.staticRow(), ComparatorType.BYTES);
+            row(partition.staticRow(), true);
         }
         while (partition.hasNext()) {
             item(partition.next());
@@ -160,16 +169,20 @@ public final class SSTableDump {
 
     private void item(Unfiltered item) throws IOException {
         if (item instanceof Row row) {
-            row("row", row, source.table().subcomparator().orElse(ComparatorType.BYTES));
+            row(row, false);
         } else if (item instanceof RangeTombstoneMarker marker) {
             marker(marker);
         }
     }
 
-    private void row(String type, Row row, ComparatorType names) throws IOException {
-        json.object().name("type").value(type).name("position").value(position);
+    private void row(Row row, boolean isStatic) throws IOException {
+        json.object()
+                .name("type")
+                .value(isStatic ? "static_block" : "row")
+                .name("position")
+                .value(position);
         position += PartitionHeader.itemLength(row);
-        if (type.equals("row")) {
+        if (!isStatic) {
             clustering(row.clustering());
         }
         var liveness = row.liveness();
@@ -185,35 +198,31 @@ public final class SSTableDump {
         }
         json.name("cells").array();
         for (var cell : row.cells()) {
-            cell(cell, names, row);
+            cell(cell, isStatic, row);
         }
         json.end().end();
     }
 
     private void clustering(Bytes clustering) throws IOException {
-        json.name("clustering").flatArray();
-        if (source.table().comparator() instanceof CompositeType composite) {
-            var values = CompositeType.split(clustering);
-            for (int i = 0; i < values.size(); i++) {
-                json.value(composite.parts().get(i).print(values.get(i)));
+        var values = types.clustering(clustering);
+        if (!values.isEmpty()) {
+            json.name("clustering").flatArray();
+            for (var value : values) {
+                json.value(value);
             }
-        } else {
-            json.value(name(source.table().comparator(), clustering));
+            json.end();
         }
-        json.end();
     }
 
-    private static String name(ComparatorType type, Bytes name) {
-        return type == ComparatorType.BYTES ? ReadableText.bytes(name) : type.print(name);
-    }
-
-    private void cell(Cell cell, ComparatorType names, Row row) throws IOException {
-        json.flatObject().name("name").value(name(names, cell.column()));
+    private void cell(Cell cell, boolean isStatic, Row row) throws IOException {
+        json.flatObject().name("name").value(types.column(cell, isStatic));
+        if (types.isComplexDeletion(cell)) {
+            deletion(new Deletion(cell.timestamp(), cell.localDeletionTime()));
+            json.end();
+            return;
+        }
         if (cell.isElement()) {
-            json.name("path")
-                    .flatArray()
-                    .value(ReadableText.bytes(cell.element()))
-                    .end();
+            json.name("path").flatArray().value(types.path(cell)).end();
         }
         if (cell.isTombstone()) {
             json.name("deletion_info").flatObject();
@@ -221,7 +230,7 @@ public final class SSTableDump {
                     .value(seconds(cell.localDeletionTime()))
                     .end();
         } else {
-            json.name("value").value(ReadableText.bytes(cell.value()));
+            json.name("value").value(types.value(cell));
         }
         if (row.liveness().isEmpty() || cell.timestamp() != row.liveness().timestamp()) {
             json.name("tstamp").value(micros(cell.timestamp()));

@@ -39,7 +39,8 @@ public final class TableDirectories {
         }
     }
 
-    private static TableId parse(String keyspace, String name) {
+    /** Returns the table and incarnation that the name of a table's directory identifies. */
+    public static TableId parse(String keyspace, String name) {
         var parts = UNIQUE_NAME.matcher(name);
         return parts.matches()
                 ? new TableId(

@@ -67,7 +67,7 @@ class SSTableDumpTest {
     private static String dump(SSTableDump.Layout layout, boolean rawTimes, String... keys) throws IOException {
         var out = new StringBuilder();
         var options = new SSTableDump.Options(layout, rawTimes, SECONDS + 30, List.of(keys));
-        SSTableDump.print(List.of(table()), options, out);
+        SSTableDump.print(List.of(new SSTableDump.Source(table(), DumpTypes.ofComparators(TABLE))), options, out);
         return out.toString();
     }
 
@@ -78,7 +78,7 @@ class SSTableDumpTest {
                   {
                     "table kind" : "REGULAR",
                     "partition" : {
-                      "key" : [ "alice" ],
+                      "key" : [ "0x616c696365" ],
                       "position" : 28,
                       "deletion_info" : { "marked_deleted" : "2016-03-02T22:03:05.123456Z", "local_delete_time" : "2016-03-02T22:03:05Z" }
                     },
@@ -87,7 +87,7 @@ class SSTableDumpTest {
                         "type" : "static_block",
                         "position" : 48,
                         "cells" : [
-                          { "name" : "city", "value" : "Bern \\"old\\"", "tstamp" : "2016-03-02T22:03:05.123457Z" }
+                          { "name" : "city", "value" : "0x4265726e20226f6c6422", "tstamp" : "2016-03-02T22:03:05.123457Z" }
                         ]
                       },
                       {
@@ -96,7 +96,7 @@ class SSTableDumpTest {
                         "clustering" : [ "1" ],
                         "liveness_info" : { "tstamp" : "2016-03-02T22:03:05.123457Z" },
                         "cells" : [
-                          { "name" : "a", "value" : "x" },
+                          { "name" : "a", "value" : "0x78" },
                           { "name" : "b", "deletion_info" : { "local_delete_time" : "2016-03-02T22:03:05Z" }, "tstamp" : "2016-03-02T22:03:05.123458Z" }
                         ]
                       },
@@ -139,30 +139,31 @@ class SSTableDumpTest {
     @Test
     void printsEachPartitionOnItsLine() throws IOException {
         assertThat(dump(SSTableDump.Layout.LINES, true, "bob")).isEqualTo("""
-                { "table kind" : "REGULAR", "partition" : { "key" : [ "bob" ], "position" : 0 }, "rows" : [ \
+                { "table kind" : "REGULAR", "partition" : { "key" : [ "0x626f62" ], "position" : 0 }, "rows" : [ \
                 { "type" : "row", "position" : 5, "clustering" : [ "7" ], "cells" : [ \
-                { "name" : "", "value" : "", "tstamp" : "1456956185123456" } ] } ] }
+                { "name" : "", "value" : "0x", "tstamp" : "1456956185123456" } ] } ] }
                 """);
         assertThat(dump(SSTableDump.Layout.LINES, true)).hasLineCount(2);
     }
 
     @Test
     void printsKeysOnly() throws IOException {
-        assertThat(dump(SSTableDump.Layout.KEYS, false)).isEqualTo("[\n  [ \"bob\" ],\n  [ \"alice\" ]\n]\n");
+        assertThat(dump(SSTableDump.Layout.KEYS, false))
+                .isEqualTo("[\n  [ \"0x626f62\" ],\n  [ \"0x616c696365\" ]\n]\n");
     }
 
     @Test
     void printsEachRowOnItsLine() throws IOException {
         assertThat(dump(SSTableDump.Layout.ROWS, true)).isEqualTo("""
-                [bob]@0 Row[info=[ts=-] ]: 7 | [= ts=1456956185123456]
-                [alice]@28 deletedAt=1456956185123456, localDeletion=1456956185
-                [alice]@28 Row[info=[ts=-] ]: STATIC | [city=Bern "old" ts=1456956185123457]
-                [alice]@28 Row[info=[ts=1456956185123457] ]: 1 | [a=x ts=1456956185123457], \
+                [0x626f62]@0 Row[info=[ts=-] ]: 7 | [=0x ts=1456956185123456]
+                [0x616c696365]@28 deletedAt=1456956185123456, localDeletion=1456956185
+                [0x616c696365]@28 Row[info=[ts=-] ]: STATIC | [city=0x4265726e20226f6c6422 ts=1456956185123457]
+                [0x616c696365]@28 Row[info=[ts=1456956185123457] ]: 1 | [a=0x78 ts=1456956185123457], \
                 [b=<tombstone> ts=1456956185123458 ldt=1456956185]
-                [alice]@28 Row[info=[ts=-] ]: 2 | [c=0x01ff ts=1456956185123457 ttl=60 ldt=1456956245]
-                [alice]@28 Row[info=[ts=-] del=deletedAt=1456956185123456, localDeletion=1456956185 ]: 3 |
-                [alice]@28 Marker before 5 opens deletedAt=1456956185123459, localDeletion=1456956185
-                [alice]@28 Marker after everything closes deletedAt=1456956185123459, localDeletion=1456956185
+                [0x616c696365]@28 Row[info=[ts=-] ]: 2 | [c=0x01ff ts=1456956185123457 ttl=60 ldt=1456956245]
+                [0x616c696365]@28 Row[info=[ts=-] del=deletedAt=1456956185123456, localDeletion=1456956185 ]: 3 |
+                [0x616c696365]@28 Marker before 5 opens deletedAt=1456956185123459, localDeletion=1456956185
+                [0x616c696365]@28 Marker after everything closes deletedAt=1456956185123459, localDeletion=1456956185
                 """);
     }
 

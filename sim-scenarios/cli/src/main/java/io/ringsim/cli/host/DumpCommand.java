@@ -6,6 +6,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.host.DataFormat;
 import io.ringsim.input.BadInput;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.RealDisk;
 import io.ringsim.storage.dump.SSTableDump;
@@ -20,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -32,8 +35,11 @@ import picocli.CommandLine.Parameters;
         description = "Prints SSTables as JSON, like sstabledump, or verifies them.",
         footer = {
             "",
-            "PATH is a Data.db file, or a directory to read all of its SSTables. Specify keys in the form in which they are printed:"
-                    + " as text, or as 0x followed by hexadecimal digits.",
+            "PATH is a Data.db file, or a directory to read all of its SSTables. A node writes SSTables when it flushes:"
+                    + " stop ringsim up --directory with Ctrl-C, or use ringsim admin flush on a host.",
+            "",
+            "The column types come from the schema in the node's directory. Without it, keys and values are printed as hex."
+                    + " Specify keys as they are printed; a composite key as its JSON array, or like eu:7.",
             "",
             "Examples:",
             "  ringsim dump data/shop/orders/rs-7-big-Data.db -k alice",
@@ -51,6 +57,13 @@ public final class DumpCommand implements Callable<Integer> {
 
     @Option(names = "-t", description = "Prints raw timestamps (microseconds or seconds) instead of dates.")
     private boolean rawTimes;
+
+    @Option(
+            names = "--schema",
+            paramLabel = "DIRECTORY",
+            description = "The node directory that provides the column types, for SSTables that were copied elsewhere"
+                    + " (default: the node directory above PATH).")
+    private Optional<Path> schema = Optional.empty();
 
     @ArgGroup
     private LayoutOptions layoutOptions = new LayoutOptions();
@@ -86,6 +99,15 @@ public final class DumpCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
+            if (schema.isPresent() && layoutOptions.verify) {
+                throw BadInput.in("--schema", "the option does not apply to --verify", "remove it");
+            }
+            if (schema.isPresent() && !SavedSchema.isNode(schema.get())) {
+                throw BadInput.in(
+                        "--schema",
+                        schema.get() + " has no file " + NodeRecordFile.NAME,
+                        "specify the directory of a node");
+            }
             var selection = find(Path.of(path).toAbsolutePath().normalize());
             return layoutOptions.verify ? verify(selection) : print(selection);
         } catch (CorruptFile corrupt) {
@@ -151,10 +173,21 @@ public final class DumpCommand implements Callable<Integer> {
             for (var id : selection.ids()) {
                 readers.add(SSTableReader.openUnknown(selection.disk(), selection.directory(), id));
             }
-            keys.forEach(key ->
-                    readers.forEach(reader -> Arguments.read("KEY", key, text -> SSTableDump.key(reader, text))));
+            var warned = new TreeSet<String>();
+            var node = schema.isPresent()
+                    ? schema
+                    : SavedSchema.nodeAbove(Path.of(path).toRealPath());
+            var saved = new SavedSchema(node, warning -> {
+                if (warned.add(warning)) {
+                    shell.printErr("ringsim dump: " + warning);
+                }
+            });
+            var sources = readers.stream()
+                    .map(reader -> new SSTableDump.Source(reader, saved.typesOf(reader, selection.directory())))
+                    .toList();
+            keys.forEach(key -> sources.forEach(source -> Arguments.read("KEY", key, source::key)));
             SSTableDump.print(
-                    readers,
+                    sources,
                     new SSTableDump.Options(layoutOptions.layout(), rawTimes, nowSeconds(), keys),
                     shell.out());
             return ExitCode.OK;

@@ -65,17 +65,17 @@ class DumpCommandTest {
     }
 
     @Test
-    void printsAFileAsJson() {
+    void printsAFileWithoutASchemaAsHexAndSaysSo() {
         CommandResult ran = CommandResult.with("dump", data(1));
 
-        assertThat(ran.err()).isEmpty();
+        assertThat(ran.err()).hasLineCount(1).contains("the column types of shop.orders are unknown", "--schema");
         assertThat(ran.exitCode()).isZero();
         assertThat(ran.json()).hasSize(2);
         var bob = ran.json().get(0);
-        assertThat(bob.at("/partition/key/0").asText()).isEqualTo("bob");
+        assertThat(bob.at("/partition/key/0").asText()).isEqualTo("0x626f62");
         assertThat(bob.at("/rows/0/type").asText()).isEqualTo("row");
-        assertThat(bob.at("/rows/0/clustering/0").asText()).isEqualTo("r");
-        assertThat(bob.at("/rows/0/cells/0/value").asText()).isEqualTo("Bern");
+        assertThat(bob.at("/rows/0/clustering/0").asText()).isEqualTo("0x72");
+        assertThat(bob.at("/rows/0/cells/0/value").asText()).isEqualTo("0x4265726e");
         assertThat(bob.at("/rows/0/cells/0/tstamp").asText()).isEqualTo("2016-03-02T22:03:05.123456Z");
     }
 
@@ -88,14 +88,14 @@ class DumpCommandTest {
         assertThat(CommandResult.with("dump", table.toString(), "-l").out()).hasLineCount(3);
         assertThat(CommandResult.with("dump", table.toString(), "-e").json()).hasSize(3);
         assertThat(CommandResult.with("dump", table.toString(), "-d", "-t").out())
-                .contains("[carol]@0 Row[info=[ts=-] ]: r | [city=Bern ts=1456956185123456]");
+                .contains("[0x6361726f6c]@0 Row[info=[ts=-] ]: 0x72 | [city=0x4265726e ts=1456956185123456]");
     }
 
     @Test
     void printsSelectedKeys() {
         assertThat(CommandResult.with("dump", table.toString(), "-k", "carol", "-k", "0x626f62", "-k", "nobody", "-e")
                         .out())
-                .isEqualTo("[\n  [ \"bob\" ],\n  [ \"carol\" ]\n]\n");
+                .isEqualTo("[\n  [ \"0x626f62\" ],\n  [ \"0x6361726f6c\" ]\n]\n");
     }
 
     @Test

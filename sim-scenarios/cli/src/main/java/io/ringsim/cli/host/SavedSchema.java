@@ -1,0 +1,87 @@
+package io.ringsim.cli.host;
+
+import io.ringsim.cql.ddl.SchemaCatalog;
+import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.schema.Schema;
+import io.ringsim.storage.NodeRecordFile;
+import io.ringsim.storage.disk.RealDisk;
+import io.ringsim.storage.dump.DumpTypes;
+import io.ringsim.storage.engine.TableDirectories;
+import io.ringsim.storage.sstable.SSTableReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The schema that a node has saved in its record, as the source of the types for a dump. Cassandra instead repeats the types in
+ * the serialization header of each SSTable.
+ *
+ * @param node the node's directory, or empty if it is unknown
+ * @param warnings receives the reason whenever types are unknown
+ */
+record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
+
+    /** Returns the nearest directory at or above the path that has a node record. */
+    static Optional<Path> nodeAbove(Path path) {
+        return Stream.iterate(path, Objects::nonNull, Path::getParent)
+                .filter(SavedSchema::isNode)
+                .findFirst();
+    }
+
+    static boolean isNode(Path directory) {
+        return Files.isRegularFile(directory.resolve(NodeRecordFile.NAME));
+    }
+
+    /** Returns the types of an SSTable in the named directory. A record that is unreadable does not prevent the dump. */
+    DumpTypes typesOf(SSTableReader sstable, String directory) {
+        var table = sstable.table();
+        if (node.isEmpty()) {
+            return unknown(
+                    table,
+                    "no directory above the SSTable has a " + NodeRecordFile.NAME
+                            + "; name a node's directory with --schema");
+        }
+        if (table.id().table().contains(".")) {
+            return unknown(table, "it is the hidden table of a secondary index");
+        }
+        Optional<Schema> schema;
+        try {
+            schema = new NodeRecordFile(RealDisk.at(node.get()), sstable.partitioner())
+                    .read()
+                    .metadata()
+                    .schema();
+        } catch (IOException unreadable) {
+            return unknown(table, "cannot read the schema in " + node.get() + ": " + unreadable.getMessage());
+        }
+        var definition = schema.flatMap(saved -> saved.table(table.id()));
+        if (definition.isEmpty()) {
+            return unknown(table, "the schema in " + node.get() + " has no such table");
+        }
+        var saved = definition.get().metadata();
+        if (!saved.comparator().equals(table.comparator()) || isOfOtherTable(directory, saved.id())) {
+            return unknown(table, "the schema in " + node.get() + " has another table of that name");
+        }
+        // A configured column family has no types other than its comparators.
+        return definition.get().columns().isEmpty()
+                ? DumpTypes.ofComparators(table)
+                : new CqlDumpTypes(
+                        new SchemaCatalog(schema.orElseThrow(), sstable.partitioner()), definition.get(), warnings);
+    }
+
+    /** Returns true if the directory's name shows that its table was dropped, and the name used again. */
+    private static boolean isOfOtherTable(String directory, TableId current) {
+        var named = TableDirectories.parse(current.keyspace(), directory);
+        return !named.isInitial() && named.table().equals(current.table()) && !named.isSameTable(current);
+    }
+
+    private DumpTypes unknown(TableMetadata table, String reason) {
+        warnings.accept(
+                "the column types of " + table.id() + " are unknown, so keys and values are printed as hex: " + reason);
+        return DumpTypes.ofComparators(table);
+    }
+}
