@@ -16,6 +16,7 @@ public final class RequestForms {
             Repair.FORM,
             Cleanup.FORM,
             Alter.FORM,
+            FlushMemtables.FORM,
             Drain.FORM,
             UnsafeRecover.FORM);
 

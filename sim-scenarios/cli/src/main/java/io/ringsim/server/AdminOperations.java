@@ -103,7 +103,7 @@ final class AdminOperations {
             response.sendText(
                     404,
                     "unknown operation " + operationName
-                            + "; use one of init, leave, cancel, resume, flush, compact, stop, "
+                            + "; use one of init, leave, cancel, resume, compact, stop, "
                             + String.join(", ", RequestForms.names()));
             return;
         }

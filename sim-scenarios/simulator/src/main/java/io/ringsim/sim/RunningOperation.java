@@ -1,6 +1,7 @@
 package io.ringsim.sim;
 
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.FlushMemtables;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Outcome;
@@ -198,9 +199,9 @@ public final class RunningOperation {
         return request.filter(kind::isInstance).isPresent();
     }
 
-    /** {@return whether the operation can change replica placement, which is true of all but repair and cleanup} */
+    /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
     public boolean movesRanges() {
-        return !is(Repair.class) && !is(Cleanup.class) && !isRestart();
+        return !is(Repair.class) && !is(Cleanup.class) && !is(FlushMemtables.class) && !isRestart();
     }
 
     /** {@return whether this is a completed repair of all the node's data} */

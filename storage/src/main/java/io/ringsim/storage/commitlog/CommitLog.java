@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,6 @@ public final class CommitLog implements Closeable {
     private volatile CommitLogPosition written;
     private volatile CommitLogPosition durable;
     private volatile @Nullable IOException failure;
-    private volatile Consumer<CommitLogPosition> observer = position -> {};
 
     private CommitLog(LogSegments segments, CommitLogSettings settings, WriteBehind writeBehind) {
         this.settings = settings;
@@ -96,7 +94,7 @@ public final class CommitLog implements Closeable {
             int at = section.reserve(entry);
             if (at >= 0) {
                 try {
-                    return section.put(at, mutation, size);
+                    return section.put(at, mutation, size, observer());
                 } finally {
                     section.release();
                 }
@@ -224,7 +222,7 @@ public final class CommitLog implements Closeable {
             throw failed;
         }
         durable = upTo;
-        observer.accept(upTo);
+        observer().synced(upTo);
         writeLock.lock();
         try {
             segments.forced(forced, unsynced);
@@ -248,9 +246,13 @@ public final class CommitLog implements Closeable {
         }
     }
 
-    /** Replaces the observer that receives the durable position after each fsync. */
-    public void observe(Consumer<CommitLogPosition> other) {
-        observer = other;
+    /** Replaces the observer of this log. */
+    public void observe(CommitLogObserver other) {
+        segments.observe(other);
+    }
+
+    public CommitLogObserver observer() {
+        return segments.observer();
     }
 
     /** Returns the position after the last appended entry. */
@@ -272,6 +274,7 @@ public final class CommitLog implements Closeable {
         writeLock.lock();
         try {
             segments.markClean(table, after, upTo);
+            observer().markedClean(table, after, upTo);
             segments.freeClean(unsynced);
         } finally {
             writeLock.unlock();
@@ -400,6 +403,9 @@ public final class CommitLog implements Closeable {
         section.write(generation, durable);
         pending = null;
         written = section.endPosition();
+        if (section.length() > 0) {
+            observer().written(written);
+        }
         sections.recycle(section);
         unsynced.add(section);
     }

@@ -24,6 +24,7 @@ final class LogSegments {
     private final Deque<File> spares = new ArrayDeque<>();
     private final List<Segment> live = new ArrayList<>();
     private long next = 1;
+    private volatile CommitLogObserver observer = CommitLogObserver.NONE;
 
     private LogSegments(Disk disk, String directory, CommitLogSettings settings) {
         this.disk = disk;
@@ -57,6 +58,15 @@ final class LogSegments {
         return segments;
     }
 
+    void observe(CommitLogObserver other) {
+        observer = other;
+    }
+
+    /** Returns the observer of the log. Needs no lock. */
+    CommitLogObserver observer() {
+        return observer;
+    }
+
     long next() {
         return next;
     }
@@ -83,6 +93,7 @@ final class LogSegments {
         }
         var segment = new Segment(number, file, spare.map(File::length).orElse(0L));
         live.add(segment);
+        observer.segmentCreated(number, SegmentFormat.name(number), spare.isPresent());
         return segment;
     }
 
@@ -140,8 +151,10 @@ final class LogSegments {
             var spare = new File(SegmentFormat.spareName(number), file.length());
             disk.rename(path(directory, file.name()), path(directory, spare.name()));
             spares.add(spare);
+            observer.segmentDiscarded(number, file.name(), true);
         } else {
             disk.delete(path(directory, file.name()));
+            observer.segmentDiscarded(number, file.name(), false);
         }
     }
 

@@ -142,7 +142,8 @@ final class Section {
     }
 
     /** Serializes a mutation into its reserved space, and marks its tables as dirty in the segment. */
-    CommitLogPosition put(int at, Mutation mutation, int size) {
+    CommitLogPosition put(int at, Mutation mutation, int size, CommitLogObserver observer) {
+        observer.allocated(segmentNumber, base + at, size + SegmentFormat.ENTRY_OVERHEAD);
         var written = segment.orElseThrow();
         int payload = at + 2 * Integer.BYTES;
         boolean complete = false;
@@ -155,12 +156,15 @@ final class Section {
             buffer.putInt(at, stated);
             buffer.putInt(at + Integer.BYTES, SegmentFormat.sizeCrc(stated) ^ written.salt());
         }
-        buffer.putInt(payload + size, SegmentFormat.crc(buffer, payload, size) ^ written.salt());
+        int checksum = SegmentFormat.crc(buffer, payload, size) ^ written.salt();
+        buffer.putInt(payload + size, checksum);
         int end = base + at + size + SegmentFormat.ENTRY_OVERHEAD;
         for (int i = 0; i < mutation.updates().size(); i++) {
             written.markDirty(mutation.updates().get(i).table(), end);
         }
-        return new CommitLogPosition(segmentNumber, end);
+        var position = new CommitLogPosition(segmentNumber, end);
+        observer.serialized(mutation, size, checksum, position);
+        return position;
     }
 
     /** Marks this section as the last one of its segment. */

@@ -114,7 +114,11 @@ final class LogSync {
     private void onSynced(CommitLogPosition durable) {
         work.syncEnded();
         unsynced.values().removeIf(position -> !position.isAfter(durable));
-        release(durable).forEach(each -> each.outcome().acknowledged());
+        var released = release(durable);
+        if (!released.isEmpty()) {
+            log.observer().released(released.size());
+        }
+        released.forEach(each -> each.outcome().acknowledged());
         scheduleNext();
     }
 
@@ -127,8 +131,15 @@ final class LogSync {
 
     private CommitLogPosition sync() throws IOException {
         work.syncBegins();
+        int writes;
         synchronized (this) {
             lastSyncBegan = clock.nanos();
+            writes = waiting.size();
+        }
+        if (log.appended().isAfter(log.durable())) {
+            var name =
+                    mode instanceof SyncMode.Periodic ? "periodic" : mode instanceof SyncMode.Group ? "group" : "batch";
+            log.observer().syncStarted(name, writes);
         }
         return log.sync();
     }

@@ -35,6 +35,8 @@ public final class Tables {
     /** The dropped incarnations whose directories still exist. Only tasks of the flush queue use this list. */
     private final List<TableId> undeleted = new ArrayList<>();
 
+    private volatile Consumer<TableStore> onCreated = store -> {};
+
     private Tables(TableContext context) {
         this.context = context;
     }
@@ -56,6 +58,12 @@ public final class Tables {
     /** Returns an unmodifiable view of all tables, sorted by keyspace and name. */
     public Collection<TableStore> all() {
         return Collections.unmodifiableCollection(stores.values());
+    }
+
+    /** Passes each table to the action: the existing tables at once, and later tables before their first write. */
+    public void observe(Consumer<TableStore> action) {
+        onCreated = action;
+        stores.values().forEach(action);
     }
 
     public Optional<TableStore> find(TableId id) {
@@ -187,7 +195,9 @@ public final class Tables {
             if (known != null) {
                 known.alter(table.options());
             } else {
-                stores.put(table.id(), TableStore.create(context, table, directoryOf(table.id())));
+                var store = TableStore.create(context, table, directoryOf(table.id()));
+                onCreated.accept(store);
+                stores.put(table.id(), store);
             }
         }
     }

@@ -57,7 +57,12 @@ public final class Memtable {
 
     /** Merges an update into the memtable, and returns the change in size, in bytes, which may be negative. */
     public long put(Partition update) {
-        long grown = partitions.put(update);
+        return put(update, MergeObserver.NONE);
+    }
+
+    /** Merges an update like {@link #put(Partition)}, and reports the merge to an observer. */
+    public long put(Partition update, MergeObserver observer) {
+        long grown = partitions.put(update, observer);
         long timestamp = oldest(update);
         if (timestamp < minTimestamp.get()) {
             minTimestamp.accumulateAndGet(timestamp, Math::min);

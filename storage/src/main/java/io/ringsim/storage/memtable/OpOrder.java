@@ -112,6 +112,15 @@ public final class OpOrder {
             this.last = last;
         }
 
+        /** Returns the number of operations that started before the barrier and are still running. */
+        public int running() {
+            int count = 0;
+            for (var group = last; group != null; group = group.before) {
+                count += group.running.get() & ~Group.EXPIRED;
+            }
+            return count;
+        }
+
         /** Returns true if all operations that started before the barrier have finished. */
         public boolean isPassed() {
             return last.isDone();

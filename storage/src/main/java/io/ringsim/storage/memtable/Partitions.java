@@ -29,16 +29,18 @@ final class Partitions {
     }
 
     /** Merges the update into the existing partition, and returns the change in heap size, in bytes. */
-    long put(Partition update) {
+    long put(Partition update, MergeObserver observer) {
         long prefix = TokenPrefix.of(update.key().token());
         var entry = shards.get(shardOf(prefix)).putIfAbsent(prefix, update);
         if (entry == null) {
+            observer.inserted(update);
             return Memtable.footprint(update);
         }
-        while (true) {
+        for (int attempts = 1; ; attempts++) {
             var seen = entry.partition();
             var merged = seen.merge(update, table);
             if (entry.replace(seen, merged)) {
+                observer.merged(seen, update, merged, attempts);
                 return Memtable.footprint(merged) - Memtable.footprint(seen);
             }
         }

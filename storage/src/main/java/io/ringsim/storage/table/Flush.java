@@ -35,8 +35,10 @@ final class Flush {
             then.succeeded(0L); // Another thread is already starting a flush for the same reason.
             return;
         }
+        store.observer().flushStarted(reason);
         var sealed = seal();
         due.set(false);
+        store.observer().barrierIssued(sealed.barrier());
         startLogSync(sealed);
         context.io().run(Io.TaskQueue.FLUSH, () -> write(sealed), then);
     }
@@ -84,7 +86,7 @@ final class Flush {
      * entries flushed too.
      */
     private Sealed seal() {
-        store.tracker().switchMemtable();
+        store.observer().switched(store.tracker().switchMemtable());
         store.indexes().forEach(index -> index.store().tracker().switchMemtable());
         var sealed = new ArrayList<StoreMemtables>();
         store.indexes().forEach(index -> sealed.add(StoreMemtables.of(index.store())));
@@ -95,6 +97,7 @@ final class Flush {
 
     private long write(Sealed sealed) throws IOException {
         sealed.barrier().await();
+        store.observer().barrierPassed();
         try {
             return writeAll(sealed);
         } catch (IOException failed) {
@@ -135,7 +138,7 @@ final class Flush {
                     ? List.<SSTableReader>of()
                     : List.of(writer.finish(new SSTableOrigin(bound(memtable.from()), bound(memtable.upTo()), 0, 0)));
             store.replace(List.of(), written, memtable);
-            store.observer().flushed();
+            store.observer().flushed(written);
             context.memory().released(memtable.bytes());
             store.markClean(memtable);
             context.work().flushed(bytes(written));

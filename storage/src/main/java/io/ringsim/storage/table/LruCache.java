@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A thread-safe map with a fixed capacity, which evicts the least recently used entry. */
+/** A thread-safe map with a limited capacity, which evicts the least recently used entry. */
 final class LruCache<K, V> {
-    private final int capacity;
+    private volatile int capacity;
     private final LinkedHashMap<K, V> entries;
 
     LruCache(int capacity) {
@@ -17,9 +17,17 @@ final class LruCache<K, V> {
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > capacity;
+                return size() > LruCache.this.capacity;
             }
         };
+    }
+
+    /** Changes the capacity. A change empties the cache. */
+    synchronized void resize(int changed) {
+        if (changed != capacity) {
+            capacity = changed;
+            entries.clear();
+        }
     }
 
     boolean isEnabled() {

@@ -8,6 +8,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.data.TableOptions;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.sstable.IndexEntry;
@@ -37,6 +38,11 @@ final class PartitionReads {
         this.table = table;
         this.keyCache = new LruCache<>(table.options().keysCached());
         this.rowCache = new RowCache(table.options().rowsCached());
+    }
+
+    void resizeCaches(TableOptions options) {
+        keyCache.resize(options.keysCached());
+        rowCache.resize(options.rowsCached());
     }
 
     RowCache rowCache() {

@@ -26,6 +26,10 @@ final class RowCache {
         this.cache = new LruCache<>(capacity);
     }
 
+    void resize(int capacity) {
+        cache.resize(capacity);
+    }
+
     boolean isEnabled() {
         return cache.isEnabled();
     }

@@ -5,13 +5,18 @@ import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.commitlog.CommitLogPosition;
+import io.ringsim.storage.memtable.Memtable;
+import io.ringsim.storage.memtable.MergeObserver;
+import io.ringsim.storage.memtable.OpOrder;
+import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Observes the data of one table on one node, to explain a simulated run. Each method is called after the change, on the
  * thread that made it, and must not change the store.
  */
-public interface TableObserver {
+public interface TableObserver extends MergeObserver {
     /** The observer that ignores everything. */
     TableObserver NONE = new TableObserver() {};
 
@@ -21,8 +26,20 @@ public interface TableObserver {
     /** Called when an update could not be logged. */
     default void rejected(Partition update, IOException reason) {}
 
-    /** Called when a memtable has been replaced by its SSTable. */
-    default void flushed() {}
+    /** Called when a flush starts, before the memtable is switched. */
+    default void flushStarted(FlushReason reason) {}
+
+    /** Called when a memtable has been sealed, and a new memtable takes the later writes. */
+    default void switched(Memtable sealed) {}
+
+    /** Called when a flush has issued its barrier. Writes that started earlier may still be running. */
+    default void barrierIssued(OpOrder.Barrier barrier) {}
+
+    /** Called when the writes before the barrier of a flush have finished. */
+    default void barrierPassed() {}
+
+    /** Called when a memtable has been replaced by its SSTable. The list is empty if no data remained to be written. */
+    default void flushed(List<SSTableReader> written) {}
 
     /** Called when the output of a compaction or a cleanup has replaced its inputs. */
     default void compacted(boolean isCleanup) {}

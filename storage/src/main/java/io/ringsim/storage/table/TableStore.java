@@ -106,6 +106,7 @@ public final class TableStore {
     /** Changes the table options for all later writes, compactions and reads. */
     public void alter(TableOptions options) {
         table = table.with(options);
+        reads.resizeCaches(options);
     }
 
     /** Replaces the observer of this table. */
@@ -171,7 +172,7 @@ public final class TableStore {
         for (var index : indexes) {
             index.apply(update, position);
         }
-        context.memory().allocated(tracker.accepting(position).put(update));
+        context.memory().allocated(tracker.accepting(position).put(update, observer));
         reads.rowCache().invalidate(update.key());
     }
 

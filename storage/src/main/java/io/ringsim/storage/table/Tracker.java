@@ -46,11 +46,13 @@ final class Tracker {
         }
     }
 
-    /** Seals the current memtable, and installs a new one for later writes. */
-    synchronized void switchMemtable() {
+    /** Seals the current memtable, and installs a new one for later writes. Returns the sealed memtable. */
+    synchronized Memtable switchMemtable() {
         var bound = context.log().appended();
-        view.current().seal(bound);
+        var sealed = view.current();
+        sealed.seal(bound);
         view = view.switchedTo(memtable(bound));
+        return sealed;
     }
 
     /** Removes an empty memtable from the view. */

@@ -184,6 +184,28 @@ class FlushTest {
     }
 
     @Test
+    void theBarrierOfAFlushWaitsOnlyForEarlierWrites() throws IOException {
+        var barriers = new ArrayList<OpOrder.Barrier>();
+        orders.observe(new TableObserver() {
+            @Override
+            public void barrierIssued(OpOrder.Barrier barrier) {
+                barriers.add(barrier);
+            }
+        });
+        var first = writes.start();
+        askToFlush();
+        var second = writes.start();
+        askToFlush();
+        write(1);
+
+        assertThat(barriers).extracting(OpOrder.Barrier::running).containsExactly(1, 2);
+        first.close();
+        assertThat(barriers).extracting(OpOrder.Barrier::running).containsExactly(0, 1);
+        second.close();
+        assertThat(barriers).allMatch(OpOrder.Barrier::isPassed);
+    }
+
+    @Test
     void aFlushRetriesTheMemtableOfAFailedFlush() throws IOException {
         write(1);
         askToFlush();

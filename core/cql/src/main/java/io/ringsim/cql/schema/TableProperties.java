@@ -24,6 +24,9 @@ import java.util.function.DoublePredicate;
 public final class TableProperties {
     private static final String BLOOM = "bloom_filter_fp_chance";
     private static final SortedMap<String, String> DEFAULTS = new TreeMap<>();
+    /** The capacity of the row cache of a table that enables it, in partitions. */
+    private static final int ROWS_CACHED = 1_000;
+
     private static final List<String> MAPS = List.of("caching", "compaction", "compression", "extensions");
     private static final String COMPACTION = "org.apache.cassandra.db.compaction.";
     private static final String COMPRESSION = "org.apache.cassandra.io.compress.";
@@ -157,6 +160,7 @@ public final class TableProperties {
     /** Extracts the options that the storage engine applies. */
     public static TableOptions options(SortedMap<String, String> properties) {
         var defaultOptions = TableOptions.defaults();
+        var caching = map(properties, "caching");
         var compressor = map(properties, "compression").getOrDefault("class", "");
         var compression = Arrays.stream(TableOptions.Compression.values())
                 .filter(each -> compressor.toUpperCase(java.util.Locale.ROOT).contains(each.name()))
@@ -169,8 +173,9 @@ public final class TableProperties {
                 defaultOptions.chunkLength(),
                 Double.parseDouble(properties.getOrDefault("bloom_filter_fp_chance", "0.01")),
                 defaultOptions.columnIndexSize(),
-                defaultOptions.keysCached(),
-                defaultOptions.rowsCached());
+                caching.getOrDefault("keys", "ALL").equalsIgnoreCase("ALL") ? defaultOptions.keysCached() : 0,
+                // The row cache holds whole partitions, so it cannot serve a limit on their rows.
+                caching.getOrDefault("rows_per_partition", "NONE").equalsIgnoreCase("ALL") ? ROWS_CACHED : 0);
     }
 
     /** Rejects an unknown property, a map where a single value is expected, and the reverse. */

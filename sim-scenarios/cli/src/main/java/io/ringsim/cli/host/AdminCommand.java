@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
             "  ringsim admin drain --live 127.0.0.1:7180 --token-file token"
         })
 public final class AdminCommand implements Callable<Integer> {
-    private static final List<String> NODE_OPERATIONS = List.of("flush", "compact", "resume");
+    private static final List<String> NODE_OPERATIONS = List.of("compact", "resume");
     private static final List<String> HOST_OPERATIONS = List.of("init", "leave", "drain", "stop", "cancel");
     private static final String FORCE = "force";
     private static final int FIRST_ERROR_STATUS = 400;

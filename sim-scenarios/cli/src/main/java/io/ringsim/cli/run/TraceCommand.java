@@ -43,6 +43,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ringsim trace out/latest n7",
             "  ringsim trace out/latest n7 FILE RECEIVED",
+            "  ringsim trace out/latest n7 --storage",
             "  ringsim trace out/latest op1-s2 -o session.svg",
             "  ringsim trace out/latest --until 31.5s --last 40"
         })
@@ -83,6 +84,13 @@ public final class TraceCommand implements Callable<Integer> {
             description = "Writes a sequence diagram to this .svg file instead of printing the messages.")
     private String file = "";
 
+    @Option(
+            names = "--storage",
+            description =
+                    "Shows the storage engine's work instead of messages: commit log allocations and syncs, memtable"
+                            + " merges, and the steps of each flush. The subjects must be nodes.")
+    private boolean storage;
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -104,6 +112,15 @@ public final class TraceCommand implements Callable<Integer> {
         var end = until.isEmpty() ? Duration.ofSeconds(Long.MAX_VALUE) : Arguments.read("--until", until, Units::time);
         StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
         Scenario scenario = ScenarioFiles.read(stored).requireRing();
+        if (storage) {
+            if (all || full || !file.isEmpty()) {
+                throw BadInput.in(
+                        all ? "--all" : full ? "--full" : "--output",
+                        "the option does not apply to --storage",
+                        "remove it");
+            }
+            return new StorageTraceView(shell, output.format(), run).print(stored, scenario, subjects, end, last);
+        }
         boolean isFull = full || output.format() != Format.TEXT;
         var trace =
                 new MessageTrace(scenario, stored.result(), new MessageTrace.Query(subjects, end, last, all, isFull));

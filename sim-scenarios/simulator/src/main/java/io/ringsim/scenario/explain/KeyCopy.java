@@ -9,6 +9,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.explain.KeyHistory.Kind;
+import io.ringsim.storage.commitlog.CommitLogObserver;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.StorageEngine;
@@ -79,7 +80,7 @@ final class KeyCopy {
             var opened = new OpenTable(store, disk);
             current = opened;
             store.observe(opened);
-            engine.log().observe(opened::synced);
+            engine.log().observe(opened);
             opened.start();
         });
     }
@@ -111,7 +112,7 @@ final class KeyCopy {
     }
 
     /** The table in one process. After a crash the process may still run for an instant, which is ignored. */
-    private final class OpenTable implements TableObserver {
+    private final class OpenTable implements TableObserver, CommitLogObserver {
         private final TableStore store;
         private final SimulatedDisk disk;
 
@@ -184,7 +185,8 @@ final class KeyCopy {
             return purposes.getOrDefault(update, new Purpose(Kind.LOGGED, ""));
         }
 
-        void synced(CommitLogPosition durable) {
+        @Override
+        public void synced(CommitLogPosition durable) {
             var covered = unsynced.stream()
                     .filter(write -> !write.position().isAfter(durable))
                     .toList();
@@ -196,7 +198,7 @@ final class KeyCopy {
         }
 
         @Override
-        public void flushed() {
+        public void flushed(List<SSTableReader> written) {
             if (isCurrent()) {
                 var gone = refresh();
                 if (!added.isEmpty()) {

@@ -1,0 +1,55 @@
+package io.ringsim.operation;
+
+import akka.actor.typed.Behavior;
+import io.ringsim.data.Amounts;
+import io.ringsim.operation.Operation.Command;
+import io.ringsim.operation.Operation.Completed;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.ring.movement.Refusal;
+import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.spi.Maintenance;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/**
+ * A request to write all memtables of a member to SSTables, like {@code nodetool flush}. The request is rejected while
+ * the node runs another operation. Immutable.
+ *
+ * @param node the member to flush
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public record FlushMemtables(NodeId node) implements Request {
+    static final RequestForm FORM = RequestForm.of(
+            "flush",
+            "Writes all memtables of the node to SSTables.",
+            List.of(),
+            values -> new FlushMemtables(values.node()));
+
+    @Override
+    public String name() {
+        return FORM.name();
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
+        return choice.alive().test(node)
+                ? new RangeMovement(node, List.of(), List.of(), List.of())
+                : Refusal.down(node);
+    }
+
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public Behavior<Command> steps(OperationContext operation, RingKnowledge now) {
+        return Steps.begin(
+                operation,
+                steps -> steps.runMaintenance(
+                        Maintenance.Flush::new,
+                        written -> steps.completed(
+                                new Completed(List.of()), "Completed flushing " + Amounts.bytes(written))));
+    }
+}

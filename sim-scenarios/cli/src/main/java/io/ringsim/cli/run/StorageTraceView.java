@@ -1,0 +1,98 @@
+package io.ringsim.cli.run;
+
+import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Interrupt;
+import io.ringsim.cli.terminal.ProgressStyle;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.data.Amounts;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Suggestion;
+import io.ringsim.report.Csv;
+import io.ringsim.report.StoredRun;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.trace.StorageTrace;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
+
+/** The view {@code trace --storage}, which replays a run and prints the events of its storage engines. */
+record StorageTraceView(Shell shell, Format format, String run) {
+
+    /**
+     * Replays the run and prints the last events up to a virtual time. Returns the exit code.
+     *
+     * @param names the nodes to show; empty for all nodes
+     */
+    int print(StoredRun stored, Scenario scenario, List<String> names, Duration until, int last) {
+        var trace = new StorageTrace(
+                names.stream().map(name -> node(name, scenario, stored)).toList(), until, last);
+        RunResult replayed;
+        try (var interrupt = Interrupt.watch();
+                var line = new ProgressLine(shell, ProgressStyle.of("auto", shell.terminal()), scenario, interrupt)) {
+            replayed = shell.runner()
+                    .get()
+                    .run(scenario, stored.result().seed(), new CompositeRunListener(List.of(trace, line)));
+            line.clear();
+            if (interrupt.isRequested()) {
+                return ExitCode.INTERRUPTED;
+            }
+        }
+        var entries = trace.entries();
+        shell.out().print(text(entries));
+        shell.out().flush();
+        if (trace.count() > entries.size()) {
+            shell.printErr("Showing the last " + entries.size() + " of " + trace.count()
+                    + " events; use --last to show more.");
+        }
+        shell.printErr("Not shown: the initial rows, size-only tables, and the commit log replay before each open.");
+        if (!stored.isPartial() && !replayed.traceHash().equals(stored.result().traceHash())) {
+            shell.printErr("These events are from a replay that differs from the stored run. To see where, run:"
+                    + " ringsim replay " + run + StoredRun.pluginOptions());
+        }
+        return ExitCode.OK;
+    }
+
+    private static NodeId node(String name, Scenario scenario, StoredRun stored) {
+        var known = new TreeSet<String>();
+        scenario.nodes().forEach(node -> known.add(node.value()));
+        stored.result()
+                .operations()
+                .forEach(operation -> known.add(operation.node().value()));
+        if (!known.contains(name)) {
+            throw BadInput.in(
+                    "SUBJECT",
+                    "--storage selects nodes, and the run has no node " + name,
+                    Suggestion.remedy(name, List.copyOf(known)));
+        }
+        return new NodeId(name);
+    }
+
+    private String text(List<StorageTrace.Entry> entries) {
+        return switch (format) {
+            case TEXT -> {
+                var table = new TextTable(">Time", "Node", "Component", "Event", "Detail");
+                entries.forEach(entry -> table.row(
+                        Amounts.timestamp(entry.at()),
+                        entry.node().value(),
+                        entry.component(),
+                        entry.event(),
+                        entry.detail()));
+                yield table.toString();
+            }
+            case CSV -> {
+                var csv = new Csv("at", "node", "component", "event", "detail");
+                entries.forEach(
+                        entry -> csv.row(entry.at(), entry.node(), entry.component(), entry.event(), entry.detail()));
+                yield csv.toString();
+            }
+            case JSON, NDJSON -> {
+                record Document(String schema, List<StorageTrace.Entry> events) {}
+                yield format.json(new Document("ringsim/storage-trace/1", entries), entries);
+            }
+        };
+    }
+}
