@@ -95,7 +95,9 @@ final class OpenStore {
     }
 
     private Behavior<LocalStore.Command> onApply(LocalStore.Apply apply) {
-        executor.execute(() -> engine.apply(apply.mutation(), new WriteReply(apply.replyTo(), apply.tracing())));
+        executor.execute(() -> engine.apply(
+                apply.mutation(),
+                new WriteReply(apply.replyTo(), apply.tracing().on(Tracing.Stage.MUTATION))));
         return Behaviors.same();
     }
 
@@ -116,7 +118,7 @@ final class OpenStore {
                 Io.TaskQueue.READ,
                 () -> {
                     diskTime.beginRead();
-                    var partition = engine.read(read.query(), read.tracing());
+                    var partition = engine.read(read.query(), read.tracing().on(Tracing.Stage.READ));
                     diskTime.endRead(partition.dataSize());
                     return partition;
                 },

@@ -16,6 +16,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class RequestTrace implements Tracing {
+    /** The start of the thread name of an event that sends a message. */
+    public static final String OUTGOING = "MessagingService-Outgoing-";
+
     /** Limits the size of a trace, because one page of a range read can involve many replicas. */
     private static final int STEPS_MAX = 1_000;
 
@@ -47,14 +50,41 @@ public final class RequestTrace implements Tracing {
         return (clock.nanos() - startNanos) / 1_000;
     }
 
+    /** Adds an event of the stage that serves the client's request. */
     @Override
-    public synchronized void step(String activity) {
-        add(List.of(new TraceStep(node, micros(), elapsed(), activity)));
+    public void step(String activity) {
+        step(activity, Stage.NATIVE_TRANSPORT.thread());
     }
 
-    /** Adds the trace events that a replica returned. */
+    @Override
+    public Tracing on(Stage stage) {
+        return activity -> step(activity, stage.thread());
+    }
+
+    /** Adds the event of sending a message to a peer. */
+    public void sending(String verb, NodeId peer) {
+        step("Sending " + verb + " message to " + peer, OUTGOING + peer);
+    }
+
+    /** Adds the event of receiving a message from a peer. */
+    public void received(String verb, NodeId peer) {
+        step(verb + " message received from " + peer, "MessagingService-Incoming-" + peer);
+    }
+
+    private synchronized void step(String activity, String thread) {
+        add(List.of(new TraceStep(node, micros(), elapsed(), activity, thread)));
+    }
+
+    /** Adds the trace events that a replica returned. The last event of a full trace says that it is truncated. */
     public synchronized void add(List<TraceStep> replicaSteps) {
-        steps.addAll(replicaSteps.subList(0, Math.min(replicaSteps.size(), STEPS_MAX - steps.size())));
+        for (var step : replicaSteps) {
+            if (steps.size() < STEPS_MAX) {
+                steps.add(step);
+            } else if (steps.size() == STEPS_MAX) {
+                var notice = "Trace truncated after " + STEPS_MAX + " events";
+                steps.add(new TraceStep(node, micros(), elapsed(), notice, Stage.NATIVE_TRANSPORT.thread()));
+            }
+        }
     }
 
     /** Returns the events recorded so far, ordered by timestamp. */

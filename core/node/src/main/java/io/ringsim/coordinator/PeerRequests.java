@@ -88,7 +88,7 @@ final class PeerRequests {
     /** Serves a traced request and attaches this replica's trace events to the response. */
     void traced(NodeId peer, String session, StorageMessage.Request request) {
         var trace = new RequestTrace(session, setup.self(), Clock.of(context.getSystem()));
-        trace.step(request.kind() + " message received from " + peer);
+        trace.received(request.kind(), peer);
         serve(replicas.traced(trace), peer, request);
     }
 

@@ -8,6 +8,7 @@ import io.ringsim.coordinator.StorageMessage.Read;
 import io.ringsim.coordinator.StorageMessage.ReadRange;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Tracing;
 import java.util.function.Function;
 
 /** Executes one request from a coordinator against the local store, and sends back the response. */
@@ -20,7 +21,7 @@ final class ReplicaTask {
             local.store().tell(new LocalStore.Apply(mutate.mutation(), context.getSelf(), local.tracing()));
             return Behaviors.receive(LocalStore.ApplyOutcome.class)
                     .onAnyMessage(outcome -> {
-                        local.answer(coordinator, Replicas.answer(id, outcome));
+                        local.answer(coordinator, Replicas.answer(id, outcome), Tracing.Stage.MUTATION);
                         return Behaviors.stopped();
                     })
                     .build();
@@ -45,7 +46,7 @@ final class ReplicaTask {
             local.store().tell(command.apply(context.getSelf()));
             return Behaviors.receive(LocalStore.ReadOutcome.class)
                     .onAnyMessage(outcome -> {
-                        local.answer(coordinator, Replicas.answer(id, outcome));
+                        local.answer(coordinator, Replicas.answer(id, outcome), Tracing.Stage.READ);
                         return Behaviors.stopped();
                     })
                     .build();

@@ -52,7 +52,7 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
 
     /** Adds a trace event for a message sent to a peer. */
     void sending(StorageMessage message, NodeId peer) {
-        trace.ifPresent(requestTrace -> requestTrace.step("Sending " + message.kind() + " message to " + peer));
+        trace.ifPresent(requestTrace -> requestTrace.sending(message.kind(), peer));
     }
 
     private void send(NodeId peer, Request request) {
@@ -67,18 +67,18 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
     }
 
     /** Sends a response to a coordinator, with this replica's trace events if the request is traced. */
-    void answer(NodeId coordinator, StorageMessage.Response answer) {
+    void answer(NodeId coordinator, StorageMessage.Response answer, Tracing.Stage stage) {
         network.send(
                 self,
                 coordinator,
                 StorageMessage.CHANNEL,
-                trace.isPresent() ? withTrace(trace.get(), coordinator, answer) : answer);
+                trace.isPresent() ? withTrace(trace.get(), coordinator, answer, stage) : answer);
     }
 
     private static StorageMessage withTrace(
-            RequestTrace requestTrace, NodeId coordinator, StorageMessage.Response answer) {
-        requestTrace.step("Enqueuing response to " + coordinator);
-        requestTrace.step("Sending " + answer.kind() + " message to " + coordinator);
+            RequestTrace requestTrace, NodeId coordinator, StorageMessage.Response answer, Tracing.Stage stage) {
+        requestTrace.on(stage).step("Enqueuing response to " + coordinator);
+        requestTrace.sending(answer.kind(), coordinator);
         return new StorageMessage.Traced(answer.id(), requestTrace.session(), requestTrace.steps(), answer);
     }
 

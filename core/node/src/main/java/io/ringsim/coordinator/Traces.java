@@ -4,6 +4,7 @@ import io.ringsim.client.RequestTrace;
 import io.ringsim.client.TracedRequest;
 import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.Tracing;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,8 +46,8 @@ final class Traces {
         var trace = coordinated.get(traced.session());
         if (trace != null) {
             trace.add(traced.steps());
-            trace.step(traced.kind() + " message received from " + peer);
-            trace.step("Processing response from " + peer);
+            trace.received(traced.kind(), peer);
+            trace.on(Tracing.Stage.REQUEST_RESPONSE).step("Processing response from " + peer);
             var known = stored.get(traced.session());
             if (known != null) {
                 replicate(known.with(trace.steps()));
@@ -56,7 +57,9 @@ final class Traces {
 
     void ended(TracedRequest request, Coordinator.RingSnapshot ring) {
         up = ring.up();
-        replicate(request);
+        // A replica may have responded since the client got its reply.
+        var trace = coordinated.get(request.session());
+        replicate(trace == null ? request : request.with(trace.steps()));
     }
 
     private void replicate(TracedRequest request) {

@@ -34,13 +34,14 @@ final class WireSizes {
 
     private WireSizes() {}
 
-    /** Returns the size of a trace. Each event has a node, two times and an activity text. */
+    /** Returns the size of a trace. Each event has a node, two times, an activity text and a thread name. */
     static long of(String session, List<TraceStep> steps) {
         return session.length()
                 + steps.stream()
                         .mapToLong(step -> 2L * Long.BYTES
                                 + step.node().value().length()
-                                + step.activity().length())
+                                + step.activity().length()
+                                + step.thread().length())
                         .sum();
     }
 

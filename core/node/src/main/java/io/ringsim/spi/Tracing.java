@@ -20,7 +20,33 @@ public interface Tracing {
         }
     };
 
+    /**
+     * The stage of Cassandra that does a kind of work. A trace reports it as the thread of an event. RingSim does the work in
+     * actors, so the name identifies the stage, not a JVM thread.
+     */
+    enum Stage {
+        NATIVE_TRANSPORT("Native-Transport-Requests-1"),
+        MUTATION("MutationStage-1"),
+        READ("ReadStage-1"),
+        REQUEST_RESPONSE("RequestResponseStage-1");
+
+        private final String thread;
+
+        Stage(String thread) {
+            this.thread = thread;
+        }
+
+        public String thread() {
+            return thread;
+        }
+    }
+
     void step(String activity);
+
+    /** Returns a view of this trace whose events belong to the given stage. */
+    default Tracing on(Stage stage) {
+        return this;
+    }
 
     /** Returns whether events are recorded. If not, callers can skip building the message. */
     default boolean isEnabled() {

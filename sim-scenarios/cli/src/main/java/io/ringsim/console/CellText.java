@@ -28,11 +28,7 @@ final class CellText {
         if (decoded instanceof String text) {
             return text.replace("\n", "\\n");
         }
-        return decoded instanceof Instant timestamp ? timestamp(timestamp) : codec.format(decoded);
-    }
-
-    static String timestamp(Instant instant) {
-        return TIMESTAMP.format(instant);
+        return decoded instanceof Instant timestamp ? TIMESTAMP.format(timestamp) : codec.format(decoded);
     }
 
     static boolean isNumber(DataType type) {

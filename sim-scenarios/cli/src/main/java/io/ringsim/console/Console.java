@@ -251,7 +251,7 @@ public final class Console {
     private void print(Trace trace) {
         out.println();
         out.println("Tracing session: " + trace.session());
-        printer.table(Trace.COLUMNS, trace.events());
+        printer.table(TraceRows.COLUMNS, TraceRows.of(trace));
         out.println();
     }
 

@@ -8,14 +8,12 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.auth.AuthenticationException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
-import com.datastax.oss.driver.api.core.cql.ExecutionInfo;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalancingPolicy;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -128,7 +126,7 @@ public final class DriverTarget implements Target {
                     .map(column -> new Column(column.getName().asInternal(), column.getType()))
                     .toList();
             var info = result.getExecutionInfo();
-            return new Reply(columns, cells(result.iterator()), info.getWarnings(), trace(info, settings));
+            return new Reply(columns, cells(result.iterator()), info.getWarnings(), StoredTraces.read(session, info));
         } catch (DriverException failed) {
             throw new CommandException(reason(failed));
         }
@@ -151,34 +149,6 @@ public final class DriverTarget implements Target {
                 return cells;
             }
         };
-    }
-
-    private static Optional<Trace> trace(ExecutionInfo info, Settings settings) {
-        if (!settings.isTraced() || info.getTracingId() == null) {
-            return Optional.empty();
-        }
-        var trace = info.getQueryTrace();
-        var events = new ArrayList<List<String>>();
-        events.add(List.of(
-                String.valueOf(trace.getRequestType()),
-                CellText.timestamp(Instant.ofEpochMilli(trace.getStartedAt())),
-                address(trace.getCoordinatorAddress()),
-                "0"));
-        for (var event : trace.getEvents()) {
-            events.add(List.of(
-                    String.valueOf(event.getActivity()),
-                    CellText.timestamp(Instant.ofEpochMilli(event.getTimestamp())),
-                    address(event.getSourceAddress()),
-                    String.valueOf(event.getSourceElapsedMicros())));
-        }
-        return Optional.of(new Trace(info.getTracingId().toString(), events));
-    }
-
-    /** Formats an address with its port, because several nodes may share one IP address. */
-    private static String address(@Nullable InetSocketAddress source) {
-        return source == null
-                ? ""
-                : source.getAddress().getHostAddress() + (source.getPort() == 0 ? "" : ":" + source.getPort());
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ringsim.console.Target.Column;
 import io.ringsim.console.Target.Reply;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -53,14 +54,15 @@ final class RowPrinter {
         return page;
     }
 
-    /** Prints a table of left-aligned strings. */
+    /** Prints a table as cqlsh prints a trace: the names are left-aligned, and the cells right-aligned. */
     void table(List<String> names, List<List<String>> rows) {
-        table(
-                names,
-                names.stream().map(name -> false).toList(),
-                names.stream().map(String::length).collect(Collectors.toCollection(ArrayList::new)),
-                rows,
-                true);
+        var widths = IntStream.range(0, names.size())
+                .mapToObj(i -> rows.stream()
+                        .mapToInt(row -> row.get(i).length())
+                        .reduce(names.get(i).length(), Math::max))
+                .collect(Collectors.toCollection(ArrayList::new));
+        table(names, Collections.nCopies(names.size(), false), widths, List.of(), true);
+        rows.forEach(row -> line(row, Collections.nCopies(names.size(), true), widths));
     }
 
     private void table(

@@ -13,6 +13,7 @@ import io.ringsim.cql.server.TimestampGenerator;
 import io.ringsim.cql.statement.ConsistencyCodes;
 import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.StatementStep;
+import io.ringsim.cql.syntax.CqlSecrets;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.data.TableId;
@@ -20,6 +21,8 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Node;
+import io.ringsim.operation.FlushMemtables;
+import io.ringsim.operation.Operation;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
@@ -58,6 +61,9 @@ public final class SimulatedTarget implements Target {
     /** The virtual time to wait for late replica responses before a trace is printed. */
     private static final Duration LATE_RESPONSE_WAIT = Duration.ofSeconds(1);
 
+    /** The client of a trace. A simulated ring has no IP addresses. */
+    private static final String CLIENT = "shell";
+
     private static final CqlClusterInfo FACTS = new CqlClusterInfo("RingSim", node -> Optional.empty());
 
     /** A placeholder table, because a ring that stores rows needs at least one table. */
@@ -67,6 +73,7 @@ public final class SimulatedTarget implements Target {
             "ADVANCE 10s                 advances virtual time",
             "CRASH n2, RESTART n2        crashes a node; restarts it",
             "PARTITION n1 n2, HEAL       partitions these nodes from all others; heals the partition",
+            "FLUSH, FLUSH n2             flushes the memtables of all running nodes; of these nodes",
             "ASK n2                      uses this node as the coordinator",
             "NODES                       shows which nodes the coordinator sees as up or down",
             "REPLICAS KEY                shows the replicas of a key in the current keyspace");
@@ -166,24 +173,35 @@ public final class SimulatedTarget implements Target {
     private RequestTrace traceOf(String text) {
         var trace = new RequestTrace(
                 timestamps.timeUuid().toString(), coordinator, ring.simulation().clock());
-        trace.step("Parsing " + text);
+        trace.step("Parsing " + CqlSecrets.masked(text));
         trace.step("Preparing statement");
         return trace;
     }
 
     /** Completes the trace, including the events of replicas that responded after the statement had returned. */
     private Trace finishTrace(RequestTrace trace) {
+        var request = trace.ended(CLIENT, "Execute CQL3 query", List.of());
         ring.runFor(LATE_RESPONSE_WAIT);
-        var request = trace.ended("", "Execute CQL3 query", List.of());
-        var events = new ArrayList<List<String>>();
-        events.add(event(request.request(), request.started(), coordinator, 0));
-        request.steps().forEach(step -> events.add(event(step.activity(), step.micros(), step.node(), step.elapsed())));
-        return new Trace(request.session(), events);
+        var events = trace.steps().stream()
+                .map(step -> new Trace.Event(
+                        step.activity(),
+                        step.thread(),
+                        instant(step.micros()),
+                        step.node().value(),
+                        step.elapsed()))
+                .toList();
+        return new Trace(
+                request.session(),
+                request.request(),
+                request.client(),
+                coordinator.value(),
+                instant(request.started()),
+                request.duration(),
+                events);
     }
 
-    private static List<String> event(String activity, long micros, NodeId source, long elapsed) {
-        var timestamp = CellText.timestamp(Instant.EPOCH.plus(micros, ChronoUnit.MICROS));
-        return List.of(activity, timestamp, source.value(), String.valueOf(elapsed));
+    private static Instant instant(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
     private static Reply reply(CqlResponse answer, Optional<Trace> trace) {
@@ -251,6 +269,7 @@ public final class SimulatedTarget implements Target {
                     ring.heal();
                     yield Optional.of("All partitions are healed");
                 }
+                case "FLUSH" -> Optional.of(flush(rest));
                 case "ASK" -> {
                     coordinator = nodes(rest).get(0).id();
                     yield Optional.of(coordinator + " is now the coordinator");
@@ -273,6 +292,24 @@ public final class SimulatedTarget implements Target {
             throw new CommandException(String.valueOf(unknown.getMessage()));
         }
         throw new CommandException("specify a node, such as " + coordinator);
+    }
+
+    private String flush(List<String> names) throws CommandException {
+        var nodes = names.isEmpty()
+                ? ring.nodes().stream().filter(SimulatedNode::isRunning).toList()
+                : nodes(names);
+        for (var node : nodes) {
+            if (!node.isRunning()) {
+                throw new CommandException(node.id() + " is not running; RESTART it first");
+            }
+            var flush = node.operate(new FlushMemtables(node.id()));
+            ring.runUntil(flush::isDone, TIMEOUT);
+            if (!flush.isCompleted()) {
+                throw new CommandException(node.id() + " did not flush: "
+                        + flush.outcome().map(Operation.Outcome::reason).orElse("timeout"));
+            }
+        }
+        return nodes.stream().map(node -> node.id().value()).collect(Collectors.joining(" ", "Flushed ", ""));
     }
 
     private Optional<String> each(

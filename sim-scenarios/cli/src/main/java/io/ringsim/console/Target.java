@@ -2,6 +2,7 @@ package io.ringsim.console;
 
 import com.datastax.oss.driver.api.core.type.DataType;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -30,9 +31,28 @@ public interface Target extends AutoCloseable {
         }
     }
 
-    /** The trace events that nodes recorded for one request. */
-    record Trace(String session, List<List<String>> events) {
-        static final List<String> COLUMNS = List.of("activity", "timestamp", "source", "source_elapsed");
+    /**
+     * The trace session of one request.
+     *
+     * @param request the request type, such as {@code Execute CQL3 query}
+     * @param duration the time until the response was sent, in microseconds
+     * @param events the events of all nodes, ordered by timestamp
+     */
+    record Trace(
+            String session,
+            String request,
+            String client,
+            String coordinator,
+            Instant started,
+            long duration,
+            List<Event> events) {
+
+        /**
+         * One event of a trace.
+         *
+         * @param elapsed the microseconds since the source received the request
+         */
+        public record Event(String activity, String thread, Instant timestamp, String source, long elapsed) {}
 
         public Trace {
             events = List.copyOf(events);

@@ -57,6 +57,10 @@ class TracingTest {
                 .last()
                 .asString()
                 .startsWith("Processing response from ");
+        assertThat(trace.getEvents())
+                .filteredOn(event -> event.getActivity().equals("Appending to commitlog"))
+                .extracting(TraceEvent::getThreadName)
+                .containsExactly("MutationStage-1", "MutationStage-1");
         assertThat(activities(trace, replica))
                 .hasSize(5)
                 .containsSubsequence("Appending to commitlog", "Adding to orders memtable");

@@ -59,7 +59,7 @@ final class TraceTables {
             row.put("activity", step.activity());
             address(row, "source", "source_port", step.node());
             row.put("source_elapsed", step.elapsed());
-            row.put("thread", step.node().value());
+            row.put("thread", step.thread());
             rows.add(row);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.cli.terminal.ExitCode;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class SimulatedCqlTest {
@@ -46,7 +47,7 @@ class SimulatedCqlTest {
     private static List<String> stepsOn(String node, String out) {
         return out.lines()
                 .map(line -> line.split("\\|", -1))
-                .filter(cells -> cells.length == 4 && cells[2].strip().equals(node))
+                .filter(cells -> cells.length == 5 && cells[2].strip().equals(node))
                 .map(cells -> cells[0].strip())
                 .toList();
     }
@@ -58,29 +59,56 @@ class SimulatedCqlTest {
             USE shop;
             CREATE TABLE orders (who text PRIMARY KEY, what text);
             ASK n3
+                CONSISTENCY ALL
             TRACING ON
             INSERT INTO orders (who, what) VALUES ('alice', 'tea');
             """, "cql", "--simulated", "bootstrap");
 
         assertThat(ran.err()).isEmpty();
-        assertThat(ran.out()).containsPattern("activity +\\| timestamp +\\| source +\\| source_elapsed");
+        assertThat(ran.out()).containsPattern("activity +\\| timestamp +\\| source +\\| source_elapsed \\| client");
         assertThat(stepsOn("n3", ran.out()))
                 .containsExactly(
                         "Execute CQL3 query",
-                        "Parsing INSERT INTO orders (who, what) VALUES ('alice', 'tea')",
-                        "Preparing statement",
-                        "Determining replicas for mutation",
-                        "Appending to commitlog",
-                        "Adding to orders memtable",
-                        "Sending MUTATION message to n4",
-                        "REQUEST_RESPONSE message received from n4",
-                        "Processing response from n4");
+                        "Parsing INSERT INTO orders (who, what) VALUES ('alice', 'tea') [Native-Transport-Requests-1]",
+                        "Preparing statement [Native-Transport-Requests-1]",
+                        "Determining replicas for mutation [Native-Transport-Requests-1]",
+                        "Appending to commitlog [MutationStage-1]",
+                        "Adding to orders memtable [MutationStage-1]",
+                        "Sending MUTATION message to n4 [MessagingService-Outgoing-n4]",
+                        "REQUEST_RESPONSE message received from n4 [MessagingService-Incoming-n4]",
+                        "Processing response from n4 [RequestResponseStage-1]",
+                        "Request complete");
         assertThat(stepsOn("n4", ran.out()))
                 .containsExactly(
-                        "MUTATION message received from n3",
-                        "Appending to commitlog",
-                        "Adding to orders memtable",
-                        "Enqueuing response to n3",
-                        "Sending REQUEST_RESPONSE message to n3");
+                        "MUTATION message received from n3 [MessagingService-Incoming-n3]",
+                        "Appending to commitlog [MutationStage-1]",
+                        "Adding to orders memtable [MutationStage-1]",
+                        "Enqueuing response to n3 [MutationStage-1]",
+                        "Sending REQUEST_RESPONSE message to n3 [MessagingService-Outgoing-n3]");
+    }
+
+    @Test
+    void theCachingOptionDecidesWhichCacheServesARead() {
+        var ran = CommandResult.piped("""
+                CREATE KEYSPACE app WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
+                CREATE TABLE app.t (k int PRIMARY KEY);
+                INSERT INTO app.t (k) VALUES (7);
+                FLUSH
+                TRACING ON
+                SELECT * FROM app.t WHERE k = 7;
+                ALTER TABLE app.t WITH caching = {'keys': 'ALL', 'rows_per_partition': 'ALL'};
+                SELECT * FROM app.t WHERE k = 7;
+                SELECT * FROM app.t WHERE k = 7;
+                ALTER TABLE app.t WITH caching = {'keys': 'NONE', 'rows_per_partition': 'NONE'};
+                SELECT * FROM app.t WHERE k = 7;
+                """, "cql", "--simulated", "bootstrap");
+
+        assertThat(ran.err()).isEmpty();
+        assertThat(Pattern.compile("(Partition index|\\w+ cache \\w+).* \\[ReadStage-1]")
+                        .matcher(ran.out())
+                        .results()
+                        .map(found -> found.group(1)))
+                .containsExactly(
+                        "Partition index", "Row cache miss", "Key cache hit", "Row cache hit", "Partition index");
     }
 }

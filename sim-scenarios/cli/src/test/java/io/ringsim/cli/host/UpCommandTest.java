@@ -104,7 +104,12 @@ class UpCommandTest {
 
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out())
-                .contains("Tracing session: ", "source_elapsed", "Parsing SELECT * FROM system.local", address);
+                .contains(
+                        "Tracing session: ",
+                        "source_elapsed",
+                        "Parsing SELECT * FROM system.local [Native-Transport-Requests-1]")
+                .containsPattern("Request complete \\| [-0-9]+ [0-9:]+\\.\\d{6} \\| " + address
+                        + " \\| +[1-9]\\d* \\| 127.0.0.1\n\n$");
     }
 
     @Test
