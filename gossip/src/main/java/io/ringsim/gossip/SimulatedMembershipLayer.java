@@ -4,6 +4,7 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import java.util.Collection;
+import java.util.List;
 
 /** A membership layer for a simulation: {@code SimulatedClusterLayer} or {@code Gossip}. */
 public interface SimulatedMembershipLayer extends MembershipLayer {
@@ -24,6 +25,11 @@ public interface SimulatedMembershipLayer extends MembershipLayer {
      */
     default Runnable pause(NodeId node) {
         return () -> {};
+    }
+
+    /** Returns the states that a node's gossiper knows, in name order. Empty if it runs no Cassandra gossip. */
+    default List<GossipState> statesKnownBy(NodeId node) {
+        return List.of();
     }
 
     /** Returns a record with the content of a message for a trace: the message itself, unless this layer encodes it. */

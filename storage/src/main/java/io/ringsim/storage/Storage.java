@@ -13,6 +13,7 @@ import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.DiskTime;
 import io.ringsim.storage.engine.EngineSettings;
@@ -92,13 +93,15 @@ public final class Storage {
     private final Executor executor;
     private final ExecutorIo io;
     private final NodeRecordFile records;
+    private final StoreStartup startup;
 
-    private Storage(ActorContext<LocalStore.Command> context, Setup setup) {
+    private Storage(ActorContext<LocalStore.Command> context, Setup setup, StartupLog log) {
         this.context = context;
         this.setup = setup;
         var system = context.getSystem();
         this.executor = system.dispatchers().lookup(BlockingIo.DISPATCHER);
         this.io = io();
+        this.startup = new StoreStartup(log, Clock.of(system), setup.diskTime());
         this.records = new NodeRecordFile(setup.disk(), setup.partitioner());
     }
 
@@ -115,8 +118,13 @@ public final class Storage {
      * the data cannot be opened.
      */
     public static Behavior<LocalStore.Command> create(Setup setup) {
+        return create(setup, StartupLog.discarding());
+    }
+
+    /** Returns the behavior of a node's store, which reports its start-up steps. */
+    public static Behavior<LocalStore.Command> create(Setup setup, StartupLog log) {
         return Behaviors.setup(
-                context -> Behaviors.withStash(STASH_CAPACITY, stash -> new Storage(context, setup).opening(stash)));
+                context -> Behaviors.withStash(STASH_CAPACITY, stash -> new Storage(context, setup, log).opening(stash)));
     }
 
     /** Opens the engine, and stashes all commands until it is open. */
@@ -128,6 +136,7 @@ public final class Storage {
                         DiskOutcomes.pipeToSelf(context.getSelf(), opened -> opened, OpenFailed::new));
         return Behaviors.receive(LocalStore.Command.class)
                 .onMessage(Opened.class, opened -> {
+                    startup.opened(opened.engine().replayed());
                     setup.opened().accept(opened.engine());
                     return stash.unstashAll(new OpenStore(
                                     context, opened.engine(), io, setup.diskTime(), executor, records, opened.record())
@@ -170,7 +179,8 @@ public final class Storage {
                 setup.partitioner(),
                 tables(record),
                 setup.settings(),
-                setup.writing());
+                setup.writing(),
+                startup::tablesOpened);
         var schema = record.metadata().schema();
         if (schema.isPresent()) {
             TableDirectories.deleteObsolete(setup.disk(), schema.get()::isObsolete);
@@ -179,6 +189,7 @@ public final class Storage {
             engine.close();
             throw new IOException("the store was stopped while it was opening");
         }
+        startup.taskEnded();
         return new Opened(engine, record);
     }
 }

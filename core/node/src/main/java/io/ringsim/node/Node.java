@@ -192,6 +192,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private final int generation;
     private final ActorRef<? super Event> watcher;
     private final OperationSlot operations;
+    private final StartupSteps startup;
 
     private final LocalNodeState localState;
     private final MetadataLog metadata;
@@ -220,10 +221,12 @@ public final class Node extends AbstractBehavior<Node.Command> {
     public static Behavior<Command> create(
             NodeSettings settings, Subsystems subsystems, ActorRef<? super Event> watcher) {
         return Behaviors.setup(context -> Behaviors.withStash(EARLY_COMMANDS_MAX, stash -> {
+            var startup = new StartupSteps(settings, subsystems.launch(context, settings.node()));
+            startup.configured();
             var store = subsystems.store(context, settings.node());
             context.watch(store);
             store.tell(new LocalStore.LoadRecord(context.messageAdapter(NodeRecord.class, RecordLoaded::new)));
-            return awaitingRecord(context, stash, settings, subsystems, store, watcher);
+            return awaitingRecord(context, stash, settings, subsystems, startup, store, watcher);
         }));
     }
 
@@ -233,13 +236,14 @@ public final class Node extends AbstractBehavior<Node.Command> {
             StashBuffer<Command> stash,
             NodeSettings settings,
             Subsystems subsystems,
+            StartupSteps startup,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super Event> watcher) {
         return Behaviors.receive(Command.class)
                 .onMessage(
                         RecordLoaded.class,
                         loaded -> stash.unstashAll(Behaviors.withTimers(timers ->
-                                new Node(context, timers, settings, subsystems, store, watcher, loaded.record()))))
+                                new Node(context, timers, settings, subsystems, startup, store, watcher, loaded.record()))))
                 .onAnyMessage(early -> {
                     stash.stash(early);
                     return Behaviors.same();
@@ -253,6 +257,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             TimerScheduler<Command> timers,
             NodeSettings settings,
             Subsystems subsystems,
+            StartupSteps startup,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super Event> watcher,
             NodeRecord last) {
@@ -263,6 +268,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
         var kept = subsystems.resumesJoinAfterRestart() ? last : last.withDone(List.of());
         var record =
                 founded(kept, settings).startedAt(Clock.of(context.getSystem()).instant());
+        this.startup = startup;
+        startup.metadataLoaded(last, record);
+        startup.startGcInspector();
         this.network = subsystems.network();
         this.generation = record.generation();
         this.store = store;
@@ -288,6 +296,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .legacyDelays()
                 .map(byLoad -> context.spawn(BootstrapTokenService.create(node, network, store), "halving-tokens"));
         bootstrapTokens.ifPresent(context::watch);
+        startup.messagingStarted();
+        subsystems.expose(node, localState::state);
         start(record);
     }
 
@@ -336,6 +346,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         var listener = getContext().messageAdapter(Membership.Event.class, WrappedMembershipEvent::new);
         membership.tell(new Membership.Start(listener, !record.isMember(), record.peers()));
         loadBroadcast = getContext().spawn(LoadBroadcast.create(settings, store, membership), "load-broadcast");
+        startup.loadBroadcastStarted();
     }
 
     private boolean isDepartureUnrecorded() {
@@ -471,6 +482,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             return this;
         }
         plans++;
+        startup.operationStarted(request, localState.record());
         var owner = getContext().messageAdapter(Operation.Event.class, WrappedOperationEvent::new);
         var context = new OperationContext(
                 settings.node(),
@@ -543,6 +555,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
             localState.setKnowledge(localState.knowledge().withLoads(update));
         }
         localState.saveMembers(before);
+        if (event instanceof Membership.DiscoveryCompleted) {
+            startup.ringDiscovered(localState.knowledge());
+        }
         if (event instanceof Membership.DiscoveryCompleted
                 && localState.record().isMember()) {
             membership.tell(
@@ -617,6 +632,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private void become(Mode next) {
+        if (next != localState.mode()) {
+            startup.modeChanged(next, localState.record(), localState.knowledge());
+        }
         if (localState.become(next) && next.hasLeft() && loadBroadcast != null) {
             getContext().stop(loadBroadcast);
         }

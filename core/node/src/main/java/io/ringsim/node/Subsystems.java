@@ -10,6 +10,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.RangeStreamer;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**
@@ -33,6 +34,14 @@ public interface Subsystems {
     default boolean resumesJoinAfterRestart() {
         return true;
     }
+
+    /** Begins the start-up log of a node. Called once for each start, before all other methods that name the node. */
+    default Launch launch(ActorContext<?> node, NodeId self) {
+        return Launch.unlogged();
+    }
+
+    /** Offers direct access to the state of a node that has loaded it. Only a simulation, with its one thread, may use it. */
+    default void expose(NodeId self, Supplier<Node.State> state) {}
 
     /** Spawns the store. Called first, because the store holds the node's saved state. */
     ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self);

@@ -3,6 +3,7 @@ package io.ringsim.gossip.cassandra;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.gossip.GossipState;
 import io.ringsim.gossip.SimulatedMembershipLayer;
 import io.ringsim.network.DirectNetwork;
 import io.ringsim.network.Network;
@@ -43,6 +44,7 @@ public final class Gossip implements SimulatedMembershipLayer {
     private final Exchange exchange;
     private final List<GossipEvent.Subscriber> subscribers = new ArrayList<>();
     private final SortedMap<NodeId, Generation> running = new TreeMap<>();
+    private final SortedMap<NodeId, PeerVersions> views = new TreeMap<>();
     private PreloadedRing preloadedRing = PreloadedRing.EMPTY;
 
     private Gossip(Environment environment, Randomness randomness, GossipSettings settings) {
@@ -112,6 +114,22 @@ public final class Gossip implements SimulatedMembershipLayer {
         for (int i = 0; i < subscribers.size(); i++) {
             subscribers.get(i).onEvent(by, event);
         }
+    }
+
+    void addView(NodeId node, PeerVersions view) {
+        views.put(node, view);
+    }
+
+    void removeView(NodeId node, PeerVersions view) {
+        views.remove(node, view);
+    }
+
+    @Override
+    public List<GossipState> statesKnownBy(NodeId node) {
+        var view = views.get(node);
+        return view == null
+                ? List.of()
+                : EndpointStateMap.of(view, directory, settings.rules().wire());
     }
 
     void started(Generation incarnation) {

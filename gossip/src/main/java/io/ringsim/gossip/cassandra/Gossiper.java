@@ -99,6 +99,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
         }
         this.view = new PeerVersions(number, settings.failureDetection(), directory.capacity());
         this.peers = new PeerStates(gossip, settings, node, view, this::echo);
+        gossip.addView(node, view);
         stateChanged();
     }
 
@@ -286,6 +287,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     }
 
     private Behavior<Message> onPostStop() {
+        gossip.removeView(node, view);
         gossip.stopped(incarnation);
         return this;
     }

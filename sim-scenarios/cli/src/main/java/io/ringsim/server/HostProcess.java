@@ -28,9 +28,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running host: a clustered actor system with a {@link RingHost}, and its admin server. Startup follows the order of
- * a Cassandra node: read the configuration, open the tables and replay their commit logs, load each node's saved state,
- * listen, join the membership, and decide whether to bootstrap. The admin server is available from the start.
+ * A running host: a clustered actor system with a {@link RingHost}, and its admin server. Each node starts in the order of
+ * a Cassandra node, and logs the steps: see {@link io.ringsim.spi.StartupLog}. The admin server is available from the start.
  *
  * <p>On {@link #stop} or SIGTERM, the host drains its nodes, leaves the cluster and terminates. If the cluster downs
  * the host ({@link TerminationReason#DOWNED}), the actor system terminates immediately, and the caller must start a new incarnation.
@@ -66,6 +65,7 @@ public final class HostProcess implements AutoCloseable {
     private final HostDirectory directory;
     private final ActorSystem<RingHost.Command> system;
     private final AdminServer admin;
+    private final GcInspector gcInspector;
     /** Completes when the host and all of its nodes have stopped. */
     private final CompletableFuture<Done> stopped;
 
@@ -73,10 +73,12 @@ public final class HostProcess implements AutoCloseable {
             HostDirectory directory,
             ActorSystem<RingHost.Command> system,
             AdminServer admin,
+            GcInspector gcInspector,
             CompletableFuture<Done> stopped) {
         this.directory = directory;
         this.system = system;
         this.admin = admin;
+        this.gcInspector = gcInspector;
         this.stopped = stopped;
     }
 
@@ -88,21 +90,23 @@ public final class HostProcess implements AutoCloseable {
     public static HostProcess start(HostConfig config) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
         var directory = HostDirectory.take(config.settings());
+        var gcInspector = GcInspector.logging(config.gcLogThreshold(), config.gcWarnThreshold());
         try {
             var stopped = new CompletableFuture<Done>();
             var requests = new RequestMetrics();
             var disks = HostDisks.in(config.settings().directory());
-            var host = notifyingOnStop(HostParts.of(disks, requests).host(config.settings()), stopped);
+            var host = notifyingOnStop(HostParts.of(disks, requests).withGcInspector(gcInspector::start).host(config.settings()), stopped);
             var system = startSystem(host, GuardedClusterProvider.in(config.akka()));
             try {
                 var admin = AdminServer.start(system, config, token, requests);
                 HostParts.drainOnShutdown(system);
-                return new HostProcess(directory, system, admin, stopped);
+                return new HostProcess(directory, system, admin, gcInspector, stopped);
             } catch (IOException failed) {
                 system.terminate();
                 throw failed;
             }
         } catch (IOException | RuntimeException failed) {
+            gcInspector.close();
             directory.close();
             throw failed;
         }
@@ -172,6 +176,7 @@ public final class HostProcess implements AutoCloseable {
         } catch (CompletionException failed) {
             throw new IOException("the host failed: " + failed.getCause(), failed);
         } finally {
+            gcInspector.close();
             admin.close();
             directory.close();
         }

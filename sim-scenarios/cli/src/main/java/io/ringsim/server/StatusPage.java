@@ -3,7 +3,6 @@ package io.ringsim.server;
 import io.ringsim.data.Amounts;
 import io.ringsim.host.LiveRing;
 import io.ringsim.report.Json;
-import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.util.LinkedHashMap;
@@ -13,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The status pages of the admin server. Each page is available as JSON and in nodetool's text format. */
-enum StatusPage {
+/** The status pages of the admin server and of stored runs. Each page is available as JSON and in nodetool's text format. */
+public enum StatusPage {
     STATUS {
         @Override
-        String text(LiveRing ring) {
+        public String text(LiveRing ring) {
             var text = new StringBuilder();
             var datacenters = ring.lines().stream()
                     .collect(Collectors.groupingBy(
@@ -44,7 +43,7 @@ enum StatusPage {
         }
 
         @Override
-        String json(LiveRing ring) {
+        public String json(LiveRing ring) {
             record Row(
                     NodeId node,
                     String status,
@@ -70,7 +69,7 @@ enum StatusPage {
     },
     RING {
         @Override
-        String text(LiveRing ring) {
+        public String text(LiveRing ring) {
             var text = new StringBuilder(row(RING_ROW, "Address", "Rack", "Status", "State", "Load", "Token"));
             ring.ownedTokens()
                     .forEach(place -> text.append(row(
@@ -85,7 +84,7 @@ enum StatusPage {
         }
 
         @Override
-        String json(LiveRing ring) {
+        public String json(LiveRing ring) {
             record Row(Token token, NodeId node, String status, String state) {}
             record Page(String schema, String partitioner, List<Row> tokens) {}
             var rows = ring.ownedTokens().stream()
@@ -100,7 +99,7 @@ enum StatusPage {
     },
     INFO {
         @Override
-        String text(LiveRing ring) {
+        public String text(LiveRing ring) {
             var text = new StringBuilder("Host: " + ring.host().phase() + "\n");
             ring.host().nodes().forEach(node -> {
                 text.append(node.node()).append('\n');
@@ -116,7 +115,7 @@ enum StatusPage {
         }
 
         @Override
-        String json(LiveRing ring) {
+        public String json(LiveRing ring) {
             record Row(NodeId node, boolean running, String mode, long generation, String operation, String problem) {}
             record Page(String schema, String phase, List<Row> nodes) {}
             var rows = ring.host().nodes().stream()
@@ -133,7 +132,7 @@ enum StatusPage {
     },
     NETSTATS {
         @Override
-        String text(LiveRing ring) {
+        public String text(LiveRing ring) {
             var text = new StringBuilder();
             ring.host().nodes().forEach(node -> text.append(node.node() + " Mode: " + node.mode() + "\n"));
             if (ring.host().netstats().isEmpty()) {
@@ -144,7 +143,7 @@ enum StatusPage {
         }
 
         @Override
-        String json(LiveRing ring) {
+        public String json(LiveRing ring) {
             record Page(String schema, Map<NodeId, String> modes, List<String> streams) {}
             var modes = new LinkedHashMap<NodeId, String>();
             ring.host()
@@ -156,42 +155,13 @@ enum StatusPage {
     },
     GOSSIPINFO {
         @Override
-        String text(LiveRing ring) {
-            var text = new StringBuilder();
-            for (var endpoint : ring.host().endpoints()) {
-                text.append('/').append(endpoint.node()).append('\n');
-                text.append("  generation:" + endpoint.generation() + "\n  version:" + endpoint.version() + "\n");
-                text.append("  STATUS:" + status(endpoint) + "\n  LOAD:" + endpoint.load() + "\n");
-                text.append("  SCHEMA:" + endpoint.schemaVersion() + "\n");
-                text.append("  DC:" + endpoint.location().datacenter() + "\n");
-                text.append("  RACK:" + endpoint.location().rack() + "\n");
-            }
-            return text.toString();
+        public String text(LiveRing ring) {
+            return GossipInfo.text(ring);
         }
 
         @Override
-        String json(LiveRing ring) {
-            record Row(
-                    NodeId node,
-                    long generation,
-                    long version,
-                    String STATUS,
-                    long LOAD,
-                    String SCHEMA,
-                    String DC,
-                    String RACK) {}
-            record Page(String schema, List<Row> endpoints) {}
-            var rows = ring.host().endpoints().stream()
-                    .map(endpoint -> new Row(
-                            endpoint.node(),
-                            endpoint.generation(),
-                            endpoint.version(),
-                            status(endpoint),
-                            endpoint.load(),
-                            endpoint.schemaVersion(),
-                            endpoint.location().datacenter(),
-                            endpoint.location().rack()));
-            return Json.pretty(new Page("ringsim/live-gossipinfo/1", rows.toList()));
+        public String json(LiveRing ring) {
+            return GossipInfo.json(ring);
         }
     };
 
@@ -200,9 +170,9 @@ enum StatusPage {
     private static final String INFO_ROW = "  %-14s : %s%n";
 
     /** Renders the page in nodetool's format. */
-    abstract String text(LiveRing ring);
+    public abstract String text(LiveRing ring);
 
-    abstract String json(LiveRing ring);
+    public abstract String json(LiveRing ring);
 
     /** Returns the URL path of the page. */
     String path() {
@@ -218,11 +188,5 @@ enum StatusPage {
 
     private static String row(String format, Object... cells) {
         return String.format(Locale.ROOT, format, cells);
-    }
-
-    private static String status(Endpoint endpoint) {
-        return endpoint.tokens().isEmpty()
-                ? endpoint.status().name()
-                : endpoint.status() + "," + endpoint.tokens().get(0);
     }
 }

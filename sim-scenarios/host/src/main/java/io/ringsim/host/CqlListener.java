@@ -109,7 +109,9 @@ final class CqlListener extends AbstractBehavior<CqlListener.Command> {
 
     private Behavior<Command> onOutcome(CqlServer.BindStatus opened) {
         if (opened instanceof CqlServer.Listening listening) {
-            getContext().getLog().info("{} is listening for CQL clients on {}", node, listening.address());
+            if (!lastProblem.isEmpty()) { // otherwise the start-up log reports the address
+                getContext().getLog().info("{} is listening for CQL clients on {}", node, listening.address());
+            }
             lastProblem = "";
             isAwaited = false;
             rebindsLeft = 0;

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import io.ringsim.cql.server.CqlServer;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
 import io.ringsim.host.RingHost.AddNode;
@@ -34,6 +35,7 @@ import io.ringsim.host.RingHost.State;
 import io.ringsim.host.RingHost.StopNode;
 import io.ringsim.host.RingHost.Watch;
 import io.ringsim.host.cluster.ClusterFormation;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Operation;
@@ -41,6 +43,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.StartupLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -244,6 +247,7 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private void start(NodeId node) {
         try {
+            wiring.prepareLaunch(getContext().getSystem(), node, starts.joiningTokens(node), starts.tokenOrigin(node));
             var own = starts.settingsOf(node);
             spawn(node, founders.beforeStartOf(node).map(own::withFounding).orElse(own));
         } catch (IOException failed) {
@@ -293,6 +297,13 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private Behavior<Command> onListenerChanged(CqlListener.ListenerState listener) {
         nodes.closed(listener.node(), listener.problem());
+        if (listener.result().orElse(null) instanceof CqlServer.Listening listening) {
+            var address = listening.address();
+            wiring.startupLog(listener.node())
+                    .ended(
+                            StartupLog.Step.CLIENT_SERVER,
+                            "listening for CQL clients on " + address.getHostString() + ":" + address.getPort());
+        }
         listener.result().ifPresent(result -> listeners.orElseThrow().attempted(listener.node(), result));
         publishNodeChanges();
         return this;
@@ -302,6 +313,9 @@ final class HostActor extends AbstractBehavior<Command> {
         nodes.onEvent(event);
         if (event instanceof Node.ModeChanged changed) {
             var node = changed.node();
+            if (listeners.isEmpty() && changed.mode() == Mode.NORMAL) {
+                wiring.startupLog(node).ended(StartupLog.Step.CLIENT_SERVER, "skipped: the host has no CQL port");
+            }
             boolean isAwaited =
                     awaitingStart.stream().anyMatch(waiter -> waiter.node().equals(node));
             listeners.ifPresent(

@@ -33,6 +33,7 @@ import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.streaming.StreamingSettings;
 import io.ringsim.streaming.channel.DataChannelSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -135,6 +136,8 @@ public final class HostKeys {
         reject("port", "set akka.remote.artery.canonical.port");
         reject("seeds", "set akka.cluster.seed-nodes and initial-hosts");
         reject("admin", "use the methods of RingHost");
+        reject("gc-log-threshold", "use the GC log of the application's JVM");
+        reject("gc-warn-threshold", "use the GC log of the application's JVM");
         if (read(
                         "request-timeout",
                         1L,
@@ -202,6 +205,18 @@ public final class HostKeys {
     public String bindAddress() {
         var bind = text("bind-address");
         return bind.isEmpty() ? listenAddress() : bind;
+    }
+
+    /** Checks that the GC inspector's thresholds are positive durations, and in order. */
+    public void checkGcThresholds() {
+        var remedy = "use a positive duration such as 200ms";
+        var log = read("gc-log-threshold", Duration.ofNanos(1), config -> config.getDuration("gc-log-threshold"), remedy);
+        var warn = read("gc-warn-threshold", log, config -> config.getDuration("gc-warn-threshold"), remedy);
+        if (log.isNegative() || log.isZero()) {
+            invalid("gc-log-threshold", "is not positive", remedy);
+        } else if (warn.compareTo(log) < 0) {
+            invalid("gc-warn-threshold", "is shorter than gc-log-threshold", "raise it, or lower gc-log-threshold");
+        }
     }
 
     public int port(String key) {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
@@ -25,6 +26,7 @@ import org.apiguardian.api.API;
  * @param network decorates the host's network; called once, before any node starts
  * @param membership decorates the membership actor of a node; called at each start of the node
  * @param interceptor sees each CQL request before the node executes it
+ * @param gcInspector starts to monitor garbage collections, if it has not yet, and returns a description for the log
  */
 @API(status = API.Status.INTERNAL)
 public record HostParts(
@@ -32,8 +34,23 @@ public record HostParts(
         RequestListener watch,
         UnaryOperator<Network> network,
         BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
-        Interceptor interceptor) {
+        Interceptor interceptor,
+        Supplier<String> gcInspector) {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(90);
+
+    /** Creates the parts of a host that does not own its JVM, and so leaves garbage collections to the owner. */
+    public HostParts(
+            HostDisks disks,
+            RequestListener watch,
+            UnaryOperator<Network> network,
+            BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
+            Interceptor interceptor) {
+        this(disks, watch, network, membership, interceptor, () -> "skipped: only ringsim node monitors its JVM");
+    }
+
+    public HostParts withGcInspector(Supplier<String> start) {
+        return new HostParts(disks, watch, network, membership, interceptor, start);
+    }
 
     /** Returns parts without decorators. */
     public static HostParts of(HostDisks disks, RequestListener watch) {

@@ -1,21 +1,27 @@
 package io.ringsim.host;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.RequestListener;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.network.Network;
+import io.ringsim.node.Launch;
 import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.runtime.Clock;
 import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Storage;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sstable.SSTableWriter;
@@ -38,6 +44,7 @@ final class HostWiring implements Subsystems {
     private final SortedMap<NodeId, StorageEngine> engines = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Integer> generations = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, RingKnowledge> knowledge = new ConcurrentSkipListMap<>();
+    private final SortedMap<NodeId, Launch> launches = new ConcurrentSkipListMap<>();
     private final Network network;
 
     HostWiring(HostSettings settings, HostParts parts, ClusterLayer layer, HostLinks links) {
@@ -63,9 +70,38 @@ final class HostWiring implements Subsystems {
         return false;
     }
 
+    /** Begins the start-up log of a node that is about to be spawned. */
+    void prepareLaunch(ActorSystem<?> system, NodeId node, List<Token> tokens, Launch.TokenOrigin origin) {
+        var transport = HostLinks.hasArtery(system)
+                ? "receives through the host's Artery port, " + system.address().hostPort()
+                : "in process; the host has no network port";
+        launches.put(
+                node,
+                new Launch(
+                        StartupLog.begin(node, Clock.of(system), entry -> {}),
+                        Optional.of(settings.ring().cluster()),
+                        tokens,
+                        origin,
+                        settings.joining().seed(),
+                        settings.joining().bootstrap(),
+                        transport,
+                        "the cluster layer replaces gossip",
+                        parts.gcInspector()));
+    }
+
+    /** Returns the log of a node's latest start. */
+    StartupLog startupLog(NodeId node) {
+        return requireNonNull(launches.get(node)).log();
+    }
+
+    @Override
+    public Launch launch(ActorContext<?> node, NodeId self) {
+        return requireNonNull(launches.get(self));
+    }
+
     @Override
     public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-        var store = node.spawn(Storage.create(store(node.getSystem(), self)), "store");
+        var store = node.spawn(Storage.create(store(node.getSystem(), self), startupLog(self)), "store");
         stores.put(self, store);
         return store;
     }

@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import io.ringsim.gossip.GossipState;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
@@ -21,9 +22,19 @@ import org.apiguardian.api.API;
  *
  * @param from the state of the host's {@link #source} node, which supplies the schema and the liveness; empty if there is
  *     none
+ * @param gossip the states that the gossiper of a simulated node knows; otherwise empty
  */
 @API(status = API.Status.INTERNAL)
-public record LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.State> from) {
+public record LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.State> from, List<GossipState> gossip) {
+    public LiveRing {
+        gossip = List.copyOf(gossip);
+    }
+
+    /** Creates the view of a host, which runs the cluster layer and so has no state of Cassandra's gossip. */
+    public LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.State> from) {
+        this(partitioner, host, from, List.of());
+    }
+
     /** One row of {@code nodetool status}. */
     public record Line(Endpoint endpoint, boolean up, String state, double owns) {
         /** Returns the two-letter status: U or D, followed by N, L, J or M. */

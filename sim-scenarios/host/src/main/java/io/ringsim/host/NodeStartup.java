@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import akka.actor.typed.ActorSystem;
 import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.node.Launch.TokenOrigin;
 import io.ringsim.node.NodeSettings;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Join;
@@ -132,6 +133,24 @@ final class NodeStartup {
         return joining.bootstrap()
                 ? new Bootstrap(node, locationOf(node), tokensOf(node))
                 : new Join(node, locationOf(node), tokensOf(node));
+    }
+
+    /** Returns the tokens with which a node would join; empty if it obtains them from the ring. */
+    List<Token> joiningTokens(NodeId node) {
+        var request = joining(node);
+        if (request instanceof Bootstrap bootstrap) {
+            return bootstrap.tokens();
+        }
+        return request instanceof Join join ? join.tokens() : List.of();
+    }
+
+    TokenOrigin tokenOrigin(NodeId node) {
+        if (added.containsKey(node)) {
+            return TokenOrigin.ADDED;
+        } else if (settings.joining().replaced(node).isPresent()) {
+            return TokenOrigin.REPLACED;
+        }
+        return settings.nodes().getOrDefault(node, List.of()).isEmpty() ? TokenOrigin.RANDOM : TokenOrigin.CONFIGURED;
     }
 
     /** Returns the configured tokens of a node, or random ones. Repeated calls return the same tokens. */

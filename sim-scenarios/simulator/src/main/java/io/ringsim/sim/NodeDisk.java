@@ -7,6 +7,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Coverage;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,9 +18,13 @@ import org.apiguardian.api.API;
  * of the node. It holds tables with rows, size-only tables, or both. Not thread-safe.
  */
 public interface NodeDisk {
-    /** {@return the storage behavior for a starting node} No other process may be using the disk. */
+    /**
+     * {@return the storage behavior for a starting node} No other process may be using the disk.
+     *
+     * @param log receives the start-up steps of the store
+     */
     @API(status = API.Status.INTERNAL)
-    Behavior<LocalStore.Command> store();
+    Behavior<LocalStore.Command> store(StartupLog log);
 
     /**
      * Writes the node's identity and ring state before its first start.

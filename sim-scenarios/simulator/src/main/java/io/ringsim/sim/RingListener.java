@@ -3,6 +3,7 @@ package io.ringsim.sim;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.StartupLog;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
@@ -38,6 +39,14 @@ public interface RingListener {
      */
     @API(status = API.Status.INTERNAL)
     default void onProcessChanged(Duration now, SimulatedNode node) {}
+
+    /**
+     * Called when a node has ended a start-up step. Does nothing by default.
+     *
+     * @param step the step, whose time is that of the simulation's clock
+     */
+    @API(status = API.Status.INTERNAL)
+    default void onStartupStep(StartupLog.Entry step) {}
 
     /** Called when an orderly restart reaches its next {@linkplain RunningOperation#step step}.
      *

@@ -14,6 +14,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.sim.DiskFaultHistory.Cause;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.NodeRecordFile;
@@ -117,7 +118,7 @@ final class RowsNodeDisk implements NodeDisk {
     }
 
     @Override
-    public Behavior<LocalStore.Command> store() {
+    public Behavior<LocalStore.Command> store(StartupLog log) {
         var mounted = disk;
         running = true;
         mounted.shareWith(sized.disk()::used);
@@ -133,7 +134,7 @@ final class RowsNodeDisk implements NodeDisk {
                         engine = Optional.of(opened);
                         onOpened.accept(opened);
                     }
-                }));
+                }), log);
         return shared.hasSizedTables() ? sized.storeWith(rows, this::hasRows) : rows;
     }
 

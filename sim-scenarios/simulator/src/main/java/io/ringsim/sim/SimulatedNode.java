@@ -8,6 +8,7 @@ import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.input.Units;
 import io.ringsim.node.ClientCommand;
+import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
@@ -21,6 +22,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.workload.NodeTimelines;
 import io.ringsim.yaml.YamlText;
@@ -70,6 +72,7 @@ public final class SimulatedNode {
     private boolean isSettled = true;
     private boolean isEvicted;
     private Duration clockAhead = Duration.ZERO;
+    private StartupLog startupLog = StartupLog.discarding();
 
     SimulatedNode(SimulatedRing ring, NodeId id, Location location, List<Token> tokens, NodeDisk disk, NodeCpu cpu) {
         this.cpu = cpu;
@@ -477,10 +480,26 @@ public final class SimulatedNode {
 
     String nextProcessName() {
         starts++;
+        startupLog = StartupLog.begin(id, ring.simulation().clock(), ring::onStartupStep);
         peersUp.clear();
         isOpenToClients = true;
         isSettled = !hasJoined;
         return id + "-" + starts;
+    }
+
+    /** Returns the log of the node's latest start. */
+    StartupLog startupLog() {
+        return startupLog;
+    }
+
+    Launch.TokenOrigin tokenOrigin() {
+        return ring.tokenOrigin(id);
+    }
+
+    private void reportClientServer(String detail) {
+        if (acceptsClients()) {
+            startupLog.ended(StartupLog.Step.CLIENT_SERVER, detail);
+        }
     }
 
     void started(ActorRef<Node.Command> started) {
@@ -507,6 +526,7 @@ public final class SimulatedNode {
         hasJoined |= next == Mode.NORMAL;
         isMember = next == Mode.NORMAL || (isMember && !next.hasLeft());
         isEvicted &= next != Mode.JOINING;
+        reportClientServer("accepts simulated clients");
     }
 
     private void pollGossip(Duration delay, int pollsLeft) {
@@ -516,6 +536,7 @@ public final class SimulatedNode {
             if (starts == start) {
                 int left = peersUp.cardinality() == peers ? pollsLeft - 1 : SETTLE_POLLS;
                 isSettled = left == 0;
+                reportClientServer("accepts simulated clients, after waiting for gossip to settle");
                 if (!isSettled) {
                     pollGossip(SETTLE_POLL, left);
                 }

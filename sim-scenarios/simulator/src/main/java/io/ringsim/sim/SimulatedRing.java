@@ -9,12 +9,14 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
+import io.ringsim.gossip.GossipState;
 import io.ringsim.metadata.Founding;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.LatencySampler;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.SimulatedNetwork;
+import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.NodeSettings;
@@ -38,6 +40,7 @@ import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.streaming.Streamer;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.History;
@@ -128,6 +131,8 @@ public final class SimulatedRing implements AutoCloseable {
     private final long seed;
     private Duration began = Duration.ZERO;
     private @Nullable RingDriver driver;
+    private final SortedMap<NodeId, Launch.TokenOrigin> tokenOrigins = new TreeMap<>();
+    private Optional<Consumer<Duration>> inspection = Optional.empty();
     private Optional<DiskObserver> diskObserver = Optional.empty();
 
     private SimulatedRing(
@@ -191,7 +196,28 @@ public final class SimulatedRing implements AutoCloseable {
             RingSettings settings,
             SimulationSettings simulationSettings,
             UnaryOperator<Subsystems> subsystems) {
+        return start(design, settings, simulationSettings, subsystems, ring -> {});
+    }
+
+    /**
+     * Starts a ring whose first start can be observed.
+     *
+     * @param design the members and their data
+     * @param settings the subsystem settings
+     * @param simulationSettings the seed and the limits
+     * @param subsystems decorates the subsystems of all nodes
+     * @param beforeStart receives the ring before it has nodes
+     * @return the running ring, which the caller must close
+     */
+    @API(status = API.Status.INTERNAL)
+    public static SimulatedRing start(
+            RingDesign design,
+            RingSettings settings,
+            SimulationSettings simulationSettings,
+            UnaryOperator<Subsystems> subsystems,
+            Consumer<SimulatedRing> beforeStart) {
         var ring = new SimulatedRing(design, settings, simulationSettings.policy(settings.policy()), subsystems);
+        beforeStart.accept(ring);
         ring.startMembers();
         ring.traffic.start();
         return ring;
@@ -272,6 +298,7 @@ public final class SimulatedRing implements AutoCloseable {
     private SimulatedNode add(NodeId id, Optional<Location> location) {
         var place = location.orElse(RingBuilder.location(nodes.size() + 1));
         int count = design.members().get(0).tokens().size();
+        tokenOrigins.putIfAbsent(id, Launch.TokenOrigin.RANDOM);
         return route(
                 run -> run.add(id, location),
                 () -> add(id, place, newTokens(TokenAllocation.RANDOM, id, place, count)));
@@ -652,6 +679,65 @@ public final class SimulatedRing implements AutoCloseable {
     /** Numbers nodes from 0. While the ring is built, a node can mark a member up that is not created yet. */
     int indexOf(NodeId id) {
         return indexes.computeIfAbsent(id, any -> indexes.size());
+    }
+
+    void onStartupStep(StartupLog.Entry step) {
+        listeners.forEach(listener -> listener.onStartupStep(step));
+    }
+
+    /**
+     * Records the source of a node's tokens, for its start-up log. By default they count as configured.
+     *
+     * @param node the node, which need not exist yet
+     * @param origin the source
+     */
+    @API(status = API.Status.INTERNAL)
+    public void setTokenOrigin(NodeId node, Launch.TokenOrigin origin) {
+        tokenOrigins.put(node, origin);
+    }
+
+    Launch.TokenOrigin tokenOrigin(NodeId node) {
+        return tokenOrigins.getOrDefault(node, Launch.TokenOrigin.CONFIGURED);
+    }
+
+    /**
+     * Runs an inspection once, without changing the run: after all events up to a time, or else when the ring is closed.
+     * Replaces any earlier inspection.
+     *
+     * @param time the ring's virtual time, or empty for the end; a time in the past means now
+     * @param inspector receives the actual time; it must not send messages or advance the simulation
+     */
+    @API(status = API.Status.INTERNAL)
+    public void inspectAt(Optional<Duration> time, Consumer<Duration> inspector) {
+        inspection = Optional.of(inspector);
+        time.map(wanted -> wanted.compareTo(now()) < 0 ? now() : wanted)
+                .ifPresent(at -> simulation.clock().beforePassing(began.plus(at).toNanos(), () -> inspect(at)));
+    }
+
+    private void inspect(Duration at) {
+        var due = inspection;
+        inspection = Optional.empty();
+        due.ifPresent(inspector -> inspector.accept(at));
+    }
+
+    /**
+     * {@return a node's state, read without a message} Empty if the node is down, or is still opening its storage.
+     *
+     * @param node the node
+     */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Node.State> peek(SimulatedNode node) {
+        return wiring.stateOf(node.id()).filter(any -> node.isRunning());
+    }
+
+    /**
+     * {@return the states that a node's gossiper knows, in name order} Empty if the node runs no Cassandra gossip.
+     *
+     * @param node the node
+     */
+    @API(status = API.Status.INTERNAL)
+    public List<GossipState> gossipStates(SimulatedNode node) {
+        return wiring.gossipStates(node.id());
     }
 
     void onProcessChanged(SimulatedNode node) {
@@ -1104,6 +1190,7 @@ public final class SimulatedRing implements AutoCloseable {
 
     @Override
     public void close() {
+        inspect(now());
         simulation.close();
     }
 }

@@ -1,6 +1,8 @@
 package io.ringsim.sim;
 
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
@@ -9,6 +11,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.MixedStorage;
 import io.ringsim.storage.sized.SizedDisk;
@@ -33,8 +36,18 @@ final class SizedNodeDisk implements NodeDisk {
     }
 
     @Override
-    public Behavior<LocalStore.Command> store() {
-        return SizedStorage.create(disk, settings);
+    public Behavior<LocalStore.Command> store(StartupLog log) {
+        return Behaviors.setup(context -> {
+            var store = SizedStorage.create(disk, settings);
+            var tables = disk.store().tables().values();
+            long sstables = tables.stream().mapToLong(table -> table.sstables().size()).sum();
+            log.ended(
+                    StartupLog.Step.TABLES,
+                    Amounts.count(tables.size(), "size-only table") + " with data, " + Amounts.count(sstables, "SSTable")
+                            + ", " + Amounts.bytes(bytes()));
+            log.ended(StartupLog.Step.COMMIT_LOG_REPLAY, "skipped: size-only tables have no commit log");
+            return store;
+        });
     }
 
     @Override

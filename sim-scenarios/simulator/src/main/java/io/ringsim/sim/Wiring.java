@@ -2,12 +2,16 @@ package io.ringsim.sim;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
+import io.ringsim.data.Amounts;
+import io.ringsim.gossip.GossipState;
 import io.ringsim.gossip.SimulatedMembershipLayer;
 import io.ringsim.gossip.cassandra.Gossip;
 import io.ringsim.gossip.simulated.SimulatedClusterLayer;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.SimulatedNetwork;
+import io.ringsim.node.Launch;
+import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
@@ -19,10 +23,13 @@ import io.ringsim.streaming.Streamer;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Creates and connects the subsystems of a simulated node. This is the only class that knows all their implementations.
@@ -36,6 +43,8 @@ final class Wiring implements Subsystems {
     private final SimulatedNetwork network;
     private final Function<NodeId, SimulatedNode> nodes;
     private final SortedMap<NodeId, Holders> running = new TreeMap<>();
+    private final SortedMap<NodeId, Supplier<Node.State>> states = new TreeMap<>();
+    private final List<NodeId> seeds;
 
     /**
      * Creates the wiring for one simulation.
@@ -54,6 +63,12 @@ final class Wiring implements Subsystems {
         this.memberships = memberships(settings, seeds, simulation, network, ended);
         this.network = network;
         this.nodes = nodes;
+        var configured = switch (settings.membership()) {
+            case CLUSTER -> settings.cluster().contactPoints();
+            case AKKA_CLUSTER -> seeds;
+            case GOSSIP -> settings.gossip().seeds();
+        };
+        this.seeds = configured.isEmpty() ? seeds : configured;
     }
 
     private static SimulatedMembershipLayer memberships(
@@ -102,9 +117,42 @@ final class Wiring implements Subsystems {
     }
 
     @Override
+    public Launch launch(ActorContext<?> node, NodeId self) {
+        var machine = nodes.apply(self);
+        boolean isGossip = settings.membership() == MembershipKind.GOSSIP;
+        var protocol = isGossip
+                ? "a round every " + Amounts.duration(settings.gossip().interval())
+                : "the cluster layer replaces gossip";
+        return new Launch(
+                machine.startupLog(),
+                isGossip ? Optional.of(settings.gossip().clusterName()) : Optional.empty(),
+                machine.tokens(),
+                machine.tokenOrigin(),
+                seeds.contains(self),
+                true, // a scenario turns it off for a single step, whose request is then a Join
+                "attached to the simulated network",
+                protocol + "; seeds " + seeds.stream().map(NodeId::value).collect(Collectors.joining(" ")),
+                () -> "skipped: a simulated node has no garbage collector");
+    }
+
+    @Override
+    public void expose(NodeId self, Supplier<Node.State> state) {
+        states.put(self, state);
+    }
+
+    /** Returns the state of a node, or empty unless its process has loaded it. */
+    Optional<Node.State> stateOf(NodeId node) {
+        return Optional.ofNullable(states.get(node)).map(Supplier::get);
+    }
+
+    List<GossipState> gossipStates(NodeId node) {
+        return memberships.statesKnownBy(node);
+    }
+
+    @Override
     public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
         var machine = nodes.apply(self);
-        return node.spawn(machine.cpu().running(machine.disk().store()), "store");
+        return node.spawn(machine.cpu().running(machine.disk().store(machine.startupLog())), "store");
     }
 
     @Override
@@ -135,6 +183,7 @@ final class Wiring implements Subsystems {
 
     void crashed(NodeId node) {
         running.remove(node);
+        states.remove(node);
     }
 
     SortedMap<NodeId, Holders> running() {

@@ -72,6 +72,11 @@ public final class DiskQueue {
             }
 
             @Override
+            public long pendingNanos() {
+                return disk.pendingCost();
+            }
+
+            @Override
             public long takeNanos() {
                 boolean isRead = readBytes >= 0;
                 long transfers = Math.max(1, disk.transfers());

@@ -9,6 +9,11 @@ public interface DiskTime {
      */
     long takeNanos();
 
+    /** Returns the disk work since the last {@link #takeNanos}, in nanoseconds and without queueing. Changes nothing. */
+    default long pendingNanos() {
+        return 0;
+    }
+
     /** Marks the start of a partition read. */
     default void beginRead() {}
 

@@ -89,6 +89,11 @@ public final class SimulatedDisk implements Disk {
         return taken;
     }
 
+    /** Returns the cost of the operations since the last {@link #takeCost}, without removing it. */
+    long pendingCost() {
+        return cost;
+    }
+
     /** Returns and removes the part of {@link #takeCost} that is not spent in an fsync. Returns 0 if an operation is stuck. */
     long takeTransferCost() {
         long taken = cost == Long.MAX_VALUE ? 0 : cost - forceCost;

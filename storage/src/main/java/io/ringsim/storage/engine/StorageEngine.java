@@ -97,9 +97,23 @@ public final class StorageEngine implements Closeable {
             EngineSettings settings,
             SSTableWriter.Options writing)
             throws IOException {
+        return open(disk, io, clock, partitioner, schema, settings, writing, tables -> {});
+    }
+
+    /** Opens a store as the other overload does, and passes its tables to a callback before the commit log replay. */
+    public static StorageEngine open(
+            Disk disk,
+            Io io,
+            Clock clock,
+            Partitioner partitioner,
+            List<TableMetadata> schema,
+            EngineSettings settings,
+            SSTableWriter.Options writing,
+            Consumer<Tables> beforeReplay)
+            throws IOException {
         var lock = disk.lock();
         try {
-            return open(disk, io, clock, partitioner, schema, settings, writing, lock);
+            return open(disk, io, clock, partitioner, schema, settings, writing, beforeReplay, lock);
         } catch (IOException | RuntimeException failed) {
             lock.close();
             throw failed;
@@ -114,6 +128,7 @@ public final class StorageEngine implements Closeable {
             List<TableMetadata> schema,
             EngineSettings settings,
             SSTableWriter.Options writing,
+            Consumer<Tables> beforeReplay,
             Closeable lock)
             throws IOException {
         var marks = new RecoveredLog();
@@ -129,6 +144,7 @@ public final class StorageEngine implements Closeable {
                 new DiskWorkMetrics(clock),
                 writing);
         var tables = Tables.open(context, schema);
+        beforeReplay.accept(tables);
         var report = marks.recover(disk, LOG_DIRECTORY, partitioner, tables, settings, writing.writeBehind());
         return new StorageEngine(settings, context, marks.log(), tables, report, lock);
     }

@@ -1,24 +1,44 @@
 package io.ringsim.cli.host;
 
+import io.ringsim.cli.run.StoredRunStatus;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TrustOption;
+import io.ringsim.input.BadInput;
+import io.ringsim.server.StatusPage;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** The base class of the commands that query a running host and print the result in nodetool's format. */
+/** The base class of the commands that query a running host or a stored run, and print the result in nodetool's format. */
 public abstract class LiveCommand implements Callable<Integer> {
+    private static final String LIVE = "The admin address of the host (ringsim.host.admin).";
+    private static final String REPLAY = "With RUN, the command replays the run, and shows one node's view after all"
+            + " events up to the given time.";
+
     private final Shell shell;
-    private final String page;
+    private final StatusPage page;
+
+    @Parameters(arity = "0..1", paramLabel = "RUN", description = "A run folder, such as out/latest.")
+    private @Nullable String run;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "The virtual time in the run (default: its end).")
+    private @Nullable String at;
 
     @Option(
-            names = "--live",
-            required = true,
-            paramLabel = "HOST:PORT",
-            description = "The admin address of the host (ringsim.host.admin).")
-    private String live = "";
+            names = "--node",
+            paramLabel = "NODE",
+            description = "The node of the run whose view is shown (default: the first running member; for netstats,"
+                    + " the node with the most sessions).")
+    private @Nullable String node;
+
+    @Option(names = "--live", paramLabel = "HOST:PORT", description = LIVE)
+    private @Nullable String live;
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -26,53 +46,107 @@ public abstract class LiveCommand implements Callable<Integer> {
     @Mixin
     private TrustOption trust = new TrustOption();
 
-    private LiveCommand(Shell shell, String page) {
+    private LiveCommand(Shell shell, StatusPage page) {
         this.shell = shell;
         this.page = page;
     }
 
     @Override
     public Integer call() {
-        return trust.client(live).show(page, output.format(), shell);
+        if (live == null) {
+            if (run == null) {
+                throw BadInput.in("RUN", "nothing to query", "specify a run folder, or --live HOST:PORT");
+            }
+            trust.checkAbsent();
+            return StoredRunStatus.show(
+                    shell, page, run, Optional.ofNullable(at), Optional.ofNullable(node), output.format());
+        } else if (run != null) {
+            throw BadInput.in("--live", "cannot be combined with the run " + run, "specify one of them");
+        } else if (at != null || node != null) {
+            throw BadInput.in(
+                    at != null ? "--at" : "--node",
+                    "this option applies only to a stored run",
+                    "omit it, or specify a run folder instead of --live");
+        }
+        return trust.client(live).show(page.name().toLowerCase(Locale.ROOT), output.format(), shell);
     }
 
     @Command(
             name = "status",
-            description = "Shows the nodes of the ring as seen by a running host.",
-            footer = {"", "Example:", "  ringsim status --live 127.0.0.1:7180"})
+            description = "Shows the nodes of the ring as seen by a running host, or by a node of a stored run.",
+            footer = {
+                "",
+                REPLAY,
+                "",
+                "Examples:",
+                "  ringsim status --live 127.0.0.1:7180",
+                "  ringsim status out/latest --at 20s --node n2"
+            })
     public static final class Status extends LiveCommand {
         Status(Shell shell) {
-            super(shell, "status");
+            super(shell, StatusPage.STATUS);
         }
     }
 
     @Command(
             name = "netstats",
-            description = "Shows the mode and the active streams of each node of a running host.",
-            footer = {"", "Example:", "  ringsim netstats --live 127.0.0.1:7180"})
+            description = "Shows the mode and the active streams of the nodes of a running host, or of a node of a"
+                    + " stored run.",
+            footer = {
+                "",
+                REPLAY,
+                "",
+                "Examples:",
+                "  ringsim netstats --live 127.0.0.1:7180",
+                "  ringsim netstats out/latest --at 45s"
+            })
     public static final class Netstats extends LiveCommand {
         Netstats(Shell shell) {
-            super(shell, "netstats");
-        }
-    }
-
-    @Command(
-            name = "info",
-            description = "Shows information about each node of a running host.",
-            footer = {"", "Example:", "  ringsim info --live 127.0.0.1:7180 --format json"})
-    public static final class Info extends LiveCommand {
-        Info(Shell shell) {
-            super(shell, "info");
+            super(shell, StatusPage.NETSTATS);
         }
     }
 
     @Command(
             name = "gossipinfo",
-            description = "Shows the gossip state of all nodes as seen by a running host.",
-            footer = {"", "Example:", "  ringsim gossipinfo --live 127.0.0.1:7180"})
+            description = "Shows the gossip state of all nodes as seen by a running host, or by a node of a stored run.",
+            footer = {
+                "",
+                REPLAY + " Under the Cassandra profiles, each application state is printed as NAME:VERSION:VALUE.",
+                "",
+                "Examples:",
+                "  ringsim gossipinfo --live 127.0.0.1:7180",
+                "  ringsim gossipinfo out/latest --at 20s"
+            })
     public static final class Gossipinfo extends LiveCommand {
         Gossipinfo(Shell shell) {
-            super(shell, "gossipinfo");
+            super(shell, StatusPage.GOSSIPINFO);
+        }
+    }
+
+    /** The {@code info} command, which only a running host answers. */
+    @Command(
+            name = "info",
+            description = "Shows information about each node of a running host.",
+            footer = {"", "Example:", "  ringsim info --live 127.0.0.1:7180 --format json"})
+    public static final class Info implements Callable<Integer> {
+        private final Shell shell;
+
+        @Option(names = "--live", required = true, paramLabel = "HOST:PORT", description = LIVE)
+        private String live = "";
+
+        @Mixin
+        private OutputOptions output = new OutputOptions();
+
+        @Mixin
+        private TrustOption trust = new TrustOption();
+
+        Info(Shell shell) {
+            this.shell = shell;
+        }
+
+        @Override
+        public Integer call() {
+            return trust.client(live).show("info", output.format(), shell);
         }
     }
 }

@@ -4,10 +4,12 @@ import io.ringsim.cli.run.SweepWorkers;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.data.Amounts;
 import io.ringsim.host.DataFormat;
 import io.ringsim.host.HostDirectory;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.input.BadInput;
+import io.ringsim.runtime.RealWorld;
 import io.ringsim.server.HostProcess;
 import io.ringsim.server.StorageConfHost;
 import java.io.IOException;
@@ -67,6 +69,10 @@ public final class NodeCommand implements Callable<Integer> {
         @ArgGroup(exclusive = false)
         private Worker worker = new Worker();
 
+        private Path file() {
+            return config.equals(NONE) ? storageConf : config;
+        }
+
         private HostConfig read() {
             return config.equals(NONE) ? StorageConfHost.read(storageConf) : HostConfig.read(config);
         }
@@ -125,6 +131,7 @@ public final class NodeCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    @RealWorld("measures how long the configuration takes to read")
     private int host() {
         if (System.getProperty(LOG) == null) {
             // Set before the first logger is created: the operator of a long-running process needs its log.
@@ -135,7 +142,9 @@ public final class NodeCommand implements Callable<Integer> {
         if (Security.getProperty(DNS_TTL) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(DNS_TTL, "5"); // the default of 30s would delay the contact with a seed that has moved
         }
+        long began = System.nanoTime();
         var read = configuration.read();
+        var parsing = Duration.ofNanos(System.nanoTime() - began);
         shell.warn(read.warnings());
         if (check) {
             try {
@@ -146,8 +155,13 @@ public final class NodeCommand implements Callable<Integer> {
             shell.out().print(read.rendered());
             return ExitCode.OK;
         }
+        // This also initializes logging before several threads use it.
         LoggerFactory.getLogger(NodeCommand.class)
-                .debug("Starting {}", read.name()); // initializes logging before several threads use it
+                .info(
+                        "{} read {} ({}); its nodes start when it has joined or founded a ring",
+                        read.name(),
+                        configuration.file(),
+                        Amounts.duration(parsing));
         try (var interrupt = Interrupt.watch(SHUTDOWN_TIMEOUT)) {
             while (true) {
                 var reason = run(read, interrupt);

@@ -15,6 +15,11 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     }
 
     @Override
+    public void beforeStart(SimulatedRing ring) {
+        all.forEach(listener -> listener.beforeStart(ring));
+    }
+
+    @Override
     public void onRing(SimulatedRing ring) {
         all.forEach(listener -> listener.onRing(ring));
     }

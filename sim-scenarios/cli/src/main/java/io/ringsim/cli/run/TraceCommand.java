@@ -1,5 +1,7 @@
 package io.ringsim.cli.run;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
@@ -25,10 +27,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The {@code trace} command. */
 @Command(
@@ -42,6 +47,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ringsim trace out/latest n7",
+            "  ringsim trace out/latest n7 --startup",
             "  ringsim trace out/latest n7 FILE RECEIVED",
             "  ringsim trace out/latest op1-s2 -o session.svg",
             "  ringsim trace out/latest --until 31.5s --last 40"
@@ -83,6 +89,14 @@ public final class TraceCommand implements Callable<Integer> {
             description = "Writes a sequence diagram to this .svg file instead of printing the messages.")
     private String file = "";
 
+    @Option(
+            names = "--startup",
+            description = "Shows the start-up steps of the given nodes, or of all, with their virtual durations.")
+    private boolean startup;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -102,6 +116,10 @@ public final class TraceCommand implements Callable<Integer> {
             throw BadInput.in("--output", "unsupported file extension in " + file, "use .svg");
         }
         var end = until.isEmpty() ? Duration.ofSeconds(Long.MAX_VALUE) : Arguments.read("--until", until, Units::time);
+        if (startup) {
+            var given = requireNonNull(spec).commandLine().getParseResult();
+            return StartupTrace.show(shell, given, run, subjects, end, output.format());
+        }
         StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
         Scenario scenario = ScenarioFiles.read(stored).requireRing();
         boolean isFull = full || output.format() != Format.TEXT;

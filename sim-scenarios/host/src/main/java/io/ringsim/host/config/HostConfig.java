@@ -17,6 +17,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.network.remote.HostNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         }
         var keys = new HostKeys(file, whole.getConfig(ROOT), problems);
         var settings = keys.settings();
+        keys.checkGcThresholds();
         var akka = akka(keys, whole);
         var admin = new Admin(
                 keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
@@ -130,6 +132,16 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     private static String plain(ConfigException invalid) {
         return ConfigSecrets.withoutQuotedText(
                 invalid, String.valueOf(invalid.getMessage()).replaceFirst("^[^:]*: \\d+: ", ""));
+    }
+
+    /** Returns the shortest GC pause that is logged. */
+    public Duration gcLogThreshold() {
+        return akka.getDuration(ROOT + ".gc-log-threshold");
+    }
+
+    /** Returns the shortest GC pause that is logged as a warning. */
+    public Duration gcWarnThreshold() {
+        return akka.getDuration(ROOT + ".gc-warn-threshold");
     }
 
     /** Returns the effective settings as JSON, with passwords masked. */

@@ -24,7 +24,10 @@ public interface RunListener {
         };
     }
 
-    /** Receives the simulated ring, for listeners that need more than events. Called once, before all other methods. */
+    /** Receives the simulated ring before its first nodes start. Called once, before all other methods. */
+    default void beforeStart(SimulatedRing ring) {}
+
+    /** Receives the simulated ring, for listeners that need more than events. Called once, before the first event. */
     default void onRing(SimulatedRing ring) {}
 
     /** Receives the virtual clock of a scenario with hosts, in place of {@link #onRing}. */

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.run;
 
+import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.NodeId;
@@ -83,6 +84,7 @@ final class Operator {
      * tokens.
      */
     private RunningOperation replace(OperatorAction.Replace replace, Optional<SimulatedNode> known) {
+        ring.setTokenOrigin(replace.node(), Launch.TokenOrigin.REPLACED);
         if (replace.isSameNode() && known.isPresent() && !known.get().isRunning()) {
             known.get().loseDisk();
             known.get().restart();

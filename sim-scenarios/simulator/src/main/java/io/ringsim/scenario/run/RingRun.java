@@ -4,6 +4,7 @@ import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.Units;
+import io.ringsim.node.Launch;
 import io.ringsim.node.Subsystems;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.ring.NodeId;
@@ -126,7 +127,10 @@ final class RingRun implements AutoCloseable {
         this.listener = listener;
         this.start = ScenarioRing.of(scenario, seed);
         this.ring = SimulatedRing.start(
-                start.design(), start.settings(), SimulationSettings.defaults().seed(seed), subsystems);
+                start.design(), start.settings(), SimulationSettings.defaults().seed(seed), subsystems, empty -> {
+            setTokenOrigins(empty, scenario);
+            listener.beforeStart(empty);
+        });
         this.log = new RunLog(listener, ring);
         this.stepClient = new StepClient(ring, agenda, listener);
         this.health = new RingHealth(scenario);
@@ -156,6 +160,18 @@ final class RingRun implements AutoCloseable {
         ring.listen(membership);
         faults.listen(membership::onFault);
         ring.network().observe(log.sessions());
+    }
+
+    private static void setTokenOrigins(SimulatedRing ring, Scenario scenario) {
+        var generated = scenario.model().plugins().tokenAllocator().isPresent()
+                ? Launch.TokenOrigin.ALLOCATED
+                : Launch.TokenOrigin.RANDOM;
+        scenario.ring().nodes().stream()
+                .filter(member -> member.tokens().isEmpty())
+                .forEach(member -> ring.setTokenOrigin(member.node(), generated));
+        scenario.bootstraps().stream()
+                .filter(joining -> joining.tokens().isEmpty())
+                .forEach(joining -> ring.setTokenOrigin(joining.node(), generated));
     }
 
     SimulatedRing ring() {

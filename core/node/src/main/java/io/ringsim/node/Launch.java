@@ -1,0 +1,60 @@
+package io.ringsim.node;
+
+import io.ringsim.ring.Token;
+import io.ringsim.spi.StartupLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/**
+ * One start of a node: its log, and the facts for that log that only the host or the simulation knows.
+ *
+ * @param cluster the cluster name; empty if the simulated membership has none
+ * @param tokens the tokens that the node takes unless it has stored ones; empty if it obtains them when it joins
+ * @param isSeed whether the node, or its host, is in the seed list
+ * @param autoBootstrap the setting {@code AutoBootstrap}
+ * @param transport a description of how messages reach the node
+ * @param membership a description of the membership protocol
+ * @param gcInspector starts the monitoring of garbage collections, if there is any, and describes it
+ */
+@API(status = API.Status.INTERNAL)
+public record Launch(
+        StartupLog log,
+        Optional<String> cluster,
+        List<Token> tokens,
+        TokenOrigin tokenOrigin,
+        boolean isSeed,
+        boolean autoBootstrap,
+        String transport,
+        String membership,
+        Supplier<String> gcInspector) {
+    /** The source of the tokens of a node that has none stored. */
+    public enum TokenOrigin {
+        CONFIGURED("configured"),
+        RANDOM("random"),
+        ALLOCATED("chosen by the token allocator"),
+        ADDED("assigned when the node was added"),
+        REPLACED("taken over from the replaced node");
+
+        private final String text;
+
+        TokenOrigin(String text) {
+            this.text = text;
+        }
+
+        String text() {
+            return text;
+        }
+    }
+
+    public Launch {
+        tokens = List.copyOf(tokens);
+    }
+
+    /** Returns a start that is not logged. */
+    static Launch unlogged() {
+        return new Launch(
+                StartupLog.discarding(), Optional.empty(), List.of(), TokenOrigin.RANDOM, false, true, "", "", () -> "");
+    }
+}

@@ -1,0 +1,148 @@
+package io.ringsim.node;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
+import io.ringsim.operation.RingKnowledge;
+import io.ringsim.ring.Token;
+import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.StartupLog;
+import io.ringsim.spi.StartupLog.Step;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the start-up steps that the {@link Node} actor performs, and reports them to its {@link StartupLog}. */
+final class StartupSteps {
+    private final NodeSettings settings;
+    private final Launch launch;
+    private final StartupLog log;
+
+    /** The reason why the node does or does not bootstrap; null until a new node receives its request to join. */
+    private @Nullable String decision;
+
+    private boolean hasDiscoveredRing;
+
+    StartupSteps(NodeSettings settings, Launch launch) {
+        this.settings = settings;
+        this.launch = launch;
+        this.log = launch.log();
+    }
+
+    void configured() {
+        log.ended(
+                Step.CONFIGURATION,
+                settings.emptyView().ring().partitioner().name() + ", "
+                        + Amounts.count(settings.keyspaces().size(), "keyspace") + ", datacenter "
+                        + settings.location().datacenter() + ", rack "
+                        + settings.location().rack());
+    }
+
+    /** Reports the saved state before and after this start has updated it. */
+    void metadataLoaded(NodeRecord stored, NodeRecord current) {
+        boolean isFirst = stored.generation() == 0;
+        log.ended(
+                Step.STORAGE_METADATA,
+                tokensAtStart(stored) + ", generation " + current.generation()
+                        + (isFirst ? " (first start)" : " (was " + stored.generation() + ")")
+                        + launch.cluster().map(name -> ", cluster '" + name + "'").orElse(""));
+        if (stored.isMember()) {
+            decision = "no bootstrap: " + (isFirst ? founderRule() : "the node has joined before");
+        }
+    }
+
+    private String tokensAtStart(NodeRecord stored) {
+        // The tokens of a founder are on its disk before its first start.
+        if (!stored.tokens().isEmpty()) {
+            return text(stored.tokens()) + " ("
+                    + (stored.generation() == 0 ? launch.tokenOrigin().text() : "stored") + ")";
+        } else if (!launch.tokens().isEmpty()) {
+            return text(launch.tokens()) + " (" + launch.tokenOrigin().text() + ")";
+        }
+        boolean replaces = launch.tokenOrigin() == Launch.TokenOrigin.REPLACED;
+        return "no token yet (" + (replaces ? launch.tokenOrigin().text() : "chosen by load") + ")";
+    }
+
+    private static String text(List<Token> tokens) {
+        return tokens.size() == 1 ? "token " + tokens.get(0) : Amounts.count(tokens.size(), "token");
+    }
+
+    private String founderRule() {
+        if (!launch.autoBootstrap()) {
+            return "AutoBootstrap is false, and the node founds the ring";
+        }
+        return launch.isSeed()
+                ? "AutoBootstrap is true, but the node is a seed and founds the ring"
+                : "the node is not a seed, but one of the founders of the ring";
+    }
+
+    void startGcInspector() {
+        log.ended(Step.GC_INSPECTOR, launch.gcInspector().get());
+    }
+
+    void messagingStarted() {
+        log.ended(Step.MESSAGING, launch.transport());
+    }
+
+    void loadBroadcastStarted() {
+        log.ended(
+                Step.LOAD_BROADCAST,
+                "first in " + Amounts.duration(settings.loadBroadcastDelay()) + ", then every "
+                        + Amounts.duration(settings.loadBroadcastPeriod()));
+    }
+
+    void ringDiscovered(RingKnowledge knowledge) {
+        hasDiscoveredRing = true;
+        log.ended(
+                Step.GOSSIP,
+                launch.membership() + "; knows "
+                        + Amounts.count(knowledge.view().ring().nodes().size(), "member"));
+        reportDecision();
+    }
+
+    /** Notes the operation by which a new node joins. The operation first waits until the ring is discovered. */
+    void operationStarted(Request request, NodeRecord record) {
+        var resumed = record.stage() == NodeRecord.Stage.IN_PROGRESS ? "; an earlier attempt was interrupted" : "";
+        if (request instanceof Join) {
+            decision = "no bootstrap: AutoBootstrap is false";
+        } else if (request instanceof Bootstrap) {
+            decision = "bootstrap: " + bootstrapRule() + resumed;
+        } else if (request instanceof Replace) {
+            decision = "bootstrap: the node replaces a dead member" + resumed;
+        }
+        if (hasDiscoveredRing) {
+            reportDecision();
+        }
+    }
+
+    private String bootstrapRule() {
+        if (!launch.autoBootstrap()) {
+            return "AutoBootstrap is false, but the operator requested it";
+        }
+        return launch.isSeed()
+                ? "AutoBootstrap is true, and the node is a seed of a ring that exists already"
+                : "AutoBootstrap is true, and the node is not a seed";
+    }
+
+    private void reportDecision() {
+        if (decision != null) {
+            log.ended(Step.BOOTSTRAP_DECISION, decision);
+        }
+    }
+
+    /** Reports the end of the start, if the new mode is one. Call this before anything learns of the mode. */
+    void modeChanged(Mode mode, NodeRecord record, RingKnowledge knowledge) {
+        if (mode == Mode.NORMAL) {
+            // A preloaded member learns its own status together with the ring, before discovery is signalled.
+            ringDiscovered(knowledge);
+            log.ended(Step.JOIN, "NORMAL with " + text(record.tokens()));
+        } else if (mode.hasLeft()) {
+            var reason = "skipped: the node is " + mode;
+            for (var step : List.of(
+                    Step.LOAD_BROADCAST, Step.GOSSIP, Step.BOOTSTRAP_DECISION, Step.JOIN, Step.CLIENT_SERVER)) {
+                log.ended(step, reason);
+            }
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.ringsim.cli.run;
+
+import io.ringsim.cli.terminal.Arguments;
+import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.data.Amounts;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Suggestion;
+import io.ringsim.node.Node;
+import io.ringsim.report.Csv;
+import io.ringsim.report.RunFolder;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.file.PluginJars;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.sim.RingListener;
+import io.ringsim.sim.SimulatedRing;
+import io.ringsim.spi.StartupLog;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import picocli.CommandLine.ParseResult;
+
+/** The view {@code trace --startup}: the start-up steps of the nodes of a stored run. */
+final class StartupTrace implements RunListener, RingListener {
+    private static final List<String> OPTIONS = List.of("--startup", "--until", "--format", PluginJars.OPTION);
+
+    /**
+     * One step of the output.
+     *
+     * @param start counts the starts of the node, from 1
+     * @param ended negative if the initial members had to form a cluster before the timeline began
+     */
+    record Row(NodeId node, int start, String step, Duration ended, Duration duration, String detail) {}
+
+    /** The steps of one start of a node. The list grows during the replay. */
+    private record Start(NodeId node, int number, List<StartupLog.Entry> steps) {}
+
+    private final List<Start> starts = new ArrayList<>();
+    private final SortedMap<NodeId, Start> latest = new TreeMap<>();
+    private Duration timelineStart = Duration.ZERO;
+
+    private StartupTrace() {}
+
+    /** Replays the run, prints the steps of the given nodes or else of all, and returns the exit code. */
+    static int show(Shell shell, ParseResult given, String run, List<String> nodes, Duration until, Format format) {
+        for (var option : given.matchedOptions()) {
+            if (!OPTIONS.contains(option.longestName())) {
+                throw BadInput.in(option.longestName(), "this option does not apply to --startup", "omit it");
+            }
+        }
+        var stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+        var scenario = ScenarioFiles.read(stored);
+        if (scenario.hasHosts()) {
+            throw BadInput.in(
+                    run, "--startup does not support scenarios with hosts:", "read the steps in hosts.log of the run");
+        }
+        var trace = new StartupTrace();
+        if (!Replays.observe(shell, run, stored, scenario, trace)) {
+            return ExitCode.INTERRUPTED;
+        }
+        var known = new TreeSet<String>();
+        trace.latest.keySet().forEach(node -> known.add(node.value()));
+        for (var node : nodes) {
+            if (!known.contains(node)) {
+                throw BadInput.in("SUBJECT", "no node " + node + " starts in this run", Suggestion.remedy(node, known));
+            }
+        }
+        var selected = trace.starts.stream()
+                .filter(start -> nodes.isEmpty() || nodes.contains(start.node().value()))
+                .toList();
+        trace.print(shell, selected, until, format);
+        return ExitCode.OK;
+    }
+
+    @Override
+    public void beforeStart(SimulatedRing ring) {
+        ring.listen(this);
+    }
+
+    @Override
+    public void onRing(SimulatedRing ring) {
+        timelineStart = ring.simulation().now().minus(ring.now());
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {}
+
+    @Override
+    public void onStartupStep(StartupLog.Entry entry) {
+        var start = Optional.ofNullable(latest.get(entry.node()));
+        if (start.isEmpty() || entry.step() == StartupLog.Step.CONFIGURATION) {
+            start = Optional.of(
+                    new Start(entry.node(), start.map(Start::number).orElse(0) + 1, new ArrayList<>()));
+            starts.add(start.get());
+            latest.put(entry.node(), start.get());
+        }
+        start.get().steps().add(entry);
+    }
+
+    private void print(Shell shell, List<Start> selected, Duration until, Format format) {
+        var all = selected.stream()
+                .sorted(Comparator.comparing((Start start) -> start.steps().get(0).ended())
+                        .thenComparing(Start::node))
+                .flatMap(start -> start.steps().stream()
+                        .map(entry -> new Row(
+                                entry.node(),
+                                start.number(),
+                                entry.step().title(),
+                                entry.ended().minus(timelineStart),
+                                entry.duration(),
+                                entry.detail())))
+                .toList();
+        var rows = all.stream().filter(row -> row.ended().compareTo(until) <= 0).toList();
+        shell.out().print(render(rows, format));
+        shell.out().flush();
+        if (rows.size() < all.size()) {
+            shell.printErr("Omitted " + Amounts.count(all.size() - rows.size(), "step") + " after --until.");
+        }
+        for (var start : selected) {
+            var last = start.steps().get(start.steps().size() - 1).step();
+            if (last != StartupLog.Step.CLIENT_SERVER) {
+                shell.printErr("Start " + start.number() + " of " + start.node() + " did not get past the step '"
+                        + last.title() + "' before the node stopped or the run ended.");
+            }
+        }
+    }
+
+    private static String render(List<Row> rows, Format format) {
+        return switch (format) {
+            case TEXT -> {
+                var table = new TextTable(">Ended", "Node", "Step", ">Duration", "Detail");
+                rows.forEach(row -> table.row(
+                        (row.ended().isNegative() ? "-" : "")
+                                + Amounts.timestamp(row.ended().abs()),
+                        row.node().value(),
+                        row.step(),
+                        Amounts.duration(row.duration()),
+                        row.detail()));
+                yield table.toString();
+            }
+            case CSV -> {
+                var csv = new Csv("node", "start", "step", "ended", "duration", "detail");
+                rows.forEach(
+                        row -> csv.row(row.node(), row.start(), row.step(), row.ended(), row.duration(), row.detail()));
+                yield csv.toString();
+            }
+            case JSON, NDJSON -> {
+                record Document(String schema, List<Row> steps) {}
+                yield format.json(new Document("ringsim/trace-startup/1", rows), rows);
+            }
+        };
+    }
+}

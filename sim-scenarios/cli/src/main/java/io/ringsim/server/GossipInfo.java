@@ -1,0 +1,79 @@
+package io.ringsim.server;
+
+import io.ringsim.gossip.GossipState;
+import io.ringsim.host.LiveRing;
+import io.ringsim.report.Json;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The page {@code gossipinfo}. Cassandra's gossip has a heartbeat, and a version for each application state. The
+ * cluster layer has no heartbeat in the state, and one version for all of it.
+ */
+final class GossipInfo {
+    private GossipInfo() {}
+
+    static String text(LiveRing ring) {
+        var text = new StringBuilder();
+        for (var state : ring.gossip()) {
+            text.append("/" + state.node() + "\n  generation:" + state.generation() + "\n");
+            text.append("  heartbeat:" + state.heartbeat() + "\n");
+            state.states()
+                    .forEach(value -> text.append("  " + value.name() + ":" + value.version() + ":" + value.value() + "\n"));
+        }
+        for (var endpoint : clusterLayerStates(ring)) {
+            text.append("/" + endpoint.node() + "\n  generation:" + endpoint.generation() + "\n");
+            text.append("  version:" + endpoint.version() + "\n");
+            values(endpoint).forEach((name, value) -> text.append("  " + name + ":" + value + "\n"));
+        }
+        return text.toString();
+    }
+
+    /** Returns the same fields for both kinds of membership. Gossip adds {@code heartbeat} and {@code states}. */
+    static String json(LiveRing ring) {
+        record Page(String schema, List<Map<String, Object>> endpoints) {}
+        var rows = ring.gossip().isEmpty()
+                ? ring.host().endpoints().stream()
+                        .map(each -> row(each.node(), each.generation(), each.version(), Optional.of(each)))
+                : ring.gossip().stream().map(GossipInfo::row);
+        return Json.pretty(new Page("ringsim/live-gossipinfo/1", rows.toList()));
+    }
+
+    private static List<Endpoint> clusterLayerStates(LiveRing ring) {
+        return ring.gossip().isEmpty() ? ring.host().endpoints() : List.of();
+    }
+
+    private static Map<String, Object> row(GossipState state) {
+        var row = row(state.node(), state.generation(), state.version(), state.endpoint());
+        row.put("heartbeat", state.heartbeat());
+        row.put("states", state.states());
+        return row;
+    }
+
+    private static Map<String, Object> row(NodeId node, int generation, int version, Optional<Endpoint> endpoint) {
+        var row = new LinkedHashMap<String, Object>();
+        row.put("node", node);
+        row.put("generation", generation);
+        row.put("version", version);
+        endpoint.map(GossipInfo::values).ifPresent(row::putAll);
+        return row;
+    }
+
+    private static Map<String, Object> values(Endpoint endpoint) {
+        var tokens = endpoint.tokens();
+        var values = new LinkedHashMap<String, Object>();
+        values.put("STATUS", endpoint.status().name() + (tokens.isEmpty() ? "" : "," + tokens.get(0)));
+        values.put("LOAD", endpoint.load());
+        values.put("SCHEMA", endpoint.schemaVersion());
+        values.put("DC", endpoint.location().datacenter());
+        values.put("RACK", endpoint.location().rack());
+        values.put("TOKENS", tokens.stream().map(Token::toString).collect(Collectors.joining(",")));
+        return values;
+    }
+}
