@@ -1,45 +1,48 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
-import io.ringsim.cli.terminal.Interrupt;
-import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
 import io.ringsim.report.Csv;
+import io.ringsim.report.RunFolder;
 import io.ringsim.report.StoredRun;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.file.PluginJars;
 import io.ringsim.scenario.trace.StorageTrace;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import picocli.CommandLine.ParseResult;
 
 /** The view {@code trace --storage}, which replays a run and prints the events of its storage engines. */
 record StorageTraceView(Shell shell, Format format, String run) {
+    private static final List<String> OPTIONS =
+            List.of("--storage", "--until", "--last", "--format", PluginJars.OPTION);
 
     /**
      * Replays the run and prints the last events up to a virtual time. Returns the exit code.
      *
      * @param names the nodes to show; empty for all nodes
      */
-    int print(StoredRun stored, Scenario scenario, List<String> names, Duration until, int last) {
+    int show(ParseResult given, List<String> names, Duration until, int last) {
+        for (var option : given.matchedOptions()) {
+            if (!OPTIONS.contains(option.longestName())) {
+                throw BadInput.in(option.longestName(), "this option does not apply to --storage", "omit it");
+            }
+        }
+        var stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
+        var scenario = ScenarioFiles.read(stored).requireRing();
         var trace = new StorageTrace(
                 names.stream().map(name -> node(name, scenario, stored)).toList(), until, last);
-        RunResult replayed;
-        try (var interrupt = Interrupt.watch();
-                var line = new ProgressLine(shell, ProgressStyle.of("auto", shell.terminal()), scenario, interrupt)) {
-            replayed = shell.runner()
-                    .get()
-                    .run(scenario, stored.result().seed(), new CompositeRunListener(List.of(trace, line)));
-            line.clear();
-            if (interrupt.isRequested()) {
-                return ExitCode.INTERRUPTED;
-            }
+        if (!Replays.observe(shell, run, stored, scenario, trace)) {
+            return ExitCode.INTERRUPTED;
         }
         var entries = trace.entries();
         shell.out().print(text(entries));
@@ -49,10 +52,6 @@ record StorageTraceView(Shell shell, Format format, String run) {
                     + " events; use --last to show more.");
         }
         shell.printErr("Not shown: the initial rows, size-only tables, and the commit log replay before each open.");
-        if (!stored.isPartial() && !replayed.traceHash().equals(stored.result().traceHash())) {
-            shell.printErr("These events are from a replay that differs from the stored run. To see where, run:"
-                    + " ringsim replay " + run + StoredRun.pluginOptions());
-        }
         return ExitCode.OK;
     }
 

@@ -1,5 +1,7 @@
 package io.ringsim.cli.run;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
@@ -25,10 +27,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The {@code trace} command. */
 @Command(
@@ -42,6 +47,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ringsim trace out/latest n7",
+            "  ringsim trace out/latest n7 --startup",
             "  ringsim trace out/latest n7 FILE RECEIVED",
             "  ringsim trace out/latest n7 --storage",
             "  ringsim trace out/latest op1-s2 -o session.svg",
@@ -91,6 +97,14 @@ public final class TraceCommand implements Callable<Integer> {
                             + " merges, and the steps of each flush. The subjects must be nodes.")
     private boolean storage;
 
+    @Option(
+            names = "--startup",
+            description = "Shows the start-up steps of the given nodes, or of all, with their virtual durations.")
+    private boolean startup;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -110,17 +124,16 @@ public final class TraceCommand implements Callable<Integer> {
             throw BadInput.in("--output", "unsupported file extension in " + file, "use .svg");
         }
         var end = until.isEmpty() ? Duration.ofSeconds(Long.MAX_VALUE) : Arguments.read("--until", until, Units::time);
+        if (startup) {
+            var given = requireNonNull(spec).commandLine().getParseResult();
+            return StartupTrace.show(shell, given, run, subjects, end, output.format());
+        }
+        if (storage) {
+            var given = requireNonNull(spec).commandLine().getParseResult();
+            return new StorageTraceView(shell, output.format(), run).show(given, subjects, end, last);
+        }
         StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
         Scenario scenario = ScenarioFiles.read(stored).requireRing();
-        if (storage) {
-            if (all || full || !file.isEmpty()) {
-                throw BadInput.in(
-                        all ? "--all" : full ? "--full" : "--output",
-                        "the option does not apply to --storage",
-                        "remove it");
-            }
-            return new StorageTraceView(shell, output.format(), run).print(stored, scenario, subjects, end, last);
-        }
         boolean isFull = full || output.format() != Format.TEXT;
         var trace =
                 new MessageTrace(scenario, stored.result(), new MessageTrace.Query(subjects, end, last, all, isFull));
