@@ -67,19 +67,21 @@ public record Model(
      * @param segment the commit log segment size, in bytes
      * @param compaction the number of similarly sized SSTables that triggers a compaction
      * @param gcGrace the minimum time for which tombstones are kept
+     * @param appendDelay the time that a write waits between the commit log and the memtable
      */
-    public record Storage(long memtable, int segment, int compaction, Duration gcGrace) {
+    public record Storage(long memtable, int segment, int compaction, Duration gcGrace, Duration appendDelay) {
         public static final Storage DEFAULTS = of(EngineSettings.simulated());
 
         /** A placeholder for storage settings that are generated from the seed. */
-        public static final Storage RANDOM = new Storage(0, 0, 0, Duration.ZERO);
+        public static final Storage RANDOM = new Storage(0, 0, 0, Duration.ZERO, Duration.ZERO);
 
         private static Storage of(EngineSettings engine) {
             return new Storage(
                     engine.memtables().bytes(),
                     engine.commitLog().segmentSize(),
                     engine.compaction().strategy().minThreshold(),
-                    TableOptions.defaults().gcGrace());
+                    TableOptions.defaults().gcGrace(),
+ engine.commitLog().appendDelay());
         }
 
         public boolean isRandom() {

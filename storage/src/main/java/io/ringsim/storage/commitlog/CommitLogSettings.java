@@ -1,5 +1,6 @@
 package io.ringsim.storage.commitlog;
 
+import java.time.Duration;
 import org.apiguardian.api.API;
 
 /**
@@ -15,6 +16,8 @@ import org.apiguardian.api.API;
  * @param growAhead the number of zero bytes to preallocate when little was written between two fsyncs, so that most
  *     fsyncs need not update the file size; 0 disables preallocation
  * @param spareSegments the maximum number of obsolete segment files kept for reuse; 0 disables recycling
+ * @param appendDelay the time that a write waits between its append and the memtable, so that a simulated write can
+ *     overlap a flush; not negative, and zero for a real node
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record CommitLogSettings(
@@ -24,7 +27,8 @@ public record CommitLogSettings(
         int bufferSize,
         ReplayPolicy onCorruption,
         int growAhead,
-        int spareSegments) {
+        int spareSegments,
+        Duration appendDelay) {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;
 
@@ -39,8 +43,9 @@ public record CommitLogSettings(
      * @param growAhead the number of zero bytes to preallocate when little was written between two fsyncs, so that
      *     most fsyncs need not update the file size
      * @param spareSegments the maximum number of obsolete segment files kept for reuse
+     * @param appendDelay the time that a write waits between its append and the memtable
      * @throws IllegalArgumentException if {@code maxMutationSize} or {@code bufferSize} is out of range, or
-     *     {@code growAhead} or {@code spareSegments} is negative
+     *     {@code growAhead}, {@code spareSegments} or {@code appendDelay} is negative
      */
     public CommitLogSettings {
         int largest = segmentSize - SegmentFormat.SEGMENT_OVERHEAD;
@@ -52,6 +57,9 @@ public record CommitLogSettings(
             throw new IllegalArgumentException("bufferSize must be at least " + SegmentFormat.SEGMENT_OVERHEAD
                     + " bytes, and growAhead and spareSegments must not be negative");
         }
+        if (appendDelay.isNegative()) {
+            throw new IllegalArgumentException("appendDelay must not be negative, but is " + appendDelay);
+        }
     }
 
     /**
@@ -60,7 +68,7 @@ public record CommitLogSettings(
      * corruption.
      */
     public static CommitLogSettings defaults() {
-        return new CommitLogSettings(32 * MIB, 8L << 30, 16 * MIB, 4 * MIB, ReplayPolicy.STOP, MIB, 4);
+        return new CommitLogSettings(32 * MIB, 8L << 30, 16 * MIB, 4 * MIB, ReplayPolicy.STOP, MIB, 4, Duration.ZERO);
     }
 
     /**
@@ -69,7 +77,7 @@ public record CommitLogSettings(
      * and replay stops at corruption.
      */
     public static CommitLogSettings simulated() {
-        return new CommitLogSettings(MIB, 64 * MIB, MIB / 2, 16 * KIB, ReplayPolicy.STOP, 0, 0);
+        return new CommitLogSettings(MIB, 64 * MIB, MIB / 2, 16 * KIB, ReplayPolicy.STOP, 0, 0, Duration.ZERO);
     }
 
     /**
@@ -79,7 +87,7 @@ public record CommitLogSettings(
      */
     public CommitLogSettings onCorruption(ReplayPolicy policy) {
         return new CommitLogSettings(
-                segmentSize, totalSpace, maxMutationSize, bufferSize, policy, growAhead, spareSegments);
+                segmentSize, totalSpace, maxMutationSize, bufferSize, policy, growAhead, spareSegments, appendDelay);
     }
 
     /**
@@ -89,7 +97,7 @@ public record CommitLogSettings(
      */
     public CommitLogSettings withTotalSpace(long bytes) {
         return new CommitLogSettings(
-                segmentSize, bytes, maxMutationSize, bufferSize, onCorruption, growAhead, spareSegments);
+                segmentSize, bytes, maxMutationSize, bufferSize, onCorruption, growAhead, spareSegments, appendDelay);
     }
 
     /**
@@ -99,6 +107,17 @@ public record CommitLogSettings(
      * @throws IllegalArgumentException if the segment is too small for a mutation of half its size
      */
     public CommitLogSettings withSegmentSize(int bytes) {
-        return new CommitLogSettings(bytes, totalSpace, bytes / 2, bufferSize, onCorruption, growAhead, spareSegments);
+        return new CommitLogSettings(bytes, totalSpace, bytes / 2, bufferSize, onCorruption, growAhead, spareSegments, appendDelay);
+    }
+
+    /**
+     * {@return a copy with the given append delay}
+     *
+     * @param delay the time that a write waits between its append and the memtable
+     * @throws IllegalArgumentException if the delay is negative
+     */
+    public CommitLogSettings withAppendDelay(Duration delay) {
+        return new CommitLogSettings(
+                segmentSize, totalSpace, maxMutationSize, bufferSize, onCorruption, growAhead, spareSegments, delay);
     }
 }

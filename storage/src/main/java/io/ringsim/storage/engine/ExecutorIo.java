@@ -2,6 +2,7 @@ package io.ringsim.storage.engine;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.table.Io;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,6 +61,19 @@ public final class ExecutorIo implements Io {
         }
     }
 
+    /** Waits for the barrier without blocking a thread, so that virtual time can pass. */
+    @Override
+    public <T> void runAfter(OpOrder.Barrier barrier, Task<? extends T> task, Outcome<? super T> then) {
+        Runnable work = () -> perform(task, then, flush::next);
+        flush.add(() -> {
+            if (barrier.isPassed()) {
+                work.run();
+            } else {
+                barrier.whenPassed(() -> executor.execute(work));
+            }
+        });
+    }
+
     @Override
     public <T> void run(TaskQueue queue, Task<? extends T> task, Outcome<? super T> then) {
         switch (queue) {
@@ -76,8 +90,13 @@ public final class ExecutorIo implements Io {
         private boolean active;
 
         private <T> void run(Task<? extends T> task, Outcome<? super T> then) {
+            add(() -> perform(task, then, this::next));
+        }
+
+        /** Queues work, which must call {@link #next} when it has finished. */
+        private void add(Runnable work) {
             synchronized (this) {
-                queue.add(() -> perform(task, then, this::next));
+                queue.add(work);
                 if (active) {
                     return;
                 }

@@ -180,27 +180,38 @@ public final class StorageEngine implements Closeable {
     }
 
     private void applyNow(Mutation mutation, PendingWrite outcome) {
+        var group = writes.start();
         CommitLogPosition position;
         try {
-            position = logAndApply(mutation, outcome.tracing());
+            checkTables(mutation);
+            outcome.tracing().step("Appending to commitlog");
+            position = append(mutation);
+            sync.logged(mutation.key(), position);
         } catch (IOException refused) {
-            for (var update : mutation.updates()) {
-                tables.find(update.table()).ifPresent(table -> table.observer().rejected(update.partition(), refused));
-            }
-            outcome.refused(refused);
+            group.close();
+            refuse(mutation, outcome, refused);
             return;
+        } catch (RuntimeException | Error bug) {
+            group.close();
+            throw bug;
         }
-        sync.acknowledge(position, outcome);
-        flushTriggers.afterWrite(mutation);
+        var delay = settings.commitLog().appendDelay();
+        if (delay.isZero()) {
+            applyLogged(mutation, position, group, outcome);
+        } else {
+            var resume = group.suspend(() -> applyLogged(mutation, position, group, outcome));
+            Io.Task<Boolean> task = () -> {
+                resume.run();
+                return true;
+            };
+            io.runAfter(delay, Io.TaskQueue.READ, task, Io.Outcome.IGNORED); // the only concurrent queue
+        }
     }
 
-    private CommitLogPosition logAndApply(Mutation mutation, Tracing tracing) throws IOException {
-        var group = writes.start();
-        try {
-            checkTables(mutation);
-            tracing.step("Appending to commitlog");
-            var position = append(mutation);
-            sync.logged(mutation.key(), position);
+    /** Applies a logged write to the memtables, closes its group, and acknowledges the write. */
+    private void applyLogged(Mutation mutation, CommitLogPosition position, OpOrder.Group group, PendingWrite outcome) {
+        var tracing = outcome.tracing();
+        try (group) {
             for (var update : mutation.updates()) {
                 if (tracing.isEnabled()) {
                     tracing.step("Adding to " + update.table().table() + " memtable");
@@ -209,10 +220,19 @@ public final class StorageEngine implements Closeable {
                 table.apply(update.partition(), position);
                 table.observer().logged(update.partition(), position);
             }
-            return position;
-        } finally {
-            group.close();
+        } catch (IOException refused) {
+            refuse(mutation, outcome, refused);
+            return;
         }
+        sync.acknowledge(position, outcome);
+        flushTriggers.afterWrite(mutation);
+    }
+
+    private void refuse(Mutation mutation, PendingWrite outcome, IOException reason) {
+        for (var update : mutation.updates()) {
+            tables.find(update.table()).ifPresent(table -> table.observer().rejected(update.partition(), reason));
+        }
+        outcome.refused(reason);
     }
 
     private CommitLogPosition append(Mutation mutation) throws IOException {

@@ -3,7 +3,6 @@ package io.ringsim.storage.engine;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.TableContext;
@@ -132,15 +131,7 @@ public final class Tables {
     public void drop(TableId id, Io.Outcome<? super Long> then) {
         var table = get(id);
         table.beginDropping();
-        OpOrder.Barrier pendingWrites = context.writes().issue();
-        context.io()
-                .run(
-                        Io.TaskQueue.FLUSH,
-                        () -> {
-                            pendingWrites.await();
-                            return table.drop();
-                        },
-                        then);
+        context.io().runAfter(context.writes().issue(), table::drop, then);
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.ringsim.storage.memtable;
 
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +47,9 @@ public final class OpOrder {
         /** The number of running operations. The sign bit is set once the group has expired. */
         private final AtomicInteger running = new AtomicInteger();
 
+        private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+        private final Queue<Runnable> suspended = new ConcurrentLinkedQueue<>();
         private volatile @Nullable Group before;
-        private volatile @Nullable Thread waiting;
 
         private Group(@Nullable Group before) {
             this.before = before;
@@ -73,10 +76,25 @@ public final class OpOrder {
             }
         }
 
+        /**
+         * Suspends an operation that no thread is executing, and returns the action that resumes it. A thread that would
+         * block in {@link Barrier#await} resumes the operation early, because a simulation has no other thread.
+         *
+         * @param rest finishes the operation and closes this group; runs at most once
+         */
+        public Runnable suspend(Runnable rest) {
+            suspended.add(rest);
+            return () -> {
+                if (suspended.remove(rest)) {
+                    rest.run();
+                }
+            };
+        }
+
         @Override
         public void close() {
             if (running.decrementAndGet() == EXPIRED) {
-                LockSupport.unpark(waiting);
+                runAll(waiting);
             }
         }
 
@@ -89,14 +107,25 @@ public final class OpOrder {
             return running.get() == EXPIRED;
         }
 
-        private void await() {
+        private void whenDone(Runnable action) {
             var earlier = before;
-            if (earlier != null) {
-                earlier.await();
+            if (earlier == null) {
+                whenIdle(action);
+            } else {
+                earlier.whenDone(() -> whenIdle(action));
             }
-            waiting = Thread.currentThread();
-            while (running.get() != EXPIRED) {
-                LockSupport.park(this);
+        }
+
+        private void whenIdle(Runnable action) {
+            waiting.add(action);
+            if (running.get() == EXPIRED) {
+                runAll(waiting);
+            }
+        }
+
+        private static void runAll(Queue<Runnable> actions) {
+            for (var action = actions.poll(); action != null; action = actions.poll()) {
+                action.run();
             }
         }
     }
@@ -126,9 +155,22 @@ public final class OpOrder {
             return last.isDone();
         }
 
-        /** Blocks until all operations before the barrier have finished. Only one thread may wait at a time. */
+        /**
+         * Runs the action once the barrier is passed: on this thread, or on the thread that finishes the last operation.
+         * Does not block.
+         */
+        public void whenPassed(Runnable action) {
+            last.whenDone(action);
+        }
+
+        /** Blocks until all operations before the barrier have finished. */
         public void await() {
-            last.await();
+            for (var group = last; group != null; group = group.before) {
+                Group.runAll(group.suspended);
+            }
+            var passed = new CompletableFuture<Boolean>();
+            whenPassed(() -> passed.complete(true));
+            passed.join();
             if (!last.isDone()) {
                 throw new IllegalStateException("a barrier was passed while earlier operations were still running");
             }

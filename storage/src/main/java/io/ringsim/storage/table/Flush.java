@@ -40,7 +40,7 @@ final class Flush {
         due.set(false);
         store.observer().barrierIssued(sealed.barrier());
         startLogSync(sealed);
-        context.io().run(Io.TaskQueue.FLUSH, () -> write(sealed), then);
+        context.io().runAfter(sealed.barrier(), () -> write(sealed), then);
     }
 
     /**
@@ -61,7 +61,9 @@ final class Flush {
     }
 
     void flushNow() throws IOException {
-        write(seal());
+        var sealed = seal();
+        sealed.barrier().await();
+        write(sealed);
     }
 
     /**
@@ -96,7 +98,6 @@ final class Flush {
     }
 
     private long write(Sealed sealed) throws IOException {
-        sealed.barrier().await();
         store.observer().barrierPassed();
         try {
             return writeAll(sealed);

@@ -1,5 +1,6 @@
 package io.ringsim.storage.table;
 
+import io.ringsim.storage.memtable.OpOrder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -53,6 +54,17 @@ public interface Io {
     }
 
     <T> void run(TaskQueue queue, Task<? extends T> task, Outcome<? super T> then);
+
+    /** Runs a task of the flush queue once the barrier is passed. The later tasks of that queue wait too. */
+    default <T> void runAfter(OpOrder.Barrier barrier, Task<? extends T> task, Outcome<? super T> then) {
+        this.<T>run(
+                TaskQueue.FLUSH,
+                () -> {
+                    barrier.await();
+                    return task.run();
+                },
+                then);
+    }
 
     /** Runs a task like {@link #run}, after the delay. */
     <T> void runAfter(Duration delay, TaskQueue queue, Task<? extends T> task, Outcome<? super T> then);

@@ -7,6 +7,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.commitlog.Writes.Replayed;
 import io.ringsim.storage.disk.RealDisk;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +38,7 @@ class CommitLogConcurrencyTest {
     @CsvSource({"2, 64000, 4000", "4, 64000, 4000", "4, 20000, 500", "3, 400000, 100000"})
     void keepsEveryWriteOfEveryThreadInItsOrder(int threads, int segmentSize, int bufferSize) throws Exception {
         var settings = new CommitLogSettings(
-                segmentSize, 1L << 30, segmentSize / 4, bufferSize, ReplayPolicy.STOP, segmentSize / 8, 2);
+                segmentSize, 1L << 30, segmentSize / 4, bufferSize, ReplayPolicy.STOP, segmentSize / 8, 2, Duration.ZERO);
         var appended = new ArrayList<Replayed>();
 
         try (var log = CommitLog.open(
@@ -60,7 +61,7 @@ class CommitLogConcurrencyTest {
     @CsvSource({"2, 40000, 3000", "4, 20000, 1000"})
     void freesFlushedSegmentsDuringConcurrentWrites(int threads, int segmentSize, int bufferSize) throws Exception {
         var settings = new CommitLogSettings(
-                segmentSize, 10L * segmentSize, segmentSize / 4, bufferSize, ReplayPolicy.STOP, 0, 3);
+                segmentSize, 10L * segmentSize, segmentSize / 4, bufferSize, ReplayPolicy.STOP, 0, 3, Duration.ZERO);
 
         try (var log = CommitLog.open(
                 RealDisk.at(directory), "commitlog", settings, CommitLogPosition.NONE, behind::execute)) {

@@ -9,13 +9,14 @@ import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.WriteBehind;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CommitLogCorruptionTest {
     private static final CommitLogSettings STOPPING =
-            new CommitLogSettings(1500, 100_000, 700, 400, ReplayPolicy.STOP, 0, 0);
+            new CommitLogSettings(1500, 100_000, 700, 400, ReplayPolicy.STOP, 0, 0, Duration.ZERO);
     private static final CommitLogSettings SKIPPING = STOPPING.onCorruption(ReplayPolicy.SKIP);
     private static final String FIRST = "commitlog/" + SegmentFormat.name(1);
 

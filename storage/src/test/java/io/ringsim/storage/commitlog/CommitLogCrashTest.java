@@ -12,6 +12,7 @@ import io.ringsim.storage.disk.NoSpaceLeft;
 import io.ringsim.storage.disk.PowerLost;
 import io.ringsim.storage.disk.SimulatedDisk;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ class CommitLogCrashTest {
                 random.nextInt(100, 2000),
                 ReplayPolicy.STOP,
                 random.pick(List.of(0, 0, 600)),
-                random.nextInt(3));
+                random.nextInt(3), Duration.ZERO);
         var disk = SimulatedDisk.empty();
 
         for (int life = 0; life < 4; life++) {

@@ -15,6 +15,7 @@ import io.ringsim.storage.disk.SimulatedDiskSettings;
 import io.ringsim.storage.disk.WriteBehind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class CommitLogTest {
     private static final CommitLogSettings SMALL =
-            new CommitLogSettings(2000, 6000, 1000, 500, ReplayPolicy.STOP, 0, 0);
+            new CommitLogSettings(2000, 6000, 1000, 500, ReplayPolicy.STOP, 0, 0, Duration.ZERO);
 
     private SimulatedDisk disk = SimulatedDisk.empty();
 
@@ -151,7 +152,7 @@ class CommitLogTest {
 
     @Test
     void recyclesSegmentsWithoutReplayingTheirOldContent() throws IOException {
-        var sparing = new CommitLogSettings(2000, 10_000, 1000, 500, ReplayPolicy.STOP, 0, 2);
+        var sparing = new CommitLogSettings(2000, 10_000, 1000, 500, ReplayPolicy.STOP, 0, 2, Duration.ZERO);
         var log = open(sparing);
         append(log, 0, 60);
         log.sync();
@@ -234,7 +235,7 @@ class CommitLogTest {
     @Test
     void rejectsWritesOnAFullDiskWithoutDataLoss() throws IOException {
         disk = SimulatedDisk.empty(SimulatedDiskSettings.defaults().withCapacity(3 * 4096));
-        var big = new CommitLogSettings(6000, 100_000, 1000, 700, ReplayPolicy.STOP, 0, 0);
+        var big = new CommitLogSettings(6000, 100_000, 1000, 700, ReplayPolicy.STOP, 0, 0, Duration.ZERO);
         var log = open(big);
         var ballast = disk.create("ballast");
         ballast.write(ByteBuffer.allocate(4096), 0);
@@ -304,7 +305,7 @@ class CommitLogTest {
 
     @Test
     void preallocatesOnlyWhenLittleIsWrittenBetweenSyncs() throws IOException {
-        var growing = new CommitLogSettings(20_000, 1 << 20, 1000, 500, ReplayPolicy.STOP, 2000, 0);
+        var growing = new CommitLogSettings(20_000, 1 << 20, 1000, 500, ReplayPolicy.STOP, 2000, 0, Duration.ZERO);
         var log = open(growing);
         var expected = append(log, 0, 1);
         log.sync();

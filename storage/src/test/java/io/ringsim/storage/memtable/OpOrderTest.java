@@ -39,6 +39,35 @@ class OpOrderTest {
         assertThat(early.isPassed()).isTrue();
     }
 
+    @Test
+    void aCallbackRunsOnceWhenTheLastEarlierOperationEnds() {
+        var calls = new AtomicInteger();
+        var first = order.start();
+        order.issue();
+        var second = order.start();
+        order.issue().whenPassed(calls::incrementAndGet);
+
+        second.close();
+        assertThat(calls).hasValue(0);
+        first.close();
+        assertThat(calls).hasValue(1);
+    }
+
+    @Test
+    void aBlockingWaitFinishesASuspendedOperationOnce() {
+        var calls = new AtomicInteger();
+        var group = order.start();
+        var resume = group.suspend(() -> {
+            calls.incrementAndGet();
+            group.close();
+        });
+
+        order.issue().await();
+        resume.run();
+
+        assertThat(calls).hasValue(1);
+    }
+
     /**
      * Writers use the current object, and a flusher replaces it. After the barrier, no writer may access the old
      * object.

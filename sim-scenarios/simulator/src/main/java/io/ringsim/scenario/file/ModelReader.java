@@ -31,6 +31,7 @@ final class ModelReader {
     private static final MappingSchema STORAGE = MappingSchema.EMPTY
             .optionalKey("memtable", "size")
             .optionalKey("commitlog_segment", "size")
+            .optionalKey("commitlog_append_delay", "time")
             .optionalKey("min_threshold", integer(2, 32))
             .optionalKey("gc_grace", "time");
 
@@ -211,7 +212,8 @@ final class ModelReader {
                                     .orElse(storage.segment()),
                             map.read("min_threshold", text -> number(text, 2, 32))
                                     .orElse(storage.compaction()),
-                            map.read("gc_grace", Units::time).orElse(storage.gcGrace()));
+                            map.read("gc_grace", Units::time).orElse(storage.gcGrace()),
+ map.read("commitlog_append_delay", Units::time).orElse(storage.appendDelay()));
                     map.finish();
                     return read;
                 })
@@ -304,6 +306,9 @@ final class ModelReader {
         if (!storage.isRandom()) {
             yaml.line(2, "memtable", Units.formatSize(storage.memtable()));
             yaml.line(2, "commitlog_segment", Units.formatSize(storage.segment()));
+            if (!storage.appendDelay().isZero()) {
+                yaml.line(2, "commitlog_append_delay", Units.formatDuration(storage.appendDelay()));
+            }
             yaml.line(2, "min_threshold", Integer.toString(storage.compaction()));
             yaml.line(2, "gc_grace", Units.formatDuration(storage.gcGrace()));
         }

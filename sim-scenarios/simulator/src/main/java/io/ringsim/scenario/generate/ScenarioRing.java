@@ -199,7 +199,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
 
         return usual.with(model.commitLogSync())
                 .with(memtables)
-                .with(usual.commitLog().withSegmentSize(storage.segment()))
+                .with(usual.commitLog().withSegmentSize(storage.segment()).withAppendDelay(storage.appendDelay()))
                 .with(new CompactionSettings(
                         compaction, true, model.compactionThroughput().bytesPerSecond()));
     }

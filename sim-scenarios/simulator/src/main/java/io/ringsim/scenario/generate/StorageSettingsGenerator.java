@@ -30,6 +30,7 @@ final class StorageSettingsGenerator {
                 // Half a segment must hold the batchlog entry of the largest batch.
                 Math.max(SEGMENT_MIN, Integer.highestOneBit(value) << 6) << random.nextInt(DOUBLINGS),
                 2 + random.nextInt(COMPACTION_MAX - 1),
-                Model.Storage.DEFAULTS.gcGrace());
+                Model.Storage.DEFAULTS.gcGrace(),
+ Model.Storage.DEFAULTS.appendDelay());
     }
 }

@@ -218,6 +218,7 @@ final class AnyScenario {
                                 1 + random.nextLong(1L << 38),
                                 4096 + random.nextInt(1 << 20),
                                 2 + random.nextInt(9),
+                                time(),
                                 time()),
                 ModelPlugins.NONE);
     }
