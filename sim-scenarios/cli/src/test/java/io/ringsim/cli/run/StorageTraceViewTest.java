@@ -36,7 +36,21 @@ class StorageTraceViewTest {
         assertThat(ran.json().findValuesAsText("node")).containsOnly("n1");
         assertThat(String.join(" ", ran.json().findValuesAsText("event")))
                 .isEqualTo("open allocate serialize insert write allocate serialize merge write sync fsync"
-                        + " allocate serialize insert write flush switch barrier barrier fsync sstable clean read");
+                        + " allocate serialize flush switch barrier write fsync allocate serialize insert barrier"
+                        + " sstable clean insert write sync fsync");
+    }
+
+    @Test
+    void theBarrierWaitsForTheEarlierWriteButNotForTheLaterOne() {
+        assertThat(trace("write-path").out())
+                .containsSubsequence(
+                        "memtable with 1 partition",
+                        "waits for 1 running write",
+                        "mutation of carol",
+                        "bob: new memtable partition",
+                        "passed",
+                        "Data.db, 2 partitions",
+                        "carol: new memtable partition");
     }
 
     @Test
@@ -63,5 +77,6 @@ class StorageTraceViewTest {
     void rejectsSubjectsAndOptionsOfTheMessageTrace() {
         assertThat(trace("write-path", "MUTATION").err()).contains("the run has no node MUTATION");
         assertThat(trace("write-path", "--all").err()).contains("does not apply to --storage");
+        assertThat(trace("write-path", "--startup").err()).contains("--storage", "does not apply to --startup");
     }
 }
