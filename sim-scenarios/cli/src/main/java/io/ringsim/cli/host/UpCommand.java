@@ -9,6 +9,7 @@ import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "The nodes listen on the loopback address only, on consecutive ports starting at PORT. Data is kept in memory"
-                    + " unless --directory is given. Press Ctrl-C to stop the ring.",
+                    + " unless --directory is given. Press Ctrl-C to stop the ring; nodes with a directory flush first.",
             "",
             "Examples:",
             "  ringsim up",
@@ -85,7 +86,9 @@ public final class UpCommand implements Callable<Integer> {
                 shell.printErr("ringsim up: the ring has terminated unexpectedly; the cause is in the log above");
                 return ExitCode.BUG;
             }
-            return ExitCode.OK;
+            var problems = directory == null ? List.<String>of() : ring.drain();
+            problems.forEach(problem -> shell.printErr("ringsim up: " + problem));
+            return problems.isEmpty() ? ExitCode.OK : ExitCode.ENVIRONMENT;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;

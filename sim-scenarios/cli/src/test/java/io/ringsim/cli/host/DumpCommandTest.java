@@ -1,6 +1,7 @@
 package io.ringsim.cli.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.ringsim.cli.CommandResult;
 import io.ringsim.data.Bytes;
@@ -121,7 +122,8 @@ class DumpCommandTest {
         CommandResult ran = CommandResult.with("dump", data(2));
 
         assertThat(ran.exitCode()).isEqualTo(2);
-        assertThat(ran.err())
+        assertThat(ran.err().lines())
+                .last(STRING)
                 .startsWith(
                         "ringsim dump: orders/rs-2-big-Data.db at offset 16: the checksum of chunk 0 does not match;");
     }

@@ -44,6 +44,7 @@ class TypedDumpTest {
                     UPDATE visits SET n = n + 5 WHERE k = 7;
                     """, "cql", "127.0.0.1:" + ring.contactPoints().get(0).getPort());
             assertThat(ran.err()).isEmpty();
+            assertThat(ring.drain()).isEmpty();
         }
     }
 

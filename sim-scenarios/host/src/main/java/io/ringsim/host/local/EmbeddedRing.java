@@ -493,6 +493,17 @@ public final class EmbeddedRing implements AutoCloseable {
         return host.getWhenTerminated();
     }
 
+    /**
+     * Flushes and stops all nodes, and blocks until they have stopped. Only {@link #close} may follow.
+     *
+     * @return one message for each node that could not flush, whose writes remain in its commit log
+     */
+    public List<String> drain() {
+        return this.<RingHost.Command, RingHost.Drained>ask(host, OPERATION_TIMEOUT, RingHost.Drain::new)
+                .join()
+                .problems();
+    }
+
     /** Stops all nodes and the actor system, and blocks until they have stopped. */
     @Override
     public void close() {
