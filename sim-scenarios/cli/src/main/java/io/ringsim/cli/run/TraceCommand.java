@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
             "  ringsim trace out/latest n7",
             "  ringsim trace out/latest n7 --startup",
             "  ringsim trace out/latest n7 FILE RECEIVED",
+            "  ringsim trace out/latest n7 --storage",
             "  ringsim trace out/latest op1-s2 -o session.svg",
             "  ringsim trace out/latest --until 31.5s --last 40"
         })
@@ -90,6 +91,13 @@ public final class TraceCommand implements Callable<Integer> {
     private String file = "";
 
     @Option(
+            names = "--storage",
+            description =
+                    "Shows the storage engine's work instead of messages: commit log allocations and syncs, memtable"
+                            + " merges, and the steps of each flush. The subjects must be nodes.")
+    private boolean storage;
+
+    @Option(
             names = "--startup",
             description = "Shows the start-up steps of the given nodes, or of all, with their virtual durations.")
     private boolean startup;
@@ -119,6 +127,10 @@ public final class TraceCommand implements Callable<Integer> {
         if (startup) {
             var given = requireNonNull(spec).commandLine().getParseResult();
             return StartupTrace.show(shell, given, run, subjects, end, output.format());
+        }
+        if (storage) {
+            var given = requireNonNull(spec).commandLine().getParseResult();
+            return new StorageTraceView(shell, output.format(), run).show(given, subjects, end, last);
         }
         StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
         Scenario scenario = ScenarioFiles.read(stored).requireRing();
