@@ -24,12 +24,14 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
             return announce(files, List.of());
         }
         setup.wire().send(new StreamRequest(setup.id(), setup.operation(), requests, OpenTasks.summaries(files)));
+        lifecycle.enter(SessionStep.Type.PREPARING);
         return state().onMessage(StreamInitiate.class, lifecycle.fromPeer(initiate -> accept(files, initiate)))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "waiting for files", SessionCounters.ZERO))
                 .build();
     }
 
     private Behavior<Command> accept(List<StreamableFile> files, StreamInitiate initiate) {
+        lifecycle.enter(SessionStep.Type.PREPARING);
         setup.wire().send(new StreamInitiateDone(setup.id()));
         return session.stream(files, initiate.summaries());
     }
@@ -37,6 +39,7 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
     /** Announces this end's files and waits until the peer is ready to receive them. */
     private Behavior<Command> announce(List<StreamableFile> files, List<Summary> theirs) {
         setup.wire().send(new StreamInitiate(setup.id(), setup.operation(), OpenTasks.summaries(files)));
+        lifecycle.enter(SessionStep.Type.PREPARING);
         return state().onMessage(StreamInitiateDone.class, lifecycle.fromPeer(ready -> session.stream(files, theirs)))
                 .onAnyMessage(message -> lifecycle.unexpected(message, "announcing files", SessionCounters.ZERO))
                 .build();
@@ -52,6 +55,7 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
     }
 
     private Behavior<Command> onRequest(StreamRequest request) {
+        lifecycle.enter(SessionStep.Type.PREPARING);
         var unowned = setup.unowned(request.requests());
         if (!unowned.isEmpty()) {
             return lifecycle.rejectUnowned("a stream request", unowned, SessionCounters.ZERO);

@@ -22,6 +22,7 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
     public Behavior<Command> initiate(List<KeyspaceRanges> requests, List<StreamableFile> files) {
         setup.wire().send(new StreamInit(setup.id(), setup.operation(), true));
         setup.wire().send(new StreamInit(setup.id(), setup.operation(), false));
+        lifecycle.enter(SessionStep.Type.PREPARING);
         setup.wire().send(new Prepare(setup.id(), requests, OpenTasks.summaries(files)));
         return requests.isEmpty() ? session.stream(files, List.of()) : awaitingPrepare(files);
     }
@@ -50,6 +51,7 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
     }
 
     private Behavior<Command> onPrepare(Prepare prepare) {
+        lifecycle.enter(SessionStep.Type.PREPARING);
         if (prepare.requests().isEmpty()) {
             return session.stream(List.of(), prepare.summaries());
         }

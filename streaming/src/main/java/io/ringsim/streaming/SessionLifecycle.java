@@ -39,6 +39,7 @@ final class SessionLifecycle {
     private final SessionContent content;
     private final SessionTimeouts timeouts;
     private final String selection;
+    private SessionStep.Type state = SessionStep.Type.INITIALIZED;
 
     /**
      * Creates the lifecycle of a new session.
@@ -52,6 +53,19 @@ final class SessionLifecycle {
         this.content = content;
         this.selection = selection;
         this.timeouts = new SessionTimeouts(setup.clock(), setup.settings());
+    }
+
+    /** Reports that the session is in the given state, unless it was in that state before. */
+    void enter(SessionStep.Type next) {
+        if (next != state) {
+            state = next;
+            report(next, "");
+        }
+    }
+
+    /** Reports a step by a direct call, because a message to an actor would change the order of a simulation. */
+    void report(SessionStep.Type type, String text) {
+        setup.steps().accept(new SessionStep(setup.id(), setup.wire().self(), setup.peer(), type, text));
     }
 
     /** Adds the handlers that apply in every state. */
@@ -74,13 +88,13 @@ final class SessionLifecycle {
      * reject them, and the socket timeout does not apply.
      */
     BehaviorBuilder<Command> unconnected() {
-        var state = Behaviors.receive(Command.class).onMessageEquals(Tick.INSTANCE, () -> {
+        var builder = Behaviors.receive(Command.class).onMessageEquals(Tick.INSTANCE, () -> {
             var stalled = timeouts.stallReason();
             return stalled.isEmpty()
                     ? Behaviors.same()
                     : failed("selecting files: " + stalled, SessionCounters.ZERO, false);
         });
-        return withCommonHandlers(state, SessionCounters.ZERO);
+        return withCommonHandlers(builder, SessionCounters.ZERO);
     }
 
     private Behavior<Command> onTick(SessionCounters tally) {
@@ -96,10 +110,10 @@ final class SessionLifecycle {
      * Handles a message that is invalid in the current state. A peer's message is a protocol violation and fails the
      * session. A local message is merely stale and is ignored.
      */
-    Behavior<Command> unexpected(Command message, String state, SessionCounters tally) {
+    Behavior<Command> unexpected(Command message, String activity, SessionCounters tally) {
         return message instanceof StreamMessage peerMessage
                 ? failed(
-                        setup.peer() + " violated the stream protocol: " + peerMessage.kind() + " while " + state,
+                        setup.peer() + " violated the stream protocol: " + peerMessage.kind() + " while " + activity,
                         tally,
                         true)
                 : Behaviors.same();
@@ -138,6 +152,7 @@ final class SessionLifecycle {
 
     private Behavior<Command> ended(SessionResult result) {
         var id = setup.id();
+        report(result.completed() ? SessionStep.Type.COMPLETE : SessionStep.Type.FAILED, result.failure());
         content.close();
         setup.store().tell(new StreamStore.ReleaseAll(selection));
         setup.store().tell(new StreamStore.Abort(id.plan(), setup.peer(), id.index()));

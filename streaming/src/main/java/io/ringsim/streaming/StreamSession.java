@@ -28,6 +28,7 @@ import io.ringsim.streaming.StreamMessage.SessionFailed;
 import io.ringsim.streaming.StreamMessage.StreamFinished;
 import io.ringsim.streaming.StreamMessage.Summary;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -112,6 +113,7 @@ final class StreamSession implements Handshake.Session {
      * The dependencies and settings of a session.
      *
      * @param owned tests whether this node owns the ranges or has them pending, and may therefore send or receive them
+     * @param steps receives the state changes and task results of this end
      */
     record Setup(
             SessionId id,
@@ -122,7 +124,8 @@ final class StreamSession implements Handshake.Session {
             ActorRef<LocalStore.Command> store,
             SessionContent.Factory content,
             Predicate<KeyspaceRanges> owned,
-            ActorRef<? super Report> owner) {
+            ActorRef<? super Report> owner,
+            Consumer<SessionStep> steps) {
         NodeId peer() {
             return wire.peer();
         }
@@ -156,6 +159,7 @@ final class StreamSession implements Handshake.Session {
         this.selection = setup.id() + " with " + setup.peer();
         this.content = setup.content().open(context, setup.id(), setup.wire(), selection);
         this.lifecycle = new SessionLifecycle(setup, transfers, content, selection);
+        lifecycle.report(SessionStep.Type.INITIALIZED, initiator ? "initiator" : "follower");
         this.handshake = switch (protocol()) {
             case V0_6 -> new InitiateHandshake(setup, lifecycle, this);
             case V2_1 -> new PrepareHandshake(setup, lifecycle, this);
@@ -209,6 +213,7 @@ final class StreamSession implements Handshake.Session {
 
     @Override
     public Behavior<Command> stream(List<StreamableFile> files, List<Summary> theirs) {
+        lifecycle.enter(SessionStep.Type.STREAMING);
         var work = spawnTasks(files, theirs);
         lifecycle.prepared(files, theirs);
         return advance(work, false);
@@ -281,6 +286,7 @@ final class StreamSession implements Handshake.Session {
      * The wait-complete state: waits for the peer's Complete or, if that has arrived, for the remaining local tasks.
      */
     private Behavior<Command> waitComplete(OpenTasks work, boolean peerComplete) {
+        lifecycle.enter(SessionStep.Type.WAIT_COMPLETE);
         return transferHandlers(work, peerComplete)
                 .onMessage(
                         Complete.class,
@@ -318,9 +324,19 @@ final class StreamSession implements Handshake.Session {
                 .onMessage(FileCorrupt.class, file -> onFileCorrupt(file, work, peerComplete))
                 .onMessage(FileSent.class, file -> onFileSent(file.file(), work, peerComplete))
                 .onMessage(FileReceived.class, file -> onFileReceived(file, work, peerComplete))
-                .onMessage(TableSent.class, task -> advance(next(work.sent(task.table())), peerComplete))
-                .onMessage(TableReceived.class, task -> advance(work.received(task.table()), peerComplete));
+                .onMessage(TableSent.class, task -> onTableSent(task.table(), work, peerComplete))
+                .onMessage(TableReceived.class, task -> onTableReceived(task.table(), work, peerComplete));
         return lifecycle.withCommonHandlers(builder, work.tally());
+    }
+
+    private Behavior<Command> onTableSent(TableId table, OpenTasks work, boolean peerComplete) {
+        lifecycle.report(SessionStep.Type.TRANSFER_TASK_COMPLETE, table + ": all files are acknowledged");
+        return advance(next(work.sent(table)), peerComplete);
+    }
+
+    private Behavior<Command> onTableReceived(TableId table, OpenTasks work, boolean peerComplete) {
+        lifecycle.report(SessionStep.Type.RECEIVE_TASK_COMPLETE, table + ": the new SSTables are live");
+        return advance(work.received(table), peerComplete);
     }
 
     private Behavior<Command> onChunkOrCredit(StreamMessage message) {
@@ -388,6 +404,7 @@ final class StreamSession implements Handshake.Session {
     }
 
     private Behavior<Command> onFileCorrupt(FileCorrupt file, OpenTasks work, boolean peerComplete) {
+        lifecycle.report(SessionStep.Type.FILE_CORRUPT, file.table() + " file " + file.sequence());
         if (!protocol().retries()) {
             var reason = "file " + file.sequence() + " of " + file.table() + " is corrupt: " + file.description();
             return lifecycle.failed(reason, work.tally(), true);

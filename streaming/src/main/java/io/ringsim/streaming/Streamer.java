@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -99,14 +100,16 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     }
 
     private final Setup setup;
+    private final Consumer<SessionStep> steps;
     private final Clock clock;
     private final SessionContent.Factory content;
     private final Map<Key, ActorRef<StreamSession.Command>> sessions = new LinkedHashMap<>();
     private final Map<String, Running> plans = new LinkedHashMap<>();
     private int spawned;
 
-    private Streamer(ActorContext<RangeStreamer.Command> context, Setup setup) {
+    private Streamer(ActorContext<RangeStreamer.Command> context, Setup setup, Consumer<SessionStep> steps) {
         super(context);
+        this.steps = steps;
         this.setup = setup;
         this.clock = Clock.of(context.getSystem());
         var limits = StreamLimits.of(setup.settings(), clock);
@@ -122,7 +125,16 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
 
     /** Creates the streamer, which attaches itself to the node's streaming channel. */
     public static Behavior<RangeStreamer.Command> create(Setup setup) {
-        return Behaviors.setup(context -> new Streamer(context, setup));
+        return create(setup, step -> {});
+    }
+
+    /**
+     * Creates a streamer whose sessions report their state changes.
+     *
+     * @param steps called on the thread of each session; must not block
+     */
+    public static Behavior<RangeStreamer.Command> create(Setup setup, Consumer<SessionStep> steps) {
+        return Behaviors.setup(context -> new Streamer(context, setup, steps));
     }
 
     @Override
@@ -257,7 +269,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 setup.store(),
                 content,
                 setup.owned(),
-                getContext().getSelf());
+                getContext().getSelf(),
+                steps);
     }
 
     private SessionWire wireTo(NodeId peer) {

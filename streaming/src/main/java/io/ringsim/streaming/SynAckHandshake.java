@@ -23,6 +23,7 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
     @Override
     public Behavior<Command> initiate(List<KeyspaceRanges> requests, List<StreamableFile> files) {
         setup.wire().send(new StreamInit(setup.id(), setup.operation(), true));
+        lifecycle.enter(SessionStep.Type.PREPARING);
         setup.wire().send(new PrepareSyn(setup.id(), requests, OpenTasks.summaries(files)));
         return awaitingSynAck(files);
     }
@@ -48,6 +49,7 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
     }
 
     private Behavior<Command> onSyn(PrepareSyn syn) {
+        lifecycle.enter(SessionStep.Type.PREPARING);
         if (syn.requests().isEmpty()) {
             return sendSynAck(List.of(), syn.summaries());
         }

@@ -72,7 +72,8 @@ final class SessionFixture {
                 store.getRef(),
                 (context, id, wire, selection) -> content,
                 ranges -> true,
-                owner.getRef());
+                owner.getRef(),
+                step -> {});
         kit = BehaviorTestKit.create(plan.map(session -> StreamSession.initiate(setup, session))
                 .orElseGet(() -> StreamSession.follow(setup)));
     }

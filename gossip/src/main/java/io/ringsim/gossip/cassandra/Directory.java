@@ -91,7 +91,7 @@ final class Directory {
                     + (last.isSynthetic() ? SYNTHETIC_MARGIN : 0)
                     + (index == all.size() ? SYNTHETIC_GENERATIONS * last.span() : 0);
         }
-        var incarnation = new Generation(number, node, start, generation, base);
+        var incarnation = create(number, start, generation, base);
         all.add(index, incarnation);
         heartbeatOnlyFrom[number] = Math.max(heartbeatOnlyFrom[number], base);
         return incarnation;
@@ -118,7 +118,7 @@ final class Directory {
         }
         var known = incarnation(number, copy);
         int base = last.end() + (isLast ? SYNTHETIC_MARGIN : 0);
-        var incarnation = new Generation(number, dead.node(), dead.generation(), last.generation + 1, base);
+        var incarnation = create(number, dead.generation(), last.generation + 1, base);
         incarnation.initRemoval(known.at(copy), known.versionOf(copy), dead, stateChanged);
         all.add(index, incarnation);
         stateChanged(incarnation);
@@ -133,6 +133,20 @@ final class Directory {
         if (incarnation.equals(last(incarnation.number))) {
             heartbeatOnlyFrom[incarnation.number] = incarnation.heartbeatOnlyFrom();
         }
+    }
+
+    private Generation create(int number, int start, int generation, int base) {
+        long duplicate = generations.get(number).stream()
+                .filter(other -> other.generation == generation)
+                .count();
+        return new Generation(number, node(number), start, generation, (int) duplicate, base);
+    }
+
+    /** Returns the generation that a serialized message names. */
+    Optional<Generation> find(int number, int generation, int duplicate) {
+        return generations.get(number).stream()
+                .filter(any -> any.generation == generation && any.duplicate == duplicate)
+                .findFirst();
     }
 
     private Generation last(int number) {

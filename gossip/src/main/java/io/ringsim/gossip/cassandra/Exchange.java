@@ -45,7 +45,7 @@ final class Exchange {
                 bytes += applicationStates(theirs, out, from, to);
             }
         }
-        return delta(out, states, requests, bytes);
+        return delta(out, theirs, states, requests, bytes);
     }
 
     /** Builds the Ack for an empty (shadow round) Syn, which contains all known states. */
@@ -55,7 +55,7 @@ final class Exchange {
         for (int i = 0; i < out.length; i++) {
             states += out[i] > 0 ? 1 : 0;
         }
-        return delta(out, states, 0, applicationStates(new int[out.length], out, 0, out.length));
+        return delta(out, Digests.NONE.codes, states, 0, applicationStates(new int[out.length], out, 0, out.length));
     }
 
     /** Builds the Ack2 for an Ack, with each requested state that is newer here. */
@@ -81,7 +81,7 @@ final class Exchange {
                 }
             }
         }
-        return delta(out, states, 0, bytes);
+        return delta(out, requests, states, 0, bytes);
     }
 
     /** Returns the end of a block. The last block stops at the last node, to save work in small rings. */
@@ -106,9 +106,9 @@ final class Exchange {
                 incarnation.versionOf(since), incarnation.at(code).states());
     }
 
-    private Delta delta(int[] out, int states, int requests, long bytes) {
+    private Delta delta(int[] out, int[] answered, int states, int requests, long bytes) {
         return new Delta(
-                new Delta.Entries(out),
+                new Delta.Entries(out, answered),
                 states,
                 requests,
                 bytes + (long) states * format.heartbeat() + (long) requests * format.digest());

@@ -35,6 +35,9 @@ final class Generation {
      */
     final int generation;
 
+    /** The number of earlier objects with this node and generation number. A removal can share one with a restart. */
+    final int duplicate;
+
     final int base;
     private final List<EndpointState> history = new ArrayList<>();
     private int version;
@@ -43,11 +46,12 @@ final class Generation {
     private @Nullable EndpointState shutdownState;
     private boolean isSynthetic;
 
-    Generation(int number, NodeId node, int start, int generation, int base) {
+    Generation(int number, NodeId node, int start, int generation, int duplicate, int base) {
         this.number = number;
         this.node = node;
         this.start = start;
         this.generation = generation;
+        this.duplicate = duplicate;
         this.base = base;
         history.add(EndpointState.EMPTY);
     }

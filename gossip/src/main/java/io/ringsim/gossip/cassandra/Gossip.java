@@ -142,7 +142,13 @@ public final class Gossip implements SimulatedMembershipLayer {
 
     @Override
     public Object decode(WireMessage message) {
-        return DecodedGossip.of(message, directory);
+        var decoded = DecodedGossip.of(message, directory, settings.rules().wire());
+        return decoded.isPresent() ? decoded.get() : message;
+    }
+
+    /** Returns a new codec for the packets of Cassandra 0.6, which can serialize this ring's gossip. */
+    public PacketCodec packetCodec() {
+        return new PacketCodec(directory);
     }
 
     Directory directory() {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * An internode message of Cassandra 0.6. A packet consists of a magic number, a {@link PacketHeader}, the message
- * length, the message header and the body. The 0.6 gossip profile uses this format to compute message sizes.
+ * length, the message header and the body.
  *
  * @param id the sender's message counter in decimal; a reply has the ID of its request
  * @param from the sender's IP address, 4 or 16 bytes
@@ -21,9 +21,16 @@ import java.util.TreeMap;
  * @param verb the message type: 14 is Syn, 15 Ack, 16 Ack2
  * @param details additional headers by name
  */
-record MessagePacket(String id, Bytes from, String type, int verb, SortedMap<String, Bytes> details, Bytes body) {
-    private static final int MAGIC = 0xCA552DFA;
-    private static final int BEFORE_MESSAGE = 3 * Integer.BYTES;
+record MessagePacket(
+        PacketHeader header,
+        String id,
+        Bytes from,
+        String type,
+        int verb,
+        SortedMap<String, Bytes> details,
+        Bytes body) {
+    static final int MAGIC = 0xCA552DFA;
+    static final int BEFORE_MESSAGE = 3 * Integer.BYTES;
 
     MessagePacket {
         if (!isAddress(from.size())) {
@@ -38,13 +45,14 @@ record MessagePacket(String id, Bytes from, String type, int verb, SortedMap<Str
 
     /** Returns the framing overhead in bytes of a gossip message with a six-digit ID and an IPv4 sender. */
     static int gossipEnvelope() {
-        return new MessagePacket("100000", Bytes.wrap(new byte[4]), "GS", 14, new TreeMap<>(), Bytes.EMPTY)
-                .encode(PacketHeader.Layout.CASSANDRA_0_6)
+        return new MessagePacket(
+                        PacketHeader.MESSAGE, "100000", Bytes.wrap(new byte[4]), "GS", 14, new TreeMap<>(), Bytes.EMPTY)
+                .encode()
                 .length;
     }
 
     /** Serializes the whole packet. */
-    byte[] encode(PacketHeader.Layout layout) {
+    byte[] encode() {
         var message = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(message)) {
             out.writeUTF(id);
@@ -63,7 +71,7 @@ record MessagePacket(String id, Bytes from, String type, int verb, SortedMap<Str
         }
         return ByteBuffer.allocate(BEFORE_MESSAGE + message.size())
                 .putInt(MAGIC)
-                .putInt(PacketHeader.MESSAGE.encode(layout))
+                .putInt(header.encode())
                 .putInt(message.size())
                 .put(message.toByteArray())
                 .array();
@@ -77,13 +85,13 @@ record MessagePacket(String id, Bytes from, String type, int verb, SortedMap<Str
     /**
      * Deserializes a whole packet.
      *
-     * @throws IOException if the packet is malformed, compressed, streaming, or not in the binary format
+     * @throws IOException if the packet is malformed, compressed, or not in the binary format
      */
-    static MessagePacket decode(byte[] packet, PacketHeader.Layout layout) throws IOException {
+    static MessagePacket decode(byte[] packet) throws IOException {
         var in = new DataInputStream(new ByteArrayInputStream(packet));
         check(in.readInt() == MAGIC, "the magic number is wrong");
-        var header = PacketHeader.decode(in.readInt(), layout);
-        check(header.equals(PacketHeader.MESSAGE), "unexpected header " + header);
+        var header = PacketHeader.decode(in.readInt());
+        check(header.serializer() == 0 && !header.compressed(), "unexpected header " + header);
         check(in.readInt() == packet.length - BEFORE_MESSAGE, "the length field does not match the packet");
         String id = in.readUTF();
         var from = read(in, in.readUnsignedByte());
@@ -96,7 +104,7 @@ record MessagePacket(String id, Bytes from, String type, int verb, SortedMap<Str
         }
         var body = read(in, in.readInt());
         check(in.available() == 0, "there are trailing bytes after the body");
-        return new MessagePacket(id, from, type, verb, details, body);
+        return new MessagePacket(header, id, from, type, verb, details, body);
     }
 
     private static Bytes read(DataInputStream in, int length) throws IOException {
@@ -104,7 +112,7 @@ record MessagePacket(String id, Bytes from, String type, int verb, SortedMap<Str
         return Bytes.wrap(in.readNBytes(length));
     }
 
-    private static void check(boolean holds, String problem) throws IOException {
+    static void check(boolean holds, String problem) throws IOException {
         if (!holds) {
             throw new IOException("invalid Cassandra 0.6 message: " + problem);
         }

@@ -3,7 +3,10 @@ package io.ringsim.gossip.cassandra;
 import java.util.SortedMap;
 import org.apiguardian.api.API;
 
-/** The Cassandra serialization format that is used to compute the sizes of gossip messages. */
+/**
+ * The Cassandra serialization format that decides the sizes of gossip messages. With {@link #V0_6}, a simulated ring also
+ * serializes all of its messages.
+ */
 @API(status = API.Status.EXPERIMENTAL)
 public enum WireFormat {
     /**
@@ -70,6 +73,11 @@ public enum WireFormat {
             }
         }
         return bytes;
+    }
+
+    /** Returns the name of an application state; empty if this format has no such state. */
+    String key(ApplicationState state) {
+        return hasTextKeys ? state.oldKey : state.name();
     }
 
     private long bytes(ApplicationState key, VersionedValue value) {

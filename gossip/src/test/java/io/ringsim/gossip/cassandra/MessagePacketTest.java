@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.data.Bytes;
-import io.ringsim.gossip.cassandra.PacketHeader.Layout;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -13,11 +12,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MessagePacketTest {
     private static final MessagePacket SYN = new MessagePacket(
+            PacketHeader.MESSAGE,
             "7",
             Bytes.wrap(new byte[] {10, 0, 0, 1}),
             "GS",
@@ -27,7 +26,7 @@ class MessagePacketTest {
 
     @Test
     void aPacketHasMagicHeaderLengthAndTheMessage() {
-        assertThat(HexFormat.of().formatHex(SYN.encode(Layout.CASSANDRA_0_6)))
+        assertThat(HexFormat.of().formatHex(SYN.encode()))
                 .isEqualTo(
                         "ca552dfa 00000100 00000022 000137 040a000001 00024753 0000000e 00000001 00016b 0000000176 000000026869"
                                 .replace(" ", ""));
@@ -35,39 +34,31 @@ class MessagePacketTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "CASSANDRA_0_6, true, false, 0x106",
-        "CASSANDRA_0_6, false, true, 0x10a",
-        "WHOLE_BYTES, true, false, 0x20100",
-        "WHOLE_BYTES, false, true, 0x20001"
-    })
-    void eachFieldOfTheHeaderHasItsPlace(Layout layout, boolean compressed, boolean streaming, int word)
-            throws IOException {
+    @CsvSource({"true, false, 0x106", "false, true, 0x10a"})
+    void eachFieldOfTheHeaderHasItsPlace(boolean compressed, boolean streaming, int word) throws IOException {
         var header = new PacketHeader(2, compressed, streaming);
 
-        assertThat(header.encode(layout)).isEqualTo(word);
-        assertThat(PacketHeader.decode(word, layout)).isEqualTo(header);
+        assertThat(header.encode()).isEqualTo(word);
+        assertThat(PacketHeader.decode(word)).isEqualTo(header);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aWholePacketIsReadAndEveryTruncatedOneIsRejected(Layout layout) throws IOException {
-        byte[] packet = SYN.encode(layout);
+    @Test
+    void aWholePacketIsReadAndEveryTruncatedOneIsRejected() throws IOException {
+        byte[] packet = SYN.encode();
 
-        assertThat(MessagePacket.decode(packet, layout)).isEqualTo(SYN);
+        assertThat(MessagePacket.decode(packet)).isEqualTo(SYN);
         for (int length = 0; length < packet.length; length++) {
             byte[] part = Arrays.copyOf(packet, length);
-            assertThatThrownBy(() -> MessagePacket.decode(part, layout)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> MessagePacket.decode(part)).isInstanceOf(IOException.class);
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 6, 7, 8, 15, 28, 35, 40})
     void aWrongMagicVersionOrLengthIsRejected(int place) {
-        byte[] packet = SYN.encode(Layout.CASSANDRA_0_6);
+        byte[] packet = SYN.encode();
         packet[place] = -1;
 
-        assertThatThrownBy(() -> MessagePacket.decode(packet, Layout.CASSANDRA_0_6))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> MessagePacket.decode(packet)).isInstanceOf(IOException.class);
     }
 }

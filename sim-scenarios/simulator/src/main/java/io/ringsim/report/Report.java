@@ -1,13 +1,9 @@
 package io.ringsim.report;
 
-import io.ringsim.data.Amounts;
-import io.ringsim.runtime.diagram.SequenceDiagram;
-import io.ringsim.runtime.diagram.SequenceDiagram.Style;
-import io.ringsim.scenario.trace.TracedMessage;
+import io.ringsim.scenario.trace.TraceRow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Renders a stored run in one of the report formats. */
 public final class Report {
@@ -56,30 +52,11 @@ public final class Report {
     }
 
     /**
-     * Writes the messages to a file as a sequence diagram in SVG.
+     * Writes the rows of a trace to a file as a sequence diagram in SVG.
      *
      * @throws RunFolderException if the file cannot be written
      */
-    public static void writeTrace(String title, List<TracedMessage> messages, Path file) {
-        var nodes = messages.stream()
-                .flatMap(message ->
-                        Stream.of(message.from().value(), message.to().value()))
-                .distinct()
-                .sorted(NaturalOrder.INSTANCE)
-                .toList();
-        var rows = messages.stream().map(Report::row).toList();
-        FolderFiles.write(file, new SequenceDiagram(title, nodes, rows).toSvg());
-    }
-
-    private static SequenceDiagram.Row row(TracedMessage message) {
-        boolean isClean = message.trouble().isEmpty();
-        return new SequenceDiagram.Row(
-                Amounts.timestamp(message.sent()),
-                message.from().value(),
-                message.to().value(),
-                message.verb() + (isClean ? "" : ": " + message.trouble()),
-                message.verb() + " " + message.text(),
-                message.arrived().isEmpty() ? Style.LOST : isClean ? Style.NORMAL : Style.LATE,
-                false);
+    public static void writeTrace(String title, List<TraceRow> rows, Path file) {
+        FolderFiles.write(file, TraceDiagram.of(title, rows).toSvg());
     }
 }

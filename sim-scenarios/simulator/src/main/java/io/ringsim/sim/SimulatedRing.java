@@ -41,6 +41,7 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
+import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.Streamer;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.History;
@@ -1182,6 +1183,16 @@ public final class SimulatedRing implements AutoCloseable {
         return wiring.decode(message);
     }
 
+    /**
+     * Passes the state changes of both ends of all later stream sessions to an observer.
+     *
+     * @param observer must not change the simulation
+     */
+    @API(status = API.Status.INTERNAL)
+    public void observeSessions(Consumer<SessionStep> observer) {
+        wiring.sessionObservers.add(observer);
+    }
+
     /** {@return the results of all stream sessions, as reported by both ends} */
     @API(status = API.Status.INTERNAL)
     public StreamLedger streams() {
@@ -1191,6 +1202,7 @@ public final class SimulatedRing implements AutoCloseable {
     @Override
     public void close() {
         inspect(now());
+        wiring.sessionObservers.clear(); // closing fails the open sessions, which is not part of the run
         simulation.close();
     }
 }

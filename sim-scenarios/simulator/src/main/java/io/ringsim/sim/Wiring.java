@@ -6,6 +6,8 @@ import io.ringsim.data.Amounts;
 import io.ringsim.gossip.GossipState;
 import io.ringsim.gossip.SimulatedMembershipLayer;
 import io.ringsim.gossip.cassandra.Gossip;
+import io.ringsim.gossip.cassandra.PacketCodec;
+import io.ringsim.gossip.cassandra.WireFormat;
 import io.ringsim.gossip.simulated.SimulatedClusterLayer;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
@@ -19,7 +21,9 @@ import io.ringsim.runtime.Simulation;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.Streamer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +50,9 @@ final class Wiring implements Subsystems {
     private final SortedMap<NodeId, Supplier<Node.State>> states = new TreeMap<>();
     private final List<NodeId> seeds;
 
+    /** The observers of the stream sessions of all nodes. */
+    final List<Consumer<SessionStep>> sessionObservers = new ArrayList<>();
+
     /**
      * Creates the wiring for one simulation.
      *
@@ -69,6 +76,10 @@ final class Wiring implements Subsystems {
             case GOSSIP -> settings.gossip().seeds();
         };
         this.seeds = configured.isEmpty() ? seeds : configured;
+        if (settings.gossip().rules().wire() == WireFormat.V0_6) {
+            network.serializeWith(
+                    memberships instanceof Gossip gossip ? gossip.packetCodec() : PacketCodec.withoutGossip());
+        }
     }
 
     private static SimulatedMembershipLayer memberships(
@@ -176,7 +187,9 @@ final class Wiring implements Subsystems {
                 store,
                 peer -> !nodes.apply(peer).location().datacenter().equals(here),
                 watcher);
-        var streamer = node.spawn(Streamer.create(setup), "streamer");
+        var streamer = node.spawn(
+                Streamer.create(setup, step -> sessionObservers.forEach(observer -> observer.accept(step))),
+                "streamer");
         running.put(self.node(), new Holders(store, streamer));
         return streamer;
     }

@@ -1,5 +1,6 @@
 package io.ringsim.network.simulated;
 
+import io.ringsim.data.Bytes;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.NodeId;
@@ -8,6 +9,9 @@ import io.ringsim.ring.NodeId;
 public interface NetworkObserver {
     /** Called when a running node sends a message to another node. */
     default void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {}
+
+    /** Called directly after {@link #sent} with the bytes of the message, if the network has a {@link MessageCodec}. */
+    default void encoded(WireMessage message, Bytes bytes) {}
 
     default void partitioned(CutLinks partition) {}
 

@@ -1,5 +1,6 @@
 package io.ringsim.network.simulated;
 
+import io.ringsim.data.Bytes;
 import io.ringsim.network.WireMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,10 @@ final class Packet implements Runnable {
     final Flow flow;
     WireMessage message;
     final long bytes;
+
+    /** The serialized message; null if the network has no {@link MessageCodec}. */
+    @Nullable
+    Bytes encoded;
 
     /** The connection number; with {@code sequence}, used only on reliable flows. */
     int connection;

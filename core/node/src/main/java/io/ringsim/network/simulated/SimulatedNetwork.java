@@ -67,6 +67,19 @@ public final class SimulatedNetwork implements Network {
         networkNode(node).ingress.load.limit(Bandwidth.of(ingressLimit));
     }
 
+    /**
+     * Serializes all later messages between nodes: a receiver gets only what the codec reads from the bytes. Faults,
+     * observers and transmission times still use the original message and its {@link WireMessage#wireBytes}.
+     */
+    public void serializeWith(MessageCodec codec) {
+        wire.codec = codec;
+    }
+
+    /** Returns whether messages are {@linkplain #serializeWith serialized}. */
+    public boolean serializes() {
+        return wire.codec != null;
+    }
+
     /** Overrides the quality of one link in one direction. */
     public void override(NodeId from, NodeId to, LinkQuality quality) {
         wire.links.override(networkNode(from), networkNode(to), quality);
@@ -91,7 +104,7 @@ public final class SimulatedNetwork implements Network {
         var receiver = networkNode(to);
         var open = open(channel);
         if (sender.equals(receiver)) {
-            wire.schedule(wire.now(), () -> wire.deliver(sender, receiver, open, message));
+            wire.schedule(wire.now(), () -> wire.deliver(from, receiver, open, message));
             return;
         }
         for (int i = 0; i < wire.observers.size(); i++) {
@@ -99,6 +112,11 @@ public final class SimulatedNetwork implements Network {
         }
         var flow = sender.flow(wire, receiver, open);
         var packet = new Packet(flow, message);
+        if (wire.codec != null) {
+            var bytes = wire.codec.encode(from, message);
+            packet.encoded = bytes;
+            wire.observers.forEach(observer -> observer.encoded(message, bytes));
+        }
         if (flow.end == null) {
             flow.inFlight++;
             sender.egress.offer(flow.egress, packet);

@@ -3,6 +3,7 @@ package io.ringsim.network.simulated;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Traffic;
 import io.ringsim.network.WireMessage;
+import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.EventQueue;
 import io.ringsim.runtime.VirtualClock;
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ final class Wire {
     private final LinkRandom random = new LinkRandom();
     final LinkStates links;
     final List<NetworkObserver> observers = new ArrayList<>();
+
+    @Nullable
+    MessageCodec codec;
 
     Wire(VirtualClock clock, EventQueue events, NetworkSettings settings, Traffic traffic) {
         this.clock = clock;
@@ -53,6 +57,7 @@ final class Wire {
         var link = links.between(flow.from, flow.to);
         if (links.corrupts(flow.from, flow.to, random)) {
             packet.message = packet.message.garbled();
+            packet.encoded = codec == null ? null : codec.encode(flow.from.node, packet.message);
         }
         if (links.loses(flow.from, flow.to, link, random)) {
             drop(packet, "loss");
@@ -108,6 +113,7 @@ final class Wire {
         arriveAfter(packet, latency, overtakable);
         if (flow.end == null && links.duplicates(flow.from, flow.to, link, random)) {
             var copy = new Packet(flow, packet.message);
+            copy.encoded = packet.encoded;
             copy.sentAt = packet.sentAt;
             copy.transmissionNanos = packet.transmissionNanos;
             flow.inFlight++;
@@ -190,14 +196,19 @@ final class Wire {
         for (int i = 0; i < observers.size(); i++) {
             observers.get(i).delivered(flow.from.node, flow.to.node, flow.channel.channel(), packet.message);
         }
-        deliver(flow.from, flow.to, flow.channel, packet.message);
+        if (codec == null || packet.encoded == null) {
+            deliver(flow.from.node, flow.to, flow.channel, packet.message);
+        } else {
+            var decoded = codec.decode(flow.channel.channel(), packet.encoded);
+            deliver(decoded.from(), flow.to, flow.channel, decoded.message());
+        }
     }
 
     @SuppressWarnings("unchecked")
-    void deliver(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage message) {
+    void deliver(NodeId from, NetworkNode to, OpenChannel channel, WireMessage message) {
         var inbox = (@Nullable Inbox<WireMessage>) to.inbox(channel);
         if (inbox != null) {
-            inbox.received(from.node, message);
+            inbox.received(from, message);
         }
     }
 

@@ -1,16 +1,24 @@
 package io.ringsim.runtime.diagram;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /**
  * A sequence diagram: a lifeline for each participant, and one row for each message, from top to bottom.
  *
- * @param participants from left to right; includes the sender and the receiver of every row that is not a gap
+ * @param participants from left to right; includes the sender and the receiver of every row that is not a gap or a
+ *     section
  */
 public record SequenceDiagram(String title, List<String> participants, List<Row> rows) {
     private static final int LEFT = 90;
     private static final int COLUMN = 170;
+    /** The distance between lifelines in a diagram whose rows have details. */
+    private static final int WIDE_COLUMN = 620;
+
+    private static final int LINE = 15;
+    private static final int LINE_CHARACTERS = 72;
+    private static final int BOX = 190;
     private static final int TOP = 70;
     private static final int ROW = 30;
     private static final int CROSS = 5;
@@ -39,6 +47,10 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
         .late { stroke: var(--open); }
         .failed, .lost { stroke: var(--bad); }
         .timer, .lost { stroke-dasharray: 5 3; }
+        .section { fill: var(--rule); }
+        .state, .event { fill: var(--paper); stroke: var(--ink); }
+        .event { stroke: var(--soft); stroke-dasharray: 3 2; }
+        .detail { font: 11px ui-monospace, "DejaVu Sans Mono", monospace; fill: var(--soft); white-space: pre; }
         """;
 
     /** The visual style of a row. */
@@ -51,7 +63,13 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
         /** The arrow ends in a cross before the receiver. */
         LOST,
         /** The row stands for omitted messages, and shows only its time. */
-        GAP
+        GAP,
+        /** The row is a heading across the diagram, and shows only its label. */
+        SECTION,
+        /** The sender enters the state that the label names. */
+        STATE,
+        /** The label names a local event of the sender. */
+        EVENT
     }
 
     /**
@@ -59,9 +77,50 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
      *
      * @param label the text above the arrow
      * @param tooltip the text that appears when the pointer is on the row
+     * @param details the lines of text below the arrow or beside the box; long lines are wrapped
      */
     public record Row(
-            String time, String from, String to, String label, String tooltip, Style style, boolean isHighlighted) {}
+            String time,
+            String from,
+            String to,
+            String label,
+            String tooltip,
+            Style style,
+            boolean isHighlighted,
+            List<String> details) {
+        public Row {
+            details = List.copyOf(details);
+        }
+
+        /** Creates a row without details. */
+        public Row(
+                String time, String from, String to, String label, String tooltip, Style style, boolean isHighlighted) {
+            this(time, from, to, label, tooltip, style, isHighlighted, List.of());
+        }
+
+        private boolean isBox() {
+            return style == Style.STATE || style == Style.EVENT;
+        }
+
+        private List<String> lines() {
+            var lines = new ArrayList<String>();
+            for (String rest : details) {
+                while (rest.length() > LINE_CHARACTERS) {
+                    int space = rest.lastIndexOf(' ', LINE_CHARACTERS);
+                    int end = space > LINE_CHARACTERS / 3 ? space : LINE_CHARACTERS;
+                    lines.add(rest.substring(0, end));
+                    rest = "  " + rest.substring(end).stripLeading();
+                }
+                lines.add(rest);
+            }
+            return lines;
+        }
+
+        /** Returns the height that the details add to the row. */
+        private int extraHeight() {
+            return LINE * Math.max(0, lines().size() - (isBox() ? 1 : 0));
+        }
+    }
 
     public SequenceDiagram {
         participants = List.copyOf(participants);
@@ -70,9 +129,16 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
 
     /** Returns the diagram as a standalone SVG document. */
     public String toSvg() {
-        boolean hasLoops = rows.stream().anyMatch(row -> row.from().equals(row.to()));
-        int width = LEFT + COLUMN * (Math.max(1, participants.size()) + (hasLoops ? 1 : 0));
-        int height = TOP + ROW * (rows.size() + 1);
+        boolean hasLoops = rows.stream()
+                .anyMatch(row -> row.from().equals(row.to()) && !row.isBox() && row.style() != Style.SECTION);
+        boolean isWide = rows.stream().anyMatch(row -> !row.details().isEmpty());
+        var columns = isWide ? new Columns(LEFT + BOX / 2, WIDE_COLUMN) : new Columns(LEFT + COLUMN / 2, COLUMN);
+        int width = isWide
+                ? columns.first() + WIDE_COLUMN * Math.max(1, participants.size() - 1) + BOX / 2 + 12
+                : LEFT + COLUMN * (Math.max(1, participants.size()) + (hasLoops ? 1 : 0));
+        int height = TOP
+                + ROW * (rows.size() + 1)
+                + rows.stream().mapToInt(Row::extraHeight).sum();
         var svg = new StringBuilder(format("""
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$d %2$d" width="%1$d"><title>%3$s</title>
             <style>%4$s</style>
@@ -80,33 +146,78 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
             <text class="title" x="12" y="26">%3$s</text>
             """, width, height, escape(title), CSS));
         for (var name : participants) {
-            svg.append(format("""
+            svg.append(
+                    format("""
                 <path class="life" d="M%1$d %2$d V%3$d"/>
                 <text class="name" x="%1$d" y="%4$d" text-anchor="middle">%5$s</text>
-                """, x(name), TOP, height - ROW / 2, TOP - 12, escape(abbreviate(name, NAME_MAX))));
+                """, x(columns, name), TOP, height - ROW / 2, TOP - 12, escape(abbreviate(name, NAME_MAX))));
         }
-        for (int i = 0; i < rows.size(); i++) {
-            var row = rows.get(i);
-            int y = TOP + ROW * (i + 1);
+        int y = TOP;
+        for (var row : rows) {
+            y += ROW;
             if (row.isHighlighted()) {
                 svg.append(format(
-                        "<rect class=\"highlight\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n", y - ROW + 8, width, ROW));
+                        "<rect class=\"highlight\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n",
+                        y - ROW + 8, width, ROW + row.extraHeight()));
             }
             svg.append(format("<text class=\"time\" x=\"12\" y=\"%d\">%s</text>\n", y + 4, escape(row.time())));
-            if (row.style() != Style.GAP) {
-                svg.append(arrow(row, y));
+            if (row.style() == Style.SECTION) {
+                svg.append(format("""
+                    <rect class="section" y="%d" width="%d" height="22"/><text class="name" x="12" y="%d">%s</text>
+                    """, y - 18, width, y - 3, escape(row.label())));
+            } else if (row.isBox()) {
+                svg.append(box(row, x(columns, row.from()), y));
+            } else if (row.style() != Style.GAP) {
+                int from = x(columns, row.from());
+                int to = x(columns, row.to());
+                svg.append(arrow(row, from, to, y))
+                        .append(details(row, Math.min(from, to) + 60, y + LINE - 1, "start"));
             }
+            y += row.extraHeight();
         }
         return svg.append("</svg>\n").toString();
     }
 
-    private int x(String participant) {
-        return LEFT + COLUMN / 2 + COLUMN * participants.indexOf(participant);
+    /** The position of the first lifeline, and the distance between lifelines. */
+    private record Columns(int first, int distance) {}
+
+    private int x(Columns columns, String participant) {
+        return columns.first() + columns.distance() * participants.indexOf(participant);
     }
 
-    private String arrow(Row row, int y) {
-        int from = x(row.from());
-        int to = x(row.to());
+    private String box(Row row, int x, int y) {
+        boolean isFirst = participants.indexOf(row.from()) == 0;
+        int beside = BOX / 2 + 8;
+        return format(
+                        """
+                        <g><title>%s</title><rect class="%s" x="%d" y="%d" width="%d" height="21" rx="5"/>\
+                        <text class="%s" x="%d" y="%d" text-anchor="middle">%s</text></g>
+                        """,
+                        escape(row.tooltip()),
+                        row.style().name().toLowerCase(Locale.ROOT),
+                        x - BOX / 2,
+                        y - 15,
+                        BOX,
+                        row.style() == Style.STATE ? "name" : "time",
+                        x,
+                        y,
+                        escape(row.label()))
+                + details(row, isFirst ? x + beside : x - beside, y, isFirst ? "start" : "end");
+    }
+
+    private static String details(Row row, int x, int top, String anchor) {
+        var svg = new StringBuilder();
+        int y = top;
+        for (var line : row.lines()) {
+            svg.append(format(
+                    "<text class=\"detail\" x=\"%d\" y=\"%d\" text-anchor=\"%s\">%s</text>\n",
+                    x, y, anchor, escape(line)));
+            y += LINE;
+        }
+        return svg.toString();
+    }
+
+    private static String arrow(Row row, int from, int to, int y) {
         boolean isLoop = from == to;
         boolean isLost = row.style() == Style.LOST;
         int end = isLost ? (int) (from + (to - from) * LOST_AT) : to;

@@ -39,6 +39,16 @@ class SequenceDiagramTest {
     }
 
     @Test
+    void aLongDetailIsWrappedWithoutLosingAWord() {
+        var row = new Row("1s", "a", "b", "Ping", "", Style.NORMAL, false, List.of("word ".repeat(40) + "end"));
+
+        var svg = new SequenceDiagram("title", List.of("a", "b"), List.of(row)).toSvg();
+
+        assertThat(svg.split("word", -1)).hasSize(41);
+        assertThat(svg).contains("end</text>").doesNotContain("word ".repeat(16));
+    }
+
+    @Test
     void noTextBecomesMarkup() throws Exception {
         var text = "<script>&%s]]>\0\ud800";
         var row = new Row(text, text, text, text, text, Style.FAILED, false);

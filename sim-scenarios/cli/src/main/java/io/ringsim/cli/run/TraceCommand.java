@@ -9,8 +9,8 @@ import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.ProgressStyle;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
+import io.ringsim.gossip.cassandra.PacketFields;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Units;
 import io.ringsim.report.Csv;
@@ -20,6 +20,7 @@ import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.trace.MessageTrace;
+import io.ringsim.scenario.trace.TraceRow;
 import io.ringsim.scenario.trace.TracedMessage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,13 +44,16 @@ import picocli.CommandLine.Spec;
             "",
             "The command replays the run to capture the messages. A key selects its reads, writes and Paxos rounds, and the"
                     + " range reads, streamed files and repairs that cover it. Session names are listed in streams.csv in"
-                    + " the run folder. Write timestamps and ballots are shown as the time since the start of the run.",
+                    + " the run folder. Write timestamps and ballots are shown as the time since the start of the run."
+                    + " A session is grouped by phase, with the state changes of both ends.",
             "",
             "Examples:",
             "  ringsim trace out/latest n7",
             "  ringsim trace out/latest n7 --startup",
             "  ringsim trace out/latest n7 FILE RECEIVED",
             "  ringsim trace out/latest op1-s2 -o session.svg",
+            "  ringsim trace out/latest n1 --round --until 5s -o round.svg",
+            "  ringsim trace out/latest MUTATION --last 1 --wire",
             "  ringsim trace out/latest --until 31.5s --last 40"
         })
 public final class TraceCommand implements Callable<Integer> {
@@ -84,6 +88,17 @@ public final class TraceCommand implements Callable<Integer> {
     private boolean full;
 
     @Option(
+            names = "--round",
+            description = "Shows one gossip round: the last Syn up to --until, with its Ack and Ack2. The first node"
+                    + " among the subjects is the sender of the Syn, and the second is its receiver.")
+    private boolean round;
+
+    @Option(
+            names = "--wire",
+            description = "Shows the header fields and the bytes of each packet. Requires a run of profile 0.6.")
+    private boolean wire;
+
+    @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description = "Writes a sequence diagram to this .svg file instead of printing the messages.")
@@ -115,6 +130,9 @@ public final class TraceCommand implements Callable<Integer> {
         if (!file.isEmpty() && !file.toLowerCase(Locale.ROOT).endsWith(".svg")) {
             throw BadInput.in("--output", "unsupported file extension in " + file, "use .svg");
         }
+        if (wire && !file.isEmpty()) {
+            throw BadInput.in("--wire", "a sequence diagram cannot show packets", "omit --wire or --output");
+        }
         var end = until.isEmpty() ? Duration.ofSeconds(Long.MAX_VALUE) : Arguments.read("--until", until, Units::time);
         if (startup) {
             var given = requireNonNull(spec).commandLine().getParseResult();
@@ -123,8 +141,8 @@ public final class TraceCommand implements Callable<Integer> {
         StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
         Scenario scenario = ScenarioFiles.read(stored).requireRing();
         boolean isFull = full || output.format() != Format.TEXT;
-        var trace =
-                new MessageTrace(scenario, stored.result(), new MessageTrace.Query(subjects, end, last, all, isFull));
+        var trace = new MessageTrace(
+                scenario, stored.result(), new MessageTrace.Query(subjects, end, last, all, isFull, round, wire));
         RunResult replayed;
         try (var interrupt = Interrupt.watch();
                 var line = new ProgressLine(shell, ProgressStyle.of("auto", shell.terminal()), scenario, interrupt)) {
@@ -136,7 +154,7 @@ public final class TraceCommand implements Callable<Integer> {
                 return ExitCode.INTERRUPTED;
             }
         }
-        var messages = trace.messages();
+        var messages = trace.rows();
         if (file.isEmpty()) {
             print(messages);
         } else {
@@ -173,20 +191,18 @@ public final class TraceCommand implements Callable<Integer> {
         }
     }
 
-    private void print(List<TracedMessage> messages) {
+    private void print(List<TraceRow> rows) {
+        var messages = only(TracedMessage.class, rows);
+        var steps = only(TraceRow.Step.class, rows);
+        if (!steps.isEmpty() && (output.format() == Format.CSV || output.format() == Format.NDJSON)) {
+            shell.printErr("Omitted " + Amounts.count(steps.size(), "state change")
+                    + " and task results; use --format text or json to include them.");
+        }
         switch (output.format()) {
-            case TEXT -> {
-                var table = new TextTable(">Sent", "From", "To", ">Latency", "Message");
-                messages.forEach(message -> table.row(
-                        Amounts.timestamp(message.sent()),
-                        message.from().value(),
-                        message.to().value(),
-                        latency(message),
-                        message.verb() + (message.text().isEmpty() ? "" : " " + message.text())));
-                shell.out().print(table);
-            }
+            case TEXT -> shell.out().print(TraceText.of(rows, full));
             case CSV -> {
-                var csv = new Csv("sent", "arrived", "from", "to", "kind", "trouble", "text", "verb");
+                var csv =
+                        new Csv("sent", "arrived", "from", "to", "kind", "trouble", "text", "verb", "phase", "packet");
                 messages.forEach(message -> csv.row(
                         message.sent(),
                         message.arrived(),
@@ -195,20 +211,19 @@ public final class TraceCommand implements Callable<Integer> {
                         message.kind(),
                         message.trouble(),
                         message.text(),
-                        message.verb()));
+                        message.verb(),
+                        message.phase(),
+                        message.packet().map(PacketFields::hex)));
                 shell.out().print(csv);
             }
             case JSON, NDJSON -> {
-                record Document(String schema, List<TracedMessage> messages) {}
-                shell.out().print(output.format().json(new Document("ringsim/trace/1", messages), messages));
+                record Document(String schema, List<TracedMessage> messages, List<TraceRow.Step> steps) {}
+                shell.out().print(output.format().json(new Document("ringsim/trace/1", messages, steps), messages));
             }
         }
     }
 
-    private static String latency(TracedMessage message) {
-        String time = message.arrived()
-                .map(arrived -> Amounts.duration(arrived.minus(message.sent())))
-                .orElse(message.trouble().isEmpty() ? "undelivered" : "lost");
-        return message.trouble().isEmpty() ? time : time + " (" + message.trouble() + ")";
+    private static <T> List<T> only(Class<T> type, List<TraceRow> rows) {
+        return rows.stream().filter(type::isInstance).map(type::cast).toList();
     }
 }

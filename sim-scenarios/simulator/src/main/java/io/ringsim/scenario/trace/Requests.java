@@ -31,8 +31,8 @@ final class Requests {
         } else if (isResponse(message)) {
             return Optional.ofNullable(opened.get(new Exchange(to, from, id)));
         }
-        opened.put(new Exchange(from, to, id), message);
-        return Optional.empty();
+        var earlier = opened.put(new Exchange(from, to, id), message);
+        return message instanceof StreamMessage.File ? Optional.ofNullable(earlier) : Optional.empty();
     }
 
     private static List<?> id(Channel<?> channel, WireMessage message) {

@@ -1,14 +1,13 @@
 package io.ringsim.scenario.trace;
 
-import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Key;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
-import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.fault.Verb;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.streaming.StreamMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +33,8 @@ final class TraceFilter {
     private final List<Predicate<Sent>> conditions = new ArrayList<>();
     private final List<Verb> types = new ArrayList<>();
     private Optional<Key> key = Optional.empty();
+    private Optional<SessionChoice> session = Optional.empty();
+    private Optional<NodeId> firstNode = Optional.empty();
 
     /**
      * Creates a filter for the messages that match all subjects.
@@ -63,14 +64,26 @@ final class TraceFilter {
         return key;
     }
 
+    Optional<SessionChoice> session() {
+        return session;
+    }
+
+    /** Returns whether the message is a Syn from the first named node that concerns all other named nodes. */
+    boolean startsRound(Sent sent) {
+        return Verb.GOSSIP_DIGEST_SYN.matches(sent.message())
+                && firstNode.map(sent.from()::equals).orElse(true)
+                && matches(sent);
+    }
+
     private void add(String subject) {
         var node = nodes.stream().filter(any -> any.value().equals(subject)).findFirst();
-        var session = SESSION.matcher(subject);
+        var name = SESSION.matcher(subject);
         var type = Verb.named(subject);
         if (node.isPresent()) {
+            firstNode = firstNode.or(() -> node);
             conditions.add(sent -> sent.from().equals(node.get()) || sent.to().equals(node.get()));
-        } else if (session.matches()) {
-            conditions.add(session(subject, session));
+        } else if (name.matches()) {
+            conditions.add(session(subject, name));
         } else if (type.isPresent()) {
             types.add(type.get());
         } else {
@@ -81,7 +94,7 @@ final class TraceFilter {
         }
     }
 
-    /** Matches the messages between the two ends of a session while it lasted, except storage and metadata messages. */
+    /** Matches the messages of the sessions that can be the named one. */
     private Predicate<Sent> session(String subject, Matcher name) {
         int operation = Integer.parseInt(name.group(1));
         int number = Integer.parseInt(name.group(2));
@@ -91,15 +104,13 @@ final class TraceFilter {
                     "this run has no such session",
                     sessions().isEmpty() ? "no operation streamed" : "use one of " + String.join(", ", sessions()));
         }
-        var whole = run.operations().get(operation - 1);
-        var session = whole.sessions().get(number - 1);
-        var ends = List.of(session.node(), session.peer());
-        return sent -> sent.at().compareTo(whole.started()) >= 0
-                && sent.at().compareTo(session.ended()) <= 0
-                && !(sent.message() instanceof StorageMessage)
-                && !(sent.message() instanceof MetadataMessage)
-                && ends.contains(sent.from())
-                && ends.contains(sent.to());
+        if (session.isPresent()) {
+            throw BadInput.in(subject, "a message belongs to only one session", "trace one session at a time");
+        }
+        var choice = new SessionChoice(run.operations().get(operation - 1), number - 1);
+        session = Optional.of(choice);
+        return sent -> sent.message() instanceof StreamMessage stream
+                && choice.isCandidate(stream.session(), sent.from(), sent.to());
     }
 
     private List<String> sessions() {

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.trace;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.ringsim.gossip.cassandra.PacketFields;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,7 +13,9 @@ import java.util.Optional;
  * @param trouble why the message was dropped at least once, or that it was corrupted; empty if neither
  * @param kind the name under which traffic statistics count the message: {@code REQUEST_RESPONSE}
  * @param verb the type of the message, as a fault or a trace names it: {@code PAXOS_PROPOSE_RSP}
- * @param text the content; an abbreviation states what it leaves out
+ * @param text the content; an abbreviation states what it leaves out. In a gossip round, each state has its own line.
+ * @param phase the phase of the stream session; present only in the trace of a session
+ * @param packet the serialized message; present only if the query asks for it
  */
 @JsonPropertyOrder({"sent", "arrived", "from", "to", "kind", "verb"})
 public record TracedMessage(
@@ -23,4 +26,7 @@ public record TracedMessage(
         NodeId to,
         String kind,
         String verb,
-        String text) {}
+        String text,
+        Optional<String> phase,
+        Optional<PacketFields> packet)
+        implements TraceRow {}

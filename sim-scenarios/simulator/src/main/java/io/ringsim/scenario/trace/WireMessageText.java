@@ -12,6 +12,7 @@ import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableId;
 import io.ringsim.gossip.AnnouncedState;
 import io.ringsim.gossip.MembershipDigest;
+import io.ringsim.gossip.cassandra.DecodedGossip;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.network.WireMessage;
 import io.ringsim.paxos.Ballot;
@@ -29,10 +30,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +52,18 @@ final class WireMessageText {
     private final Abbreviations abbreviations;
     private final DataText data;
 
+    /** The aspects of a trace that change the format of its messages. */
+    enum Context {
+        /** The trace shows one session, so its messages do not repeat the session's name. */
+        ONE_SESSION,
+        /** The trace shows one gossip round, with a line for each digest and state. */
+        ONE_ROUND,
+        /** A stream session has one connection for both directions, as in Cassandra 4.0 and later. */
+        SHARED_CONNECTION
+    }
+
+    private final Set<Context> context;
+
     /**
      * Creates a formatter.
      *
@@ -56,6 +71,11 @@ final class WireMessageText {
      * @param focus the key that no abbreviation may hide
      */
     WireMessageText(Instant began, Abbreviations abbreviations, Optional<Key> focus) {
+        this(began, abbreviations, focus, EnumSet.noneOf(Context.class));
+    }
+
+    WireMessageText(Instant began, Abbreviations abbreviations, Optional<Key> focus, Set<Context> context) {
+        this.context = context;
         this.abbreviations = abbreviations;
         this.data = new DataText(began, abbreviations);
         addValues();
@@ -73,8 +93,15 @@ final class WireMessageText {
      */
     String of(Object message, Optional<WireMessage> request) {
         String own = format(message).orElseGet(() -> message instanceof Record whole ? components(whole) : "");
-        String text = message instanceof StreamMessage stream ? join(": ", session(stream), own) : own;
-        return join(": ", request.map(this::subject).orElse(""), text);
+        if (!(message instanceof StreamMessage stream)) {
+            return join(": ", request.map(this::subject).orElse(""), own);
+        }
+        if (request.orElse(null) instanceof StreamMessage.File file) {
+            own = stream instanceof StreamMessage.File
+                    ? "resent " + own
+                    : own + ", SSTable " + file.header().sstable();
+        }
+        return context.contains(Context.ONE_SESSION) ? own : join(": ", session(stream), own);
     }
 
     /** Returns what a request is about, which its response does not repeat. */
@@ -179,10 +206,7 @@ final class WireMessageText {
                 StreamMessage.Summary.class,
                 summary -> summary.table() + " " + Amounts.count(summary.files(), "file") + " of "
                         + Amounts.bytes(summary.bytes()) + " in total");
-        add(
-                StreamMessage.StreamInit.class,
-                init -> init.operation() + ", connection " + (init.forOutgoing() ? "to " : "from ")
-                        + init.session().initiator());
+        add(StreamMessage.StreamInit.class, init -> init.operation() + ", " + connection(init));
         add(StreamMessage.Prepare.class, prepare -> offer(prepare.requests(), prepare.summaries()));
         add(StreamMessage.PrepareSyn.class, prepare -> offer(prepare.requests(), prepare.summaries()));
         add(StreamMessage.PrepareSynAck.class, prepare -> offer(List.of(), prepare.summaries()));
@@ -207,6 +231,13 @@ final class WireMessageText {
                 end -> (end.again() ? "resend " : "received ") + file(end.table(), end.sequence(), end.offset()));
         add(StreamMessage.Credit.class, credit -> Amounts.bytes(credit.bytes()));
         add(StreamMessage.SessionFailed.class, StreamMessage.SessionFailed::reason);
+    }
+
+    private String connection(StreamMessage.StreamInit init) {
+        return context.contains(Context.SHARED_CONNECTION)
+                ? "one connection for both directions"
+                : (init.forOutgoing() ? "incoming" : "outgoing") + " connection of "
+                        + init.session().initiator();
     }
 
     private static String session(StreamMessage message) {
@@ -237,6 +268,38 @@ final class WireMessageText {
                                 .map(AnnouncedState.UnreachablePeer::peer)
                                 .toList()));
         add(MembershipDigest.class, digest -> "of " + Amounts.bytes(digest.bytes()));
+        add(DecodedGossip.class, this::gossip);
+    }
+
+    private String gossip(DecodedGossip gossip) {
+        var parts = new String[] {
+            gossipPart("digest", gossip.digests(), WireMessageText::digest),
+            gossipPart("request", gossip.requests(), WireMessageText::digest),
+            gossipPart("state", gossip.states(), this::state)
+        };
+        String text = join(context.contains(Context.ONE_ROUND) ? "\n" : "; ", parts);
+        return text.isEmpty() ? "no digests or states" : text;
+    }
+
+    private <T> String gossipPart(String noun, List<T> items, Function<T, String> text) {
+        return context.contains(Context.ONE_ROUND)
+                ? abbreviations.list(items, "\n", item -> noun + " " + text.apply(item))
+                : labelled(noun + "s", abbreviations.list(items, ", ", text));
+    }
+
+    private static String digest(DecodedGossip.Digest digest) {
+        return digest.endpoint()
+                + (digest.generation() == 0 && digest.version() == 0
+                        ? " (unknown so far)"
+                        : " (generation " + digest.generation() + ", version " + digest.version() + ")");
+    }
+
+    private String state(DecodedGossip.State state) {
+        String separator = context.contains(Context.ONE_ROUND) ? "\n  " : " ";
+        return state.endpoint() + " (generation " + state.generation() + ", heartbeat " + state.heartbeat() + ")"
+                + state.applicationStates().stream()
+                        .map(value -> separator + value.key() + ":" + value.version() + ":" + value.value())
+                        .collect(Collectors.joining());
     }
 
     private String endpoint(Endpoint endpoint, int version, List<NodeId> unreachable) {

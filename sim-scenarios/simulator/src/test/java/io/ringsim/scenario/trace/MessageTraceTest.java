@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageTraceTest {
     private static final String TEXT = """
@@ -46,6 +48,9 @@ class MessageTraceTest {
           - { at: 35s, do: alter, node: n1, keyspace: spare, replication_factor: 1 }
         """;
 
+    /** Matches the default text of a record or an object, and a class name. */
+    private static final String RAW = ".*([A-Z]\\w+\\[|@\\p{XDigit}{7,8}\\b|io\\.ringsim).*";
+
     private static final Scenario SCENARIO = read("ringsim");
     private static final RunResult RUN = new RingRunner().run(SCENARIO, 1, RunListener.SILENT);
 
@@ -53,7 +58,7 @@ class MessageTraceTest {
     void everyMessageIsPrintedWithItsVerbAndContent() {
         var lines = lines(SCENARIO);
 
-        assertThat(lines).noneMatch(line -> line.matches(".*([A-Z]\\w+\\[|@\\p{XDigit}{7,8}\\b|io\\.ringsim).*"));
+        assertThat(lines).noneMatch(line -> line.matches(RAW));
         assertThat(lines).allMatch(line -> Verb.names().contains(line.split(" ", -1)[0]));
         assertThat(List.of(
                         "MUTATION shop.orders key 0x\\w+: rows a, b, c \\{value=\\d+ @-?\\d+\\.\\d{6}s}; row 'write.*",
@@ -69,11 +74,18 @@ class MessageTraceTest {
                 .allSatisfy(pattern -> assertThat(lines).as(pattern).anyMatch(line -> line.matches(pattern)));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0.6", "4.1"})
+    void noMessageOfACassandraProfileIsPrintedAsAJavaObject(String profile) {
+        assertThat(lines(read(profile))).isNotEmpty().noneMatch(line -> line.matches(RAW));
+    }
+
     @Test
     void gossipNamesNodesAndStates() {
         assertThat(lines(read("2.1"), "GOSSIP_DIGEST_ACK", "Ack2"))
                 .allMatch(line -> line.startsWith("GOSSIP_DIGEST_ACK"))
-                .anyMatch(line -> line.matches(".* states .*n4 BOOT \\(generation \\d+, version \\d+\\).*"));
+                .anyMatch(line ->
+                        line.matches(".* states .*n4 \\(generation \\d+, heartbeat \\d+\\).* STATUS:\\d+:BOOT,.*"));
     }
 
     @Test
@@ -135,10 +147,11 @@ class MessageTraceTest {
     }
 
     private static List<String> lines(Scenario scenario, String... subjects) {
-        var query = new MessageTrace.Query(List.of(subjects), Duration.ofDays(1), 100_000, true, false);
+        var query = new MessageTrace.Query(List.of(subjects), Duration.ofDays(1), 100_000, true, false, false, false);
         var trace = new MessageTrace(scenario, RUN, query);
         new RingRunner().run(scenario, 1, trace);
-        return trace.messages().stream()
+        return trace.rows().stream()
+                .map(TracedMessage.class::cast)
                 .map(message -> message.verb() + " " + message.text())
                 .toList();
     }

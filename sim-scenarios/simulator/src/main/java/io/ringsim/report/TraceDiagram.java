@@ -1,0 +1,72 @@
+package io.ringsim.report;
+
+import io.ringsim.data.Amounts;
+import io.ringsim.runtime.diagram.SequenceDiagram;
+import io.ringsim.runtime.diagram.SequenceDiagram.Row;
+import io.ringsim.runtime.diagram.SequenceDiagram.Style;
+import io.ringsim.scenario.trace.TraceRow;
+import io.ringsim.scenario.trace.TracedMessage;
+import io.ringsim.streaming.SessionStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Draws a trace as a sequence diagram. Between two nodes there is room to show the content of each message. */
+final class TraceDiagram {
+    private TraceDiagram() {}
+
+    static SequenceDiagram of(String title, List<TraceRow> trace) {
+        var nodes = new TreeSet<String>(NaturalOrder.INSTANCE);
+        for (var row : trace) {
+            if (row instanceof TracedMessage message) {
+                nodes.addAll(List.of(message.from().value(), message.to().value()));
+            } else {
+                nodes.add(((TraceRow.Step) row).node().value());
+            }
+        }
+        var rows = new ArrayList<Row>();
+        Optional<String> phase = Optional.empty();
+        for (var row : trace) {
+            if (!row.phase().equals(phase)) {
+                phase = row.phase();
+                rows.add(new Row("", "", "", phase.orElse(""), "", Style.SECTION, false));
+            }
+            rows.add(
+                    row instanceof TracedMessage message
+                            ? arrow(message, nodes.size() <= 2)
+                            : box((TraceRow.Step) row));
+        }
+        return new SequenceDiagram(title, List.copyOf(nodes), rows);
+    }
+
+    private static Row arrow(TracedMessage message, boolean showsContent) {
+        boolean isClean = message.trouble().isEmpty();
+        boolean isRetry = message.verb().equals("RETRY")
+                || (message.verb().equals("STREAM_FINISHED") && message.text().contains("resend "));
+        var style =
+                isRetry || message.verb().equals("SESSION_FAILED") ? Style.FAILED : isClean ? Style.NORMAL : Style.LATE;
+        return new Row(
+                Amounts.timestamp(message.sent()),
+                message.from().value(),
+                message.to().value(),
+                message.verb() + (isClean ? "" : ": " + message.trouble()),
+                message.verb() + " " + message.text(),
+                message.arrived().isEmpty() ? Style.LOST : style,
+                isRetry,
+                showsContent ? message.text().lines().toList() : List.of());
+    }
+
+    private static Row box(TraceRow.Step step) {
+        boolean isFault = step.step() == SessionStep.Type.FAILED || step.step() == SessionStep.Type.FILE_CORRUPT;
+        return new Row(
+                Amounts.timestamp(step.at()),
+                step.node().value(),
+                step.node().value(),
+                step.step().name(),
+                step.step() + " " + step.text(),
+                step.step().isState() ? Style.STATE : Style.EVENT,
+                isFault,
+                step.text().lines().toList());
+    }
+}
