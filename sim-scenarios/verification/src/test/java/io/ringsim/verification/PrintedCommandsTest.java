@@ -78,9 +78,11 @@ class PrintedCommandsTest {
         set -eu
         trap 'if [ -n "${!:-}" ]; then kill "$!"; wait "$!" || [ $? = 143 ]; fi' EXIT
         captured=sim-scenarios/planner/src/test/resources/cassandra-5.0.5
-        mkdir -p "$captured" docs
+        mkdir -p "$captured" docs examples
         cp '%1$s/'"$captured"/*.txt "$captured"
         cp -R '%1$s/docs/images' docs
+        cp -R '%1$s/examples/internals' examples
+        cp '%1$s/pom.xml' .
         printf '#!/bin/sh\nexec "%1$s/ringsim" "$@"\n' > ringsim
         printf '#!/bin/sh\nsed s/datacenter1/dc1/ "%%s/$1-before.txt"\n' "$captured" > nodetool
         chmod +x ringsim nodetool
@@ -92,6 +94,7 @@ class PrintedCommandsTest {
     private Path folder;
 
     @ParameterizedTest
+    @MethodSource("io.ringsim.verification.TourTest#pages")
     @ValueSource(
             strings = {
                 "README.md",

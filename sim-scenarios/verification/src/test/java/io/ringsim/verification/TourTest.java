@@ -1,0 +1,72 @@
+package io.ringsim.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringsim.server.Guide;
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks the table and the translation of the internals tour. {@link PrintedCommandsTest} runs its commands. */
+class TourTest {
+    private static final String TOUR = "docs/internals/";
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| ([SCWD]\\d+) \\| \\[.*]\\(([^#)]+).*\\) \\| `(.*)` \\|$");
+
+    static List<String> pages() {
+        return Repository.files()
+                .filter(file -> file.startsWith(TOUR) && !file.endsWith("README.md"))
+                .toList();
+    }
+
+    @Test
+    void theTableListsAll36Points() {
+        var points = Stream.of(points("S", 10), points("C", 14), points("W", 7), points("D", 5))
+                .flatMap(List::stream)
+                .toList();
+
+        assertThat(rows(TOUR + "design.md")).map(row -> row.group(1)).isEqualTo(points);
+    }
+
+    @Test
+    void everyCommandOfTheTableIsRunWithAnExpectedOutput() throws IOException {
+        for (var row : rows(TOUR + "design.md")) {
+            var page = TOUR + row.group(2);
+            var blocks = Guide.read(page).blocks();
+            var compared = IntStream.range(1, blocks.size())
+                    .filter(i -> blocks.get(i - 1).isCommands() && blocks.get(i).kind().equals("text"))
+                    .mapToObj(i -> blocks.get(i - 1).text());
+
+            assertThat(pages()).contains(page);
+            assertThat(compared).as(row.group(1)).anyMatch(commands -> commands.contains(row.group(3)));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void theTranslationHasTheSameCommandsAndOutputs(String page) throws IOException {
+        var translation = page.replace("docs/", "docs/zh/");
+
+        assertThat(code(translation)).isNotEmpty().isEqualTo(code(page));
+    }
+
+    private static List<String> code(String page) throws IOException {
+        return Stream.concat(
+                        Guide.read(page).blocks().stream().map(Guide.Block::text),
+                        rows(page).stream().map(row -> row.group(1) + " " + row.group(3)))
+                .toList();
+    }
+
+    private static List<MatchResult> rows(String page) {
+        return ROW.matcher(Repository.read(page)).results().toList();
+    }
+
+    private static List<String> points(String letter, int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(number -> letter + number).toList();
+    }
+}
