@@ -40,7 +40,7 @@ class MessageTraceTest {
         workload:
           rate: 10/s
           mix: { writes: 50%%, deletes: 10%%, batches: 20%%, scans: 30%%, adds: 50%%, queues: 20%% }
-          keys: { count: 3, spread: on-tokens }
+          keys: { count: 3, spread: %s }
           for: 8s
         timeline:
           - { at: 1s, do: bootstrap, node: n4 }
@@ -157,7 +157,8 @@ class MessageTraceTest {
     }
 
     private static Scenario read(String profile) {
+        var spread = profile.equals("0.6") ? "uniform" : "on-tokens"; // RandomPartitioner has no key for a token
         return ScenarioReader.read(
-                Source.of("traced.yaml", TEXT.formatted(profile)), Path.of("."), List.of(), new Problems());
+                Source.of("traced.yaml", TEXT.formatted(profile, spread)), Path.of("."), List.of(), new Problems());
     }
 }

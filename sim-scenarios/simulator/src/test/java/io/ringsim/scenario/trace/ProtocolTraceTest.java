@@ -33,7 +33,7 @@ class ProtocolTraceTest {
         model: { ring_delay: 3s }
         timeline:
           - { at: 0s, fault: corrupt-file, node: n1 }
-          - { at: 1s, do: bootstrap, node: n2, tokens: "9223372036854775807" }
+          - { at: 1s, do: bootstrap, node: n2, tokens: "%s" }
         """;
 
     private static final Duration END = Duration.ofDays(1);
@@ -112,7 +112,11 @@ class ProtocolTraceTest {
     }
 
     private static Scenario read(String profile, String membership) {
+        var halfRing = profile.equals("0.6") ? "85070591730234615865843651857942052864" : "9223372036854775807";
         return ScenarioReader.read(
-                Source.of("traced.yaml", TEXT.formatted(profile, membership)), Path.of("."), List.of(), new Problems());
+                Source.of("traced.yaml", TEXT.formatted(profile, membership, halfRing)),
+                Path.of("."),
+                List.of(),
+                new Problems());
     }
 }
