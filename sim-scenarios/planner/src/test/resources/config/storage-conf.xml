@@ -23,4 +23,8 @@
   </Seeds>
   <RpcTimeoutInMillis>10000</RpcTimeoutInMillis>
   <PhiConvictThreshold>10</PhiConvictThreshold>
+  <CommitLogDirectory>/var/lib/cassandra/commitlog</CommitLogDirectory>
+  <DataFileDirectories><DataFileDirectory>/var/lib/cassandra/data</DataFileDirectory></DataFileDirectories>
+  <CommitLogSync>batch</CommitLogSync>
+  <CommitLogSyncBatchWindowInMS>2</CommitLogSyncBatchWindowInMS>
 </Storage>

@@ -46,6 +46,8 @@ final class OpenStore {
     private final NodeRecordFile records;
     private final StorageEngine engine;
     private final StoreStreamingHandlers streams;
+    private final Stage reads;
+    private final Stage writes;
 
     private NodeRecord record;
     private boolean retryScheduled;
@@ -69,6 +71,8 @@ final class OpenStore {
         this.engine = engine;
         this.record = record;
         this.streams = new StoreStreamingHandlers(context, engine, io, () -> this.record);
+        this.reads = new Stage(engine.limits().concurrentReads());
+        this.writes = new Stage(engine.limits().concurrentWrites());
     }
 
     Behavior<LocalStore.Command> behavior() {
@@ -95,8 +99,27 @@ final class OpenStore {
     }
 
     private Behavior<LocalStore.Command> onApply(LocalStore.Apply apply) {
-        executor.execute(() -> engine.apply(apply.mutation(), new WriteReply(apply.replyTo(), apply.tracing())));
+        writes.submit(ended -> executor.execute(() -> {
+            try {
+                engine.apply(apply.mutation(), new WriteReply(apply.replyTo(), apply.tracing(), ended));
+            } catch (RuntimeException bug) {
+                ended.run();
+                throw bug;
+            }
+        }));
         return Behaviors.same();
+    }
+
+    private <T> void read(Io.Task<T> task, Io.Outcome<T> reply) {
+        reads.submit(ended -> io.run(Io.TaskQueue.READ, task, Io.Outcome.<T>of(
+                result -> {
+                    reply.succeeded(result);
+                    ended.run();
+                },
+                reason -> {
+                    reply.failed(reason);
+                    ended.run();
+                })));
     }
 
     /** Rejects a read of a non-local table if this node is not a replica yet. Returns true if the read was rejected. */
@@ -112,8 +135,7 @@ final class OpenStore {
         if (rejectIfNotReplica(read.query().table(), read.replyTo())) {
             return Behaviors.same();
         }
-        io.run(
-                Io.TaskQueue.READ,
+        read(
                 () -> {
                     diskTime.beginRead();
                     var partition = engine.read(read.query(), read.tracing());
@@ -128,8 +150,7 @@ final class OpenStore {
         if (rejectIfNotReplica(read.query().table(), read.replyTo())) {
             return Behaviors.same();
         }
-        io.run(
-                Io.TaskQueue.READ,
+        read(
                 () -> engine.read(read.query()),
                 DiskOutcomes.replyingTo(read.replyTo(), LocalStore.Page::new, LocalStore.Refused::new));
         return Behaviors.same();
@@ -209,6 +230,8 @@ final class OpenStore {
      * before it releases the data directory.
      */
     private Behavior<LocalStore.Command> onStop() {
+        reads.clear();
+        writes.clear();
         io.shutdown();
         streams.close();
         DiskOutcomes.close(engine, context.getLog());
@@ -216,16 +239,18 @@ final class OpenStore {
     }
 
     /** The callback that replies to the sender of a write. */
-    private record WriteReply(ActorRef<? super LocalStore.ApplyOutcome> replyTo, Tracing tracing)
+    private record WriteReply(ActorRef<? super LocalStore.ApplyOutcome> replyTo, Tracing tracing, Runnable ended)
             implements PendingWrite {
         @Override
         public void acknowledged() {
             replyTo.tell(new LocalStore.Applied());
+            ended.run();
         }
 
         @Override
         public void refused(IOException reason) {
             replyTo.tell(new LocalStore.Refused(DiskOutcomes.messageOf(reason)));
+            ended.run();
         }
     }
 }

@@ -28,7 +28,7 @@ final class ReadRepairDiff {
         for (int i = 0; i < merged.rowCount(); i++) {
             var row = merged.row(i);
             var same = theirs.row(row.clustering(), table.comparator());
-            var missing = same.isPresent() ? of(row, same.get(), table.cellOrder()) : row;
+            var missing = same.isPresent() ? of(row, same.get()) : row;
             if (!missing.isEmpty()) {
                 rows.add(missing);
             }
@@ -39,7 +39,7 @@ final class ReadRepairDiff {
         return Partition.of(
                 merged.key(),
                 of(merged.deletion(), theirs.deletion()),
-                of(merged.staticRow(), theirs.staticRow(), ComparatorType.BYTES),
+                of(merged.staticRow(), theirs.staticRow()),
                 rows,
                 ranges);
     }
@@ -48,11 +48,11 @@ final class ReadRepairDiff {
         return merged.equals(theirs) ? Deletion.LIVE : merged;
     }
 
-    private static Row of(Row merged, Row theirs, Comparator<Bytes> columns) {
+    private static Row of(Row merged, Row theirs) {
         var cells = new ArrayList<Cell>();
         int theirNext = 0;
         for (var cell : merged.cells()) {
-            while (theirNext < theirs.size() && theirs.cell(theirNext).compareNames(cell, columns) < 0) {
+            while (theirNext < theirs.size() && theirs.cell(theirNext).compareNames(cell) < 0) {
                 theirNext++;
             }
             if (theirNext == theirs.size() || !theirs.cell(theirNext).equals(cell)) {

@@ -145,11 +145,10 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
      * Compares two cells of a row by column, then by path. A cell for a whole column sorts before its elements.
      *
      * @param other the cell to compare with
-     * @param columns the order of column names
      * @return a negative number, zero or a positive number if this cell sorts before, with or after the other
      */
-    public int compareNames(Cell other, Comparator<Bytes> columns) {
-        int byColumn = columns.compare(column, other.column);
+    public int compareNames(Cell other) {
+        int byColumn = column.compareTo(other.column);
         if (byColumn != 0 || (path.isEmpty() && other.path.isEmpty())) {
             return byColumn;
         }

@@ -218,7 +218,7 @@ public final class Partition {
      * @param table the table that the partition belongs to
      */
     public Partition merge(Partition other, TableMetadata table) {
-        var union = new Union(table.cellOrder());
+        var union = new Union();
         var merged = rows;
         union.bytes = rowBytes + other.rowBytes;
         if (merged.size() == 0) {
@@ -235,7 +235,7 @@ public final class Partition {
                         ? other.staticRow
                         : other.staticRow.isEmpty()
                                 ? staticRow
-                                : staticRow.merge(other.staticRow, ComparatorType.BYTES),
+                                : staticRow.merge(other.staticRow),
                 merged,
                 ranges.merge(other.ranges, table.comparator()),
                 union.bytes);
@@ -243,16 +243,11 @@ public final class Partition {
 
     /** Merges rows, and tracks the total data size of the result. */
     private static final class Union implements BinaryOperator<Row> {
-        private final Comparator<Bytes> cellOrder;
         private long bytes;
-
-        private Union(Comparator<Bytes> cellOrder) {
-            this.cellOrder = cellOrder;
-        }
 
         @Override
         public Row apply(Row existing, Row update) {
-            var merged = existing.merge(update, cellOrder);
+            var merged = existing.merge(update);
             bytes += (long) merged.dataSize() - existing.dataSize() - update.dataSize();
             return merged;
         }

@@ -9,8 +9,7 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * A row of a partition: its clustering, primary key liveness, row deletion and sorted cells. Immutable. In a super
- * column family, a row is a supercolumn and its cells are the subcolumns.
+ * A row of a partition: its clustering, primary key liveness, row deletion and sorted cells. Immutable.
  */
 public final class Row implements Unfiltered {
     private static final Cell[] NO_CELLS = {};
@@ -33,7 +32,7 @@ public final class Row implements Unfiltered {
      * @param clustering the clustering of the row
      * @param liveness the primary key liveness, or {@link Liveness#NONE}
      * @param deletion the row deletion, or {@link Deletion#LIVE}
-     * @param cells the cells in {@link TableMetadata#cellOrder()}, without duplicates
+     * @param cells the cells in the order of {@link Cell#compareNames}, without duplicates
      */
     public static Row of(Bytes clustering, Liveness liveness, Deletion deletion, List<Cell> cells) {
         return new Row(clustering, liveness, deletion, cells.isEmpty() ? NO_CELLS : cells.toArray(NO_CELLS));
@@ -50,17 +49,17 @@ public final class Row implements Unfiltered {
     public static Row ofUnsorted(Bytes clustering, Liveness liveness, Deletion deletion, List<Cell> cells) {
         var row = new Row(clustering, liveness, deletion, NO_CELLS);
         var sorted = new ArrayList<>(cells);
-        sorted.sort((left, right) -> left.compareNames(right, ComparatorType.BYTES));
+        sorted.sort(Cell::compareNames);
         var distinct = new ArrayList<Cell>(sorted.size());
         for (var cell : sorted) {
             int last = distinct.size() - 1;
-            if (last >= 0 && distinct.get(last).compareNames(cell, ComparatorType.BYTES) == 0) {
+            if (last >= 0 && distinct.get(last).compareNames(cell) == 0) {
                 distinct.set(last, distinct.get(last).reconcile(cell));
             } else {
                 distinct.add(cell);
             }
         }
-        return row.merge(of(clustering, Liveness.NONE, Deletion.LIVE, distinct), ComparatorType.BYTES);
+        return row.merge(of(clustering, Liveness.NONE, Deletion.LIVE, distinct));
     }
 
     /**
@@ -202,9 +201,8 @@ public final class Row implements Unfiltered {
      * {@return the union of two versions of a row} Cells are reconciled, and shadowed cells are dropped.
      *
      * @param other another version of this row
-     * @param cellOrder the order of column names
      */
-    public Row merge(Row other, Comparator<Bytes> cellOrder) {
+    public Row merge(Row other) {
         var newest = deletion.max(other.deletion);
         var alive = liveness.supersedes(other.liveness) ? liveness : other.liveness;
         var merged = new ArrayList<Cell>(Math.max(cells.length, other.cells.length));
@@ -214,7 +212,7 @@ public final class Row implements Unfiltered {
         while (i < cells.length || j < other.cells.length) {
             int order = i == cells.length
                     ? 1
-                    : j == other.cells.length ? -1 : cells[i].compareNames(other.cells[j], cellOrder);
+                    : j == other.cells.length ? -1 : cells[i].compareNames(other.cells[j]);
             var cell = order < 0 ? cells[i] : order > 0 ? other.cells[j] : cells[i].reconcile(other.cells[j]);
             i += order <= 0 ? 1 : 0;
             j += order >= 0 ? 1 : 0;

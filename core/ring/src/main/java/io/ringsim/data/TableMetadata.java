@@ -8,12 +8,13 @@ import java.util.Optional;
 /**
  * The storage-level definition of a table, formerly called a column family. Immutable.
  *
- * <p>The rows of a standard table are ordered by {@code comparator}. In the data model of Cassandra 0.6, each row
- * corresponds to one column and has a single cell. The rows of a super column family are its supercolumns, and their
- * cells are the subcolumns, ordered by {@code subcomparator}.
+ * <p>The rows of a partition are ordered by {@code comparator}. In the data model of Cassandra 0.6, each row
+ * corresponds to one column and has a single cell. As in Cassandra 1.2 and later (CASSANDRA-3237), a row of a super
+ * column family is one subcolumn, and its clustering is the composite of the supercolumn name and the subcolumn name.
  *
  * @param id the name of the table
- * @param comparator the order of rows within a partition ({@code CompareWith})
+ * @param comparator the order of rows within a partition: {@code CompareWith}, or in a super column family the
+ *     composite of {@code CompareWith} and {@code subcomparator}
  * @param subcomparator the order of subcolumns ({@code CompareSubcolumnsWith}); present only for super column families
  * @param indexed the columns that have a local secondary index
  * @param options the table options
@@ -28,7 +29,8 @@ public record TableMetadata(
      * Creates the definition with an immutable copy of the list.
      *
      * @param id the name of the table
-     * @param comparator the order of rows within a partition ({@code CompareWith})
+     * @param comparator the order of rows within a partition: {@code CompareWith}, or in a super column family the
+ *     composite of {@code CompareWith} and {@code subcomparator}
      * @param subcomparator the order of subcolumns ({@code CompareSubcolumnsWith}); present only for super column
      *     families
      * @param indexed the columns that have a local secondary index
@@ -36,6 +38,10 @@ public record TableMetadata(
      */
     public TableMetadata {
         indexed = List.copyOf(indexed);
+        if (subcomparator.isPresent() && !(comparator instanceof CompositeType)) {
+            // A stored schema may name only the order of the supercolumns.
+            comparator = new CompositeType(List.of(comparator, subcomparator.get()));
+        }
     }
 
     /**
@@ -65,7 +71,8 @@ public record TableMetadata(
      * @param subcomparator the order of subcolumns
      */
     public static TableMetadata superFamily(TableId id, ComparatorType comparator, ComparatorType subcomparator) {
-        return new TableMetadata(id, comparator, Optional.of(subcomparator), List.of(), TableOptions.defaults());
+        var both = new CompositeType(List.of(comparator, subcomparator));
+        return new TableMetadata(id, both, Optional.of(subcomparator), List.of(), TableOptions.defaults());
     }
 
     /**
@@ -89,11 +96,6 @@ public record TableMetadata(
     /** {@return whether this table is a super column family} */
     public boolean isSuper() {
         return subcomparator.isPresent();
-    }
-
-    /** {@return the order of column names within a row: the subcomparator if present, otherwise byte order} */
-    public Comparator<Bytes> cellOrder() {
-        return subcomparator.orElse(ComparatorType.BYTES);
     }
 
     /** {@return how long tombstones are kept before they can be purged ({@code gc_grace_seconds})} */

@@ -83,7 +83,7 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         var staticRow = Row.empty(Bytes.EMPTY);
         for (var source : sources) {
             deletion = deletion.max(source.deletion);
-            staticRow = staticRow.merge(source.staticRow, ComparatorType.BYTES);
+            staticRow = staticRow.merge(source.staticRow);
         }
         return new UnfilteredRows(
                 first.key,
@@ -209,7 +209,7 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
             Row merged = null;
             for (int i = 0; i < heads.size(); ) {
                 if (heads.get(i) instanceof Row row && compare(row.position(), position) == 0) {
-                    merged = merged == null ? row : merged.merge(row, table.cellOrder());
+                    merged = merged == null ? row : merged.merge(row);
                     i += pull(i);
                 } else {
                     i++;

@@ -87,11 +87,12 @@ public final class HostProcess implements AutoCloseable {
      */
     public static HostProcess start(HostConfig config) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
+        config.directories().check(); // before a misplaced first directory is claimed
         var directory = HostDirectory.take(config.settings());
         try {
             var stopped = new CompletableFuture<Done>();
             var requests = new RequestMetrics();
-            var disks = HostDisks.in(config.settings().directory());
+            var disks = config.directories().open();
             var host = notifyingOnStop(HostParts.of(disks, requests).host(config.settings()), stopped);
             var system = startSystem(host, GuardedClusterProvider.in(config.akka()));
             try {

@@ -1,5 +1,46 @@
 package io.ringsim.server;
 
+import static io.ringsim.nodetool.StorageConfElement.AUTHENTICATOR;
+import static io.ringsim.nodetool.StorageConfElement.AUTO_BOOTSTRAP;
+import static io.ringsim.nodetool.StorageConfElement.BINARY_MEMTABLE_THROUGHPUT;
+import static io.ringsim.nodetool.StorageConfElement.CLUSTER_NAME;
+import static io.ringsim.nodetool.StorageConfElement.COLUMN_INDEX;
+import static io.ringsim.nodetool.StorageConfElement.COMMIT_LOG;
+import static io.ringsim.nodetool.StorageConfElement.CONCURRENT_READS;
+import static io.ringsim.nodetool.StorageConfElement.CONCURRENT_WRITES;
+import static io.ringsim.nodetool.StorageConfElement.CONSISTENCY_CHECKS;
+import static io.ringsim.nodetool.StorageConfElement.DISK_ACCESS;
+import static io.ringsim.nodetool.StorageConfElement.FLUSH_DATA_BUFFER;
+import static io.ringsim.nodetool.StorageConfElement.FLUSH_INDEX_BUFFER;
+import static io.ringsim.nodetool.StorageConfElement.GC_GRACE;
+import static io.ringsim.nodetool.StorageConfElement.HINTED_HANDOFF;
+import static io.ringsim.nodetool.StorageConfElement.INDEX_INTERVAL;
+import static io.ringsim.nodetool.StorageConfElement.INITIAL_TOKEN;
+import static io.ringsim.nodetool.StorageConfElement.JOB_JAR;
+import static io.ringsim.nodetool.StorageConfElement.JOB_TRACKER;
+import static io.ringsim.nodetool.StorageConfElement.LISTEN_ADDRESS;
+import static io.ringsim.nodetool.StorageConfElement.MEMTABLE_AGE;
+import static io.ringsim.nodetool.StorageConfElement.MEMTABLE_OPERATIONS;
+import static io.ringsim.nodetool.StorageConfElement.MEMTABLE_THROUGHPUT;
+import static io.ringsim.nodetool.StorageConfElement.PARTITIONER;
+import static io.ringsim.nodetool.StorageConfElement.PHI;
+import static io.ringsim.nodetool.StorageConfElement.ROW_WARNING;
+import static io.ringsim.nodetool.StorageConfElement.RPC_TIMEOUT;
+import static io.ringsim.nodetool.StorageConfElement.SAVED_CACHES;
+import static io.ringsim.nodetool.StorageConfElement.SLICED_BUFFER;
+import static io.ringsim.nodetool.StorageConfElement.SNAPSHOT_BEFORE_COMPACTION;
+import static io.ringsim.nodetool.StorageConfElement.STORAGE_PORT;
+import static io.ringsim.nodetool.StorageConfElement.THRIFT_ADDRESS;
+import static io.ringsim.nodetool.StorageConfElement.THRIFT_FRAMED;
+import static io.ringsim.nodetool.StorageConfElement.THRIFT_PORT;
+
+import io.ringsim.data.TableId;
+import io.ringsim.input.SourceSpan;
+import io.ringsim.input.Units;
+import io.ringsim.nodetool.StorageConfElement;
+import io.ringsim.storage.table.ResourceLimits;
+import java.net.Inet4Address;
+import java.util.TreeMap;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
@@ -40,37 +81,84 @@ import java.util.Optional;
 @RealWorld("resolves host names")
 public final class StorageConfHost {
     private static final int MIB = 1 << 20;
-    private static final int LARGEST_SEGMENT_MIB = 1024;
-    private static final String ALLOW_ALL = "AllowAllAuthenticator";
 
-    /** The elements that are validated but ignored, each with the reason. */
-    private static final Map<String, String> WITHOUT_EFFECT = withoutEffect();
+    /** The threads of the blocking dispatcher for flushes, compactions and the commit log, besides those for reads. */
+    private static final int OTHER_THREADS = 16;
 
     private final Path file;
-    private final NodeConfig parsed;
+    private final Problems problems = new Problems();
+    private final StorageConf conf;
+    private final String address;
+    private final String clientAddress;
+    private final List<String> seeds = new ArrayList<>();
+    private final HostConfig host;
 
-    private StorageConfHost(Path file, NodeConfig parsed) {
+    private StorageConfHost(Path file) {
         this.file = file;
-        this.parsed = parsed;
+        this.conf = StorageConf.parse(source(file), problems);
+        var listen = resolve(conf.text(LISTEN_ADDRESS), conf.place(LISTEN_ADDRESS));
+        this.address = listen.map(InetAddress::getHostAddress).orElse("");
+        this.clientAddress = conf.isSet(THRIFT_ADDRESS)
+                ? resolve(conf.text(THRIFT_ADDRESS), conf.place(THRIFT_ADDRESS)).map(InetAddress::getHostAddress).orElse("")
+                : address;
+        listen.filter(InetAddress::isAnyLocalAddress)
+                .ifPresent(any -> problems.error(conf.place(LISTEN_ADDRESS), "other nodes cannot reach 0.0.0.0", "use an address at which they can reach this node"));
+        resolveSeeds(listen.filter(InetAddress::isLoopbackAddress).isPresent());
+        checkPorts();
+        conf.keyspaces().forEach(this::checkKeyspace);
+        var admission = conf.text(AUTHENTICATOR).endsWith("SimpleAuthenticator")
+                ? new SimpleAuthenticator(file, System.getProperties(), problems).read()
+                : CqlAccessSettings.OPEN;
+        problems.throwIfAny();
+        warnWithoutEffect();
+        this.host = configure(admission);
     }
 
     /**
-     * Reads the file and returns the host configuration.
+     * Reads the file, and resolves its host names.
      *
      * @throws BadInput with all errors in the file
      */
-    public static HostConfig read(Path file) {
-        var problems = new Problems();
-        var parsed = StorageConf.read(source(file), problems);
-        var warnings = new ArrayList<>(problems.warnings());
-        WITHOUT_EFFECT.forEach((element, reason) -> {
-            if (parsed.elements().containsKey(element)) {
-                warnings.add(new Problem(file.toString(), 0, 1, 0, true, element + " has no effect", reason, ""));
-            }
-        });
-        var host = new StorageConfHost(file, parsed).config();
-        OpenPorts.warning(file, host.settings(), host.akka()).ifPresent(warnings::add);
-        return new HostConfig(host.name(), host.settings(), host.admin(), host.akka(), warnings);
+    public static StorageConfHost of(Path file) {
+        return new StorageConfHost(file);
+    }
+
+    public HostConfig config() {
+        return host;
+    }
+
+    /** Returns the effective value of every element, one per line, followed by the derived settings. */
+    public String rendered() {
+        var text = new StringBuilder();
+        for (var keyspace : conf.keyspaces()) {
+            line(text, "Keyspace " + keyspace.name(), simple(keyspace.strategy()) + " ReplicationFactor=" + keyspace.replicationFactor().text() + " " + simple(keyspace.snitch()));
+            keyspace.families().forEach(family -> line(text, "  " + family.table().id().table(), family.attributes()));
+        }
+        line(text, "DataFileDirectories", String.join(", ", conf.dataDirectories()));
+        line(text, "Seeds", String.join(", ", seeds));
+        for (var element : StorageConfElement.values()) {
+            var value = switch (element) {
+                case LISTEN_ADDRESS -> address;
+                case THRIFT_ADDRESS -> clientAddress;
+                case COMMIT_LOG_ROTATION -> Integer.toString(conf.segmentSize() / MIB);
+                default -> conf.text(element);
+            };
+            line(text, element.xml(), value.isEmpty() ? "(none)" : value + (conf.isSet(element) ? "" : " (default)"));
+        }
+        var settings = host.settings();
+        line(text, "node", settings.nodes().firstKey() + " in datacenter " + settings.location().datacenter() + ", rack " + settings.location().rack());
+        line(text, "memory for memtables", Units.formatSize(settings.tuning().engine().memory()));
+        line(text, "ring delay", Units.formatDuration(settings.tuning().operations().ringDelay()));
+        line(text, "admin server", host.admin().address() + ":" + host.admin().port());
+        return text.toString();
+    }
+
+    private static void line(StringBuilder text, String name, String value) {
+        text.append(String.format("%-30s %s\n", name, value));
+    }
+
+    private static String simple(StorageConf.Value className) {
+        return className.text().substring(className.text().lastIndexOf('.') + 1);
     }
 
     private static Source source(Path file) {
@@ -81,203 +169,194 @@ public final class StorageConfHost {
         }
     }
 
-    private static Map<String, String> withoutEffect() {
-        var all = new LinkedHashMap<String, String>();
-        all.put("IndexInterval", "SSTables use a newer format with its own index interval");
-        all.put("SavedCachesDirectory", "caches start empty");
-        all.put("CommitLogDirectory", "the commit log is in the node's directory");
-
-        all.put("ThriftFramedTransport", "ThriftPort serves CQL, not Thrift");
-        all.put("DiskAccessMode", "the disk access mode is not configurable");
-        all.put("RowWarningThresholdInMB", "large rows are compacted like all other rows");
-        all.put("SlicedBufferSizeInKB", "buffers are sized to the data being read");
-        all.put("FlushDataBufferSizeInMB", "the SSTable format determines the buffer sizes");
-        all.put("FlushIndexBufferSizeInMB", "the SSTable format determines the buffer sizes");
-        all.put("BinaryMemtableThroughputInMB", "there are no binary memtables");
-        all.put("ConcurrentReads", "reads share the threads of the process");
-        all.put("ConcurrentWrites", "writes share the threads of the process");
-        all.put("SnapshotBeforeCompaction", "no snapshots are taken; copy the directory of a stopped host");
-        all.put("JobTrackerHost", "there are no Hadoop jobs");
-        all.put("JobJarFileLocation", "there are no Hadoop jobs");
-        return all;
+    /** Returns the IPv4 address of a name, or of this machine if the name is empty. Reports an error if there is none. */
+    private Optional<InetAddress> resolve(String name, SourceSpan place) {
+        try {
+            var found = name.isEmpty() ? List.of(InetAddress.getLocalHost()) : List.of(InetAddress.getAllByName(name));
+            var first = found.stream().filter(Inet4Address.class::isInstance).findFirst();
+            if (first.isEmpty()) {
+                problems.error(place, "'" + found.get(0).getHostAddress() + "' is not an IPv4 address, which EndPointSnitch needs", "use an address such as 10.0.0.1");
+            }
+            return first;
+        } catch (UnknownHostException unknown) {
+            problems.error(
+                    place,
+                    name.isEmpty() ? "cannot resolve the name of this machine" : "cannot resolve the host '" + name + "'",
+                    name.isEmpty() ? "add <ListenAddress>" : "use an IP address, for example 10.0.0.1");
+            return Optional.empty();
+        }
     }
 
-    private HostConfig config() {
-        var admission = admission();
-        var address = address(element("ListenAddress").orElse(""));
-        var port = element("StoragePort").orElse("7000");
+    private void resolveSeeds(boolean listensOnLoopback) {
+        var remote = new ArrayList<String>();
+        for (var seed : conf.seeds()) {
+            resolve(seed.text(), seed.place()).ifPresent(found -> {
+                if (!seeds.contains(found.getHostAddress())) {
+                    seeds.add(found.getHostAddress());
+                }
+                if (!found.isLoopbackAddress()) {
+                    remote.add(seed.text());
+                }
+            });
+        }
+        if (listensOnLoopback && !remote.isEmpty()) {
+            problems.warning(
+                    conf.place(LISTEN_ADDRESS),
+                    "ListenAddress resolves to the loopback address " + address + ", which the remote seeds (" + String.join(", ", remote) + ") cannot reach",
+                    "set it to the address of this machine in their network");
+        }
+    }
+
+    private void checkPorts() {
+        if (conf.integer(THRIFT_PORT) == conf.integer(STORAGE_PORT) && (clientAddress.equals(address) || clientAddress.equals("0.0.0.0"))) {
+            problems.error(conf.place(conf.isSet(THRIFT_PORT) ? THRIFT_PORT : STORAGE_PORT), "ThriftPort and StoragePort are the same", "use different ports");
+        }
+    }
+
+    /** Rejects the classes of Cassandra 0.6 that read the topology from further files. */
+    private void checkKeyspace(StorageConf.Keyspace keyspace) {
+        if (simple(keyspace.strategy()).startsWith("DatacenterShard")) {
+            problems.error(
+                    keyspace.strategy().place(),
+                    "the strategy " + keyspace.strategy().text() + " needs datacenters.properties, which is not supported",
+                    "use org.apache.cassandra.locator.RackAwareStrategy, or ringsim node --config with replicas per datacenter");
+        }
+        if (!List.of("", "EndPointSnitch").contains(simple(keyspace.snitch()))) {
+            problems.error(
+                    keyspace.snitch().place(),
+                    "the snitch " + keyspace.snitch().text() + " needs a topology file, which is not supported",
+                    "use org.apache.cassandra.locator.EndPointSnitch");
+        }
+    }
+
+    private void warnWithoutEffect() {
+        warnUnless(INDEX_INTERVAL, "128", "the index summary always has every 128th key");
+        warnUnless(SAVED_CACHES, "", "caches are not saved, and start empty");
+        warnUnless(THRIFT_FRAMED, "false", "ThriftPort serves CQL, not Thrift");
+        warnUnless(DISK_ACCESS, "auto|mmap", "SSTables are always memory-mapped");
+        warnUnless(BINARY_MEMTABLE_THROUGHPUT, "", "there is no bulk loading through binary memtables");
+        warnUnless(SNAPSHOT_BEFORE_COMPACTION, "false", "no snapshots are taken; copy the directories of a stopped host");
+        warnUnless(JOB_TRACKER, "", "there are no Hadoop jobs");
+        warnUnless(JOB_JAR, "", "there are no Hadoop jobs");
+    }
+
+    /** Warns about an element unless its value matches the pattern, which describes what the host does anyway. */
+    private void warnUnless(StorageConfElement element, String actual, String reason) {
+        if (conf.isSet(element) && !conf.text(element).matches("(?i)" + actual)) {
+            problems.warning(conf.place(element), element.xml() + " has no effect", reason);
+        }
+    }
+
+    private HostConfig configure(CqlAccessSettings admission) {
+        var base = HostConfig.of(file, ConfigFactory.parseMap(Map.of(
+                        "akka.cluster.failure-detector.threshold", conf.decimal(PHI),
+                        "ringsim.blocking-io-dispatcher.thread-pool-executor.fixed-pool-size", OTHER_THREADS + Math.min(conf.integer(CONCURRENT_READS), 1024)), file.toString())
+                .withFallback(ConfigFactory.parseMap(hostKeys(), file.toString()).atPath("ringsim.host")));
+        var tuning = base.settings().tuning();
+        var settings = base.settings()
+                .with(new HostSettings.ClientPorts(clientAddress, conf.integer(THRIFT_PORT), admission))
+                .with(ring(base.settings().ring()))
+                .with(engine(tuning.engine()))
+                .with(requests(tuning.requests()))
+                .with(tuning.operations().withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS));
+        OpenPorts.warning(file, settings, base.akka()).ifPresent(problems::add);
+        return new HostConfig(base.name(), settings, base.admin(), base.akka(), problems.warnings());
+    }
+
+    private Map<String, Object> hostKeys() {
+        int port = conf.integer(STORAGE_PORT);
+        var octets = address.split("\\.", -1);
+        var directories = conf.dataDirectories();
         Map<String, Object> keys = new LinkedHashMap<>();
         keys.put("name", address);
+        keys.put("cluster-name", conf.text(CLUSTER_NAME));
         keys.put("listen-address", address);
         keys.put("port", port);
+        keys.put("cql-port", conf.integer(THRIFT_PORT));
         keys.put("admin.address", address);
-        keys.put(
-                "seeds",
-                parsed.seeds().stream().map(seed -> address(seed) + ":" + port).toList());
-        keys.put("datacenter", octet(address, 1));
-        keys.put("rack", octet(address, 2));
+        keys.put("seeds", seeds.stream().map(seed -> seed + ":" + port).toList());
+        keys.put("datacenter", octets[1]);
+        keys.put("rack", octets[2]);
         keys.put("num-tokens", 1);
-        keys.put("auto-bootstrap", element("AutoBootstrap").orElse("false"));
-        keys.put("partitioner", parsed.partitioner());
+        keys.put("auto-bootstrap", conf.flag(AUTO_BOOTSTRAP));
+        keys.put("partitioner", conf.text(PARTITIONER));
         keys.put("profile", "0.6");
         keys.put("stream-throughput-outbound", 0);
-        element("ThriftPort").ifPresent(clients -> keys.put("cql-port", clients));
-        element("ClusterName").ifPresent(name -> keys.put("cluster-name", name));
-        element("DataFileDirectory").ifPresent(directory -> keys.put("data-directory", directory));
-        element("CommitLogSync").ifPresent(sync -> keys.put("commitlog-sync", syncMode(sync)));
-        element("CommitLogSyncPeriodInMS").ifPresent(ms -> keys.put("commitlog-sync-period", ms + "ms"));
-        element("CommitLogSyncBatchWindowInMS")
-                .ifPresent(ms ->
-                        keys.put("commitlog-sync-group-window", Math.round(Double.parseDouble(ms) * 1_000_000) + "ns"));
-        if (!parsed.initialTokens().isEmpty()) {
-            keys.put("initial-tokens", Map.of(HostConfig.quoted(address + "-1"), parsed.initialTokens()));
+        keys.put("data-directory", directories.get(0));
+        keys.put("more-data-directories", directories.subList(1, directories.size()));
+        keys.put("commitlog-directory", conf.text(COMMIT_LOG));
+        if (conf.isSet(INITIAL_TOKEN)) {
+            keys.put("initial-tokens", Map.of(HostConfig.quoted(address + "-1"), List.of(conf.text(INITIAL_TOKEN))));
         }
-        keys.put("keyspaces", keyspaces());
-        var config = ConfigFactory.parseMap(keys, file.toString()).atPath("ringsim.host");
-        var phi = parsed.phiConvictThreshold();
-        if (phi.isPresent()) {
-            config = ConfigFactory.parseMap(
-                            Map.of("akka.cluster.failure-detector.threshold", phi.getAsDouble()), file.toString())
-                    .withFallback(config);
+        for (var keyspace : conf.keyspaces()) {
+            keys.put("keyspaces." + keyspace.name(), Map.of(
+                    "replication", Map.of("class", keyspace.strategy().text(), "replication_factor", keyspace.replicationFactor().text()),
+                    "tables", List.of()));
         }
-        var host = HostConfig.of(file, config);
-        var settings = host.settings();
-        settings = settings.clients()
-                .map(ports -> new HostSettings.ClientPorts(
-                        element("ThriftAddress").map(this::address).orElse(ports.bindAddress()),
-                        ports.first(),
-                        admission))
-                .map(settings::with)
-                .orElse(settings);
-        return new HostConfig(
-                host.name(),
-                settings.with(ring(settings.ring()))
-                        .with(engine(settings.tuning().engine()))
-                        .with(requests(settings.tuning().requests()))
-                        .with(settings.tuning()
-                                .operations()
-                                .withConsistentRangeMovement(false)
-                                .with(OperationSettings.LegacyDelays.DEFAULTS)),
-                host.admin(),
-                host.akka(),
-                List.of());
+        return keys;
     }
 
-    private CqlAccessSettings admission() {
-        var name = element("Authenticator").orElse(ALLOW_ALL);
-        var known = name.replace("org.apache.cassandra.auth.", "");
-        if (known.equals("SimpleAuthenticator")) {
-            var problems = new Problems();
-            var admission = new SimpleAuthenticator(file, System.getProperties(), problems).read();
-            problems.throwIfAny();
-            return admission;
-        } else if (!known.equals(ALLOW_ALL)) {
-            throw BadInput.in(
-                    file.toString(),
-                    "the Authenticator " + name + " is not known",
-                    "use org.apache.cassandra.auth.AllowAllAuthenticator or SimpleAuthenticator");
-        }
-        return CqlAccessSettings.OPEN;
-    }
-
-    /**
-     * Maps Cassandra 0.6's {@code batch} mode to {@code group}, because it fsyncs once for all writes within the
-     * window.
-     */
-    private static String syncMode(String sync) {
-        return sync.equals("batch") ? "group" : sync;
-    }
-
-    private Map<String, Object> keyspaces() {
-        Map<String, Object> all = new LinkedHashMap<>();
-        for (var keyspace : parsed.keyspaces()) {
-            if (!keyspace.snitch().matches("(.*\\.)?EndPointSnitch")) {
-                throw BadInput.in(
-                        file.toString(),
-                        "the snitch " + keyspace.snitch() + " of keyspace " + keyspace.name() + " is not known",
-                        "use org.apache.cassandra.locator.EndPointSnitch");
-            }
-            all.put(
-                    keyspace.name(),
-                    Map.of(
-                            "replication",
-                            Map.of("class", keyspace.strategy(), "replication_factor", keyspace.replicationFactor()),
-                            "tables",
-                            keyspace.tables()));
-        }
-        return all;
+    private List<StorageConf.ColumnFamily> families() {
+        return conf.keyspaces().stream().flatMap(keyspace -> keyspace.families().stream()).toList();
     }
 
     private HostSettings.RingSettings ring(HostSettings.RingSettings ring) {
-        var grace = element("GCGraceSeconds").map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)));
-        var index = element("ColumnIndexSizeInKB").map(kib -> Integer.parseInt(kib) << 10);
         var schema = new ArrayList<TableMetadata>();
-        for (var keyspace : parsed.keyspaces()) {
-            for (var family : keyspace.families()) {
-                var options = family.options();
-                schema.add(family.with(options.withGcGrace(grace.orElse(options.gcGrace()))
-                        .withColumnIndexSize(index.orElse(options.columnIndexSize()))
-                        .withCompression(Compression.NONE, options.chunkLength())));
-            }
+        for (var family : families()) {
+            var options = family.table().options();
+            schema.add(family.table().with(options.withGcGrace(Duration.ofSeconds(conf.integer(GC_GRACE)))
+                    .withColumnIndexSize(Math.max(1, conf.integer(COLUMN_INDEX) << 10))
+                    .withCompression(Compression.NONE, options.chunkLength())));
         }
         return new HostSettings.RingSettings(ring.cluster(), ring.partitioner(), ring.keyspaces(), schema);
     }
 
     private EngineSettings engine(EngineSettings engine) {
-        var defaults = MemtableLimits.defaults();
         var memtables = new MemtableLimits(
-                element("MemtableThroughputInMB")
-                        .map(mib -> Long.parseLong(mib) * MIB)
-                        .orElse(defaults.bytes()),
-                element("MemtableOperationsInMillions")
-                        .map(millions -> Math.max(1, (long) (Double.parseDouble(millions) * MIB)))
-                        .orElse(defaults.operations()),
-                element("MemtableFlushAfterMinutes")
-                        .map(minutes -> Duration.ofMinutes(Long.parseLong(minutes)))
-                        .orElse(defaults.age()));
-        int segment = Math.min(
-                LARGEST_SEGMENT_MIB,
-                element("CommitLogRotationThresholdInMB").map(Integer::parseInt).orElse(128));
-        return engine.with(memtables)
-                .with(CommitLogSettings.defaults().withSegmentSize(segment * MIB))
-                .withEntireSSTables(false);
+                mebi(MEMTABLE_THROUGHPUT), mebi(MEMTABLE_OPERATIONS), Duration.ofMinutes(conf.integer(MEMTABLE_AGE)));
+        var fractions = new TreeMap<TableId, ResourceLimits.CacheFractions>();
+        families().forEach(family -> fractions.put(family.table().id(), family.cacheFractions()));
+        return engine.with(conf.sync())
+                .with(memtables)
+                .withMemory(memtableMemory())
+                .withCleanupThreshold(0.5)
+                .with(engine.commitLog().withSegmentSize(conf.segmentSize()))
+                .withEntireSSTables(false)
+                .with(new ResourceLimits(
+                        conf.integer(CONCURRENT_READS),
+                        conf.integer(CONCURRENT_WRITES),
+                        conf.integer(SLICED_BUFFER) << 10,
+                        (int) mebi(FLUSH_DATA_BUFFER),
+                        (int) mebi(FLUSH_INDEX_BUFFER),
+                        mebi(ROW_WARNING),
+                        fractions));
+    }
+
+    /**
+     * Cassandra 0.6 limits only each memtable, so every column family gets room for one that fills and one that is being
+     * flushed. Where 0.6 would run out of memory, the host flushes earlier.
+     */
+    private long memtableMemory() {
+        long wanted = 2L * Math.max(1, families().size()) * conf.integer(MEMTABLE_THROUGHPUT);
+        long available = Runtime.getRuntime().maxMemory() / 2 / MIB;
+        if (wanted > available) {
+            problems.warning(
+                    conf.place(MEMTABLE_THROUGHPUT),
+                    "memtables may be flushed before they reach MemtableThroughputInMB, because they need " + wanted + " MB and half of the heap is " + available + " MB",
+                    "lower the value, or raise the heap with RINGSIM_JAVA_OPTS=-Xmx" + 2 * wanted + "m or more");
+        }
+        return Math.min(wanted, available) * MIB;
+    }
+
+    /** Returns the value times 2^20, which is also the meaning of "millions" in Cassandra 0.6, and at least 1. */
+    private long mebi(StorageConfElement element) {
+        return Math.max(1, (long) (conf.decimal(element) * MIB));
     }
 
     private CoordinatorSettings requests(CoordinatorSettings requests) {
-        var timeoutMillis = element("RpcTimeoutInMillis").map(Long::parseLong).orElse(2_000L);
-        var hints = element("HintedHandoffEnabled")
-                        .filter("false"::equalsIgnoreCase)
-                        .isPresent()
-                ? Duration.ZERO
-                : HintSettings.NO_WINDOW;
-        boolean isUnchecked = element("DoConsistencyChecksBoolean")
-                .filter("false"::equalsIgnoreCase)
-                .isPresent();
-        return requests.withTimeout(Duration.ofMillis(timeoutMillis))
+        return requests.withTimeout(Duration.ofMillis(conf.integer(RPC_TIMEOUT)))
                 .with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
-                .with(HintSettings.defaults().withWindow(hints))
-                .with(isUnchecked ? ReadRepair.NONE : ReadRepair.ALWAYS);
-    }
-
-    private Optional<String> element(String name) {
-        return Optional.ofNullable(parsed.elements().get(name));
-    }
-
-    private String address(String name) {
-        try {
-            return name.isEmpty()
-                    ? InetAddress.getLocalHost().getHostAddress()
-                    : InetAddress.getByName(name).getHostAddress();
-        } catch (UnknownHostException unknown) {
-            throw BadInput.in(
-                    file.toString(),
-                    "cannot resolve the host '" + name + "'",
-                    "use an IP address, for example 10.0.0.1");
-        }
-    }
-
-    private static String octet(String address, int number) {
-        var numbers = address.split("\\.", -1);
-        return numbers.length == 4 ? numbers[number] : "0";
+                .with(HintSettings.defaults().withWindow(conf.flag(HINTED_HANDOFF) ? HintSettings.NO_WINDOW : Duration.ZERO))
+                .with(conf.flag(CONSISTENCY_CHECKS) ? ReadRepair.ALWAYS : ReadRepair.NONE);
     }
 }

@@ -2,7 +2,13 @@ package io.ringsim.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.ringsim.data.CompositeType;
+import io.ringsim.data.TableId;
+import io.ringsim.storage.table.ResourceLimits;
+import io.ringsim.storage.table.MemtableLimits;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.cql.server.Permissions;
@@ -50,7 +56,10 @@ class StorageConfHostTest {
           <Partitioner>org.apache.cassandra.dht.RandomPartitioner</Partitioner>
           <InitialToken>42</InitialToken>
           <CommitLogDirectory>/var/lib/cassandra/commitlog</CommitLogDirectory>
-          <DataFileDirectories><DataFileDirectory>/var/lib/cassandra/data</DataFileDirectory></DataFileDirectories>
+          <DataFileDirectories>
+            <DataFileDirectory>/var/lib/cassandra/data</DataFileDirectory>
+            <DataFileDirectory>/mnt/data</DataFileDirectory>
+          </DataFileDirectories>
           <Seeds><Seed>127.8.9.1</Seed></Seeds>
           <RpcTimeoutInMillis>3000</RpcTimeoutInMillis>
           <CommitLogRotationThresholdInMB>64</CommitLogRotationThresholdInMB>
@@ -59,10 +68,16 @@ class StorageConfHostTest {
           <ThriftAddress>127.8.9.3</ThriftAddress>
           <ThriftPort>9161</ThriftPort>
           <DiskAccessMode>auto</DiskAccessMode>
+          <RowWarningThresholdInMB>9</RowWarningThresholdInMB>
+          <SlicedBufferSizeInKB>2</SlicedBufferSizeInKB>
+          <FlushDataBufferSizeInMB>1.5</FlushDataBufferSizeInMB>
+          <FlushIndexBufferSizeInMB>0.25</FlushIndexBufferSizeInMB>
           <ColumnIndexSizeInKB>16</ColumnIndexSizeInKB>
           <MemtableThroughputInMB>32</MemtableThroughputInMB>
           <MemtableOperationsInMillions>0.5</MemtableOperationsInMillions>
           <MemtableFlushAfterMinutes>30</MemtableFlushAfterMinutes>
+          <ConcurrentReads>3</ConcurrentReads>
+          <ConcurrentWrites>5</ConcurrentWrites>
           <CommitLogSync>periodic</CommitLogSync>
           <CommitLogSyncPeriodInMS>5000</CommitLogSyncPeriodInMS>
           <GCGraceSeconds>3600</GCGraceSeconds>
@@ -74,7 +89,7 @@ class StorageConfHostTest {
     private Path folder;
 
     private HostConfig read(String text) throws IOException {
-        return StorageConfHost.read(Files.writeString(folder.resolve("storage-conf.xml"), text));
+        return StorageConfHost.of(Files.writeString(folder.resolve("storage-conf.xml"), text)).config();
     }
 
     @Test
@@ -88,9 +103,11 @@ class StorageConfHostTest {
         assertThat(settings.tuning().requests().readRepair()).isEqualTo(ReadRepair.ALWAYS);
         assertThat(settings.ring().schema())
                 .extracting(TableMetadata::comparator)
-                .containsExactly(ComparatorType.UTF8, ComparatorType.LONG);
+                .containsExactly(ComparatorType.UTF8, new CompositeType(List.of(ComparatorType.LONG, ComparatorType.ASCII)));
         assertThat(settings.ring().schema().get(1).subcomparator()).contains(ComparatorType.ASCII);
-        assertThat(settings.ring().schema().get(0).options().keysCached()).isEqualTo(20_000);
+        var limits = settings.tuning().engine().limits();
+        assertThat(limits.cacheFractions()).containsEntry(new TableId("Keyspace1", "Standard2"), new ResourceLimits.CacheFractions(0.1, 0));
+        assertThat(limits).isEqualTo(new ResourceLimits(3, 5, 2 << 10, 3 << 19, 1 << 18, 9 << 20, limits.cacheFractions()));
         assertThat(settings.ring().schema().get(0).options().rowsCached()).isEqualTo(7);
         assertThat(settings.ring().keyspaces())
                 .singleElement()
@@ -100,6 +117,8 @@ class StorageConfHostTest {
         assertThat(settings.ring().partitioner()).isEqualTo(Partitioner.RANDOM);
         assertThat(settings.nodes()).containsEntry(new NodeId("127.8.9.2-1"), List.of(Partitioner.RANDOM.parse("42")));
         assertThat(settings.directory()).isEqualTo(Path.of("/var/lib/cassandra/data"));
+        assertThat(host.directories().data()).containsExactly(settings.directory(), Path.of("/mnt/data"));
+        assertThat(host.directories().commitLog()).contains(Path.of("/var/lib/cassandra/commitlog"));
         assertThat(host.akka().getStringList("ringsim.host.seeds")).containsExactly("127.8.9.1:7001");
         assertThat(settings.tuning().requests().writeRequestTimeout()).isEqualTo(Duration.ofSeconds(3));
         assertThat(settings.tuning().engine().commitLog().segmentSize()).isEqualTo(64 << 20);
@@ -118,9 +137,60 @@ class StorageConfHostTest {
 
     @Test
     void ignoredElementsAreReportedWithAReason() throws IOException {
-        assertThat(read(FILE).warnings())
+        assertThat(read(FILE).warnings()).isEmpty();
+        assertThat(read(FILE.replace(">auto<", ">standard<")).warnings())
                 .extracting(Problem::what)
-                .containsExactly("CommitLogDirectory has no effect", "DiskAccessMode has no effect");
+                .containsExactly("DiskAccessMode has no effect");
+    }
+
+    @Test
+    void absentElementsHaveTheDefaultsOfCassandra() throws IOException {
+        var optional = "ClusterName|AutoBootstrap|Rpc|CommitLogRotation|StoragePort|Thrift|DiskAccess|RowWarning|Sliced|Flush|ColumnIndex|Memtable|Concurrent|GCGrace|Phi";
+        var host = read(FILE.replaceAll("(?m)^ *<(" + optional + ").*\n", ""));
+        var settings = host.settings();
+        var engine = settings.tuning().engine();
+
+        assertThat(settings.ring().cluster()).isEqualTo("Test Cluster");
+        assertThat(settings.joining().bootstrap()).isFalse();
+        assertThat(settings.clients()).contains(new HostSettings.ClientPorts("127.8.9.2", 9160));
+        assertThat(host.akka().getStringList("ringsim.host.seeds")).containsExactly("127.8.9.1:7000");
+        assertThat(settings.tuning().requests().writeRequestTimeout()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(engine.commitLog().segmentSize()).isEqualTo(128 << 20);
+        assertThat(engine.memtables()).isEqualTo(new MemtableLimits(64 << 20, 104_857, Duration.ofHours(1)));
+        assertThat(engine.limits()).isEqualTo(new ResourceLimits(8, 32, 64 << 10, 32 << 20, 8 << 20, 512 << 20, engine.limits().cacheFractions()));
+        var table = settings.ring().schema().get(1);
+        assertThat(table.gcGrace()).isEqualTo(Duration.ofDays(10));
+        assertThat(table.options().columnIndexSize()).isEqualTo(64 << 10);
+        assertThat(table.options().keysCached()).isEqualTo(200_000);
+        assertThat(table.options().rowsCached()).isZero();
+        assertThat(host.akka().getDouble("akka.cluster.failure-detector.threshold")).isEqualTo(8);
+    }
+
+    @Test
+    void aLoopbackAddressWithRemoteSeedsGetsAWarning() throws IOException {
+        var text = FILE.replace("127.8.9.2", "localhost").replace("127.8.9.1", "10.0.0.1");
+
+        assertThat(read(text).warnings())
+                .extracting(Problem::what)
+                .containsExactly("ListenAddress resolves to the loopback address 127.0.0.1, which the remote seeds (10.0.0.1) cannot reach");
+    }
+
+    /** Replaces each value of the file in turn. Any exception other than BadInput would be exit code 70. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "-1", "2147483647", "1e-9", "a.b $c"})
+    void noValueCausesAnInternalError(String odd) throws IOException {
+        var values = Pattern.compile("(?<=\\w>)[^<\n]+(?=</)|(?<==\")[^\"]+").matcher(FILE).results().toList();
+        assertThat(values).hasSizeGreaterThan(40);
+        for (var value : values) {
+            if (value.group().startsWith("127.")) {
+                continue; // other names would be sent to a DNS server
+            }
+            var text = FILE.substring(0, value.start()) + odd + FILE.substring(value.end());
+            var thrown = catchThrowable(() -> read(text));
+            if (thrown != null) {
+                assertThat(thrown).as(text).isInstanceOf(BadInput.class).hasMessageFindingMatch("storage-conf.xml:\\d+:\\d+: ");
+            }
+        }
     }
 
     /** Unlike in Cassandra 0.6, a seed that joins an existing ring bootstraps too. */
@@ -171,7 +241,7 @@ class StorageConfHostTest {
     void anotherAuthenticatorIsRejected() {
         assertThatThrownBy(() -> read(FILE.replace("org.apache.cassandra.auth.AllowAll", "com.example.AllowAll")))
                 .isInstanceOf(BadInput.class)
-                .hasMessageContaining("the Authenticator com.example.AllowAllAuthenticator is not known");
+                .hasMessageContaining("Authenticator: the class 'com.example.AllowAllAuthenticator' is not known");
     }
 
     @Test

@@ -44,6 +44,7 @@ class StorageConfRingTest {
               </Keyspaces>
               <Partitioner>org.apache.cassandra.dht.RandomPartitioner</Partitioner>
               <InitialToken></InitialToken>
+              <CommitLogDirectory>log%1$d</CommitLogDirectory>
               <DataFileDirectories><DataFileDirectory>data%1$d</DataFileDirectory></DataFileDirectories>
               <Seeds><Seed>10.0.0.1</Seed></Seeds>
               <ListenAddress>10.0.0.%1$d</ListenAddress>
@@ -53,7 +54,7 @@ class StorageConfRingTest {
             </Storage>
             """.formatted(number);
         try {
-            return StorageConfHost.read(Files.writeString(folder.resolve("storage-conf" + number + ".xml"), text));
+            return StorageConfHost.of(Files.writeString(folder.resolve("storage-conf" + number + ".xml"), text)).config();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -135,6 +135,8 @@ public final class HostKeys {
         reject("port", "set akka.remote.artery.canonical.port");
         reject("seeds", "set akka.cluster.seed-nodes and initial-hosts");
         reject("admin", "use the methods of RingHost");
+        reject("more-data-directories", "use data-directory only");
+        reject("commitlog-directory", "use data-directory only");
         if (read(
                         "request-timeout",
                         1L,
@@ -222,6 +224,19 @@ public final class HostKeys {
 
     public Optional<Path> file(String key) {
         return Optional.of(text(key)).filter(path -> !path.isEmpty()).map(Path::of);
+    }
+
+    /** Returns the directories of a process. */
+    public DataDirectories directories() {
+        var key = "more-data-directories";
+        var data = new ArrayList<>(List.of(Path.of(text("data-directory"))));
+        data.addAll(read(key, List.<Path>of(), config -> config.getStringList(key).stream().map(Path::of).toList(), "use the form [\"DIRECTORY\"]"));
+        var directories = new DataDirectories(data, file("commitlog-directory"));
+        var all = directories.absolute();
+        if (all.stream().distinct().count() < all.size()) {
+            invalid(data.size() > 1 ? key : "commitlog-directory", "a directory is named twice", "use different directories");
+        }
+        return directories;
     }
 
     /** Returns the seeds as {@code ADDRESS:PORT}. */

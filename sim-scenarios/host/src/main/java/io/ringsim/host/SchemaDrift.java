@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.schema.Schema;
 import java.util.ArrayList;
@@ -9,7 +10,7 @@ import java.util.List;
 final class SchemaDrift {
     private SchemaDrift() {}
 
-    /** Describes each configured keyspace or table that the live schema lacks, or replicates differently. */
+    /** Describes each configured keyspace or table that the live schema lacks, or defines differently. */
     static List<String> between(HostSettings.RingSettings configured, Schema live) {
         var differences = new ArrayList<String>();
         for (var keyspace : configured.keyspaces()) {
@@ -26,8 +27,20 @@ final class SchemaDrift {
                     && live.table(table.id()).isEmpty()) {
                 differences.add("the configured table " + table.id() + " is not in the live schema");
             }
+            live.table(table.id())
+                    .filter(found -> found.columns().isEmpty()) // otherwise a client has created the table
+                    .map(found -> layout(found.metadata()))
+                    .filter(actual -> !actual.equals(layout(table)))
+                    .ifPresent(actual -> differences.add("table " + table.id() + " is configured with " + layout(table) + ", but has " + actual + " in the live schema"));
         }
         return differences;
+    }
+
+    private static String layout(TableMetadata table) {
+        var options = table.options();
+        return "{comparator=" + table.comparator().className() + ", gc_grace_seconds=" + options.gcGrace().toSeconds()
+                + ", column_index_size=" + options.columnIndexSize() + ", keys_cached=" + options.keysCached()
+                + ", rows_cached=" + options.rowsCached() + "}";
     }
 
     private static String replication(Keyspace keyspace) {

@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
@@ -16,7 +17,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Reads the ring-related keys of a {@code cassandra.yaml} from Cassandra 0.7 to 5. All other keys are ignored. */
+/** Reads the keys of a {@code cassandra.yaml} from Cassandra 0.7 to 5 that a scenario has too, and lists the others. */
 public final class CassandraYaml {
     /** Up to version 4.0, Cassandra counted a megabit as 1024 * 1024 bits. */
     private static final long BYTES_PER_MEGABIT = 1024 * 1024 / 8;
@@ -66,8 +67,60 @@ public final class CassandraYaml {
                 millis(keys, "streaming_socket_timeout_in_ms"),
                 List.of(),
                 !keys.present(NEW_NAMES).isEmpty(),
-                Collections.emptySortedMap(),
-                List.of());
+                new NodeConfig.WritePath(
+                        hintWindow(keys),
+                        OptionalDouble.empty(),
+                        sync(keys),
+                        segment(keys),
+                        OptionalLong.empty(),
+                        compactionThroughput(keys),
+                        Optional.empty()),
+                keys.unread());
+    }
+
+    private static Optional<Duration> hintWindow(Keys keys) {
+        var window = time(keys, "max_hint_window");
+        boolean isEnabled = optional(keys, "hinted_handoff_enabled").filter(text -> text.matches("(?i)false|no|off")).isEmpty();
+        return isEnabled ? window : Optional.of(Duration.ZERO);
+    }
+
+    /** Returns a time that has a unit from Cassandra 4.1 on, and the suffix {@code _in_ms} before. */
+    private static Optional<Duration> time(Keys keys, String name) {
+        return optional(keys, name).isPresent() ? keys.read(name, Units::time) : millis(keys, name + "_in_ms");
+    }
+
+    private static Optional<SyncMode> sync(Keys keys) {
+        var period = time(keys, "commitlog_sync_period");
+        var window = time(keys, "commitlog_sync_group_window");
+        if (optional(keys, "commitlog_sync").isEmpty()) {
+            return period.filter(time -> !time.isZero()).map(SyncMode.Periodic::new);
+        }
+        return keys.read("commitlog_sync", mode -> switch (mode) {
+            case "batch" -> SyncMode.batch();
+            case "periodic" -> period.<SyncMode>map(SyncMode.Periodic::new).orElse(SyncMode.periodic());
+            case "group" -> new SyncMode.Group(window.orElseThrow(() -> new MalformedText("group has no window", "add commitlog_sync_group_window")));
+            default -> throw new MalformedText("'" + mode + "' is not known", "use periodic, batch or group");
+        });
+    }
+
+    private static OptionalInt segment(Keys keys) {
+        if (optional(keys, "commitlog_segment_size").isEmpty()) {
+            return number(keys, "commitlog_segment_size_in_mb", 1, 1024).stream().map(mib -> mib << 20).findFirst();
+        }
+        return keys.read("commitlog_segment_size", text -> {
+                    long bytes = Units.size(text);
+                    if (bytes < 1 << 20 || bytes > 1 << 30) {
+                        throw new MalformedText("'" + text + "' is out of range", "use a size from 1MiB to 1GiB");
+                    }
+                    return OptionalInt.of((int) bytes);
+                })
+                .orElse(OptionalInt.empty());
+    }
+
+    private static OptionalLong compactionThroughput(Keys keys) {
+        return optional(keys, "compaction_throughput").isPresent()
+                ? of(keys.read("compaction_throughput", CassandraYaml::newRate))
+                : number(keys, "compaction_throughput_mb_per_sec", 0, MAX_MEGABITS).stream().mapToLong(mib -> (long) mib << 20).findFirst();
     }
 
     /** Returns a key's value, treating a blank value as absent, because many files list keys without a value. */

@@ -5,92 +5,135 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import io.ringsim.input.MalformedText;
+import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;
+import io.ringsim.storage.table.ResourceLimits.CacheFractions;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Parses a {@code <ColumnFamily>} element of {@code storage-conf.xml} by the rules of Cassandra 0.6. */
 final class ColumnFamilies {
+    private static final List<String> SAVE_PERIODS = List.of("KeyCacheSavePeriodInSeconds", "RowCacheSavePeriodInSeconds");
     private static final List<String> ATTRIBUTES = List.of(
             "Name",
             "ColumnType",
             "CompareWith",
             "CompareSubcolumnsWith",
             "KeysCached",
+            "KeysCachedFraction",
             "RowsCached",
-            "KeyCacheSavePeriodInSeconds",
-            "RowCacheSavePeriodInSeconds",
+            SAVE_PERIODS.get(0),
+            SAVE_PERIODS.get(1),
             "Comment");
     private static final List<String> COMPARATORS =
             List.of("BytesType", "AsciiType", "UTF8Type", "LongType", "LexicalUUIDType", "TimeUUIDType");
 
-    private static final int KEYS_CACHED = 200_000;
+    /** A cache size: either a number of entries, or a fraction of the rows. The other one is 0. */
+    private record CacheSize(int entries, double fraction) {}
 
-    private ColumnFamilies() {}
+    private final XmlElement element;
+    private final Problems problems;
+    private final String name;
 
-    /**
-     * Returns the table that the element's attributes define. A cache size given as a fraction is relative to 200,000
-     * entries.
-     *
-     * @throws MalformedText if Cassandra would reject the attributes
-     */
-    static TableMetadata read(String keyspace, NavigableMap<String, String> attributes) {
-        var name = attributes.getOrDefault("Name", "");
-        if (!name.matches("\\w+")) {
-            throw new MalformedText(
-                    "'" + name + "' is not a valid column family name",
-                    "use Name=\"...\" with letters, digits and '_'");
-        }
-        for (var attribute : attributes.keySet()) {
-            if (attribute.equals("ColumnSort")) {
-                throw new MalformedText(
-                        name + " has ColumnSort, which Cassandra 0.6 rejects", "use CompareWith instead");
-            }
-            if (!ATTRIBUTES.contains(attribute)) {
-                throw new MalformedText(
-                        name + " has the unknown attribute " + attribute, Suggestion.remedy(attribute, ATTRIBUTES));
-            }
-        }
-        var type = attributes.getOrDefault("ColumnType", "Standard");
-        if (!type.equals("Standard") && !type.equals("Super")) {
-            throw new MalformedText("ColumnType '" + type + "' of " + name + " is not known", "use Standard or Super");
-        }
-        var id = new TableId(keyspace, name);
-        var order = comparator(name, attributes.getOrDefault("CompareWith", "BytesType"));
-        if (attributes.containsKey("CompareSubcolumnsWith")) {
-            if (type.equals("Standard")) {
-                throw new MalformedText(
-                        name + " has no subcolumns", "remove CompareSubcolumnsWith, or set ColumnType=\"Super\"");
-            }
-        }
-        var inner = comparator(name, attributes.getOrDefault("CompareSubcolumnsWith", "BytesType"));
-        var family =
-                type.equals("Super") ? TableMetadata.superFamily(id, order, inner) : TableMetadata.standard(id, order);
-        return family.with(TableOptions.defaults()
-                .withCaches(
-                        cache(name, attributes.getOrDefault("KeysCached", "200000")),
-                        cache(name, attributes.getOrDefault("RowsCached", "0"))));
+    private ColumnFamilies(XmlElement element, Problems problems) {
+        this.element = element;
+        this.problems = problems;
+        this.name = element.attributes().getOrDefault("Name", "");
     }
 
-    private static ComparatorType comparator(String family, String text) {
-        var simple = text.replace("org.apache.cassandra.db.marshal.", "");
+    /** Reports all problems of the element, and returns its column family unless the name is invalid. */
+    static Optional<StorageConf.ColumnFamily> read(String keyspace, XmlElement element, Problems problems) {
+        return new ColumnFamilies(element, problems).read(keyspace);
+    }
+
+    private Optional<StorageConf.ColumnFamily> read(String keyspace) {
+        checkAttributes();
+        var type = text("ColumnType", "Standard");
+        if (!type.equals("Standard") && !type.equals("Super")) {
+            error("ColumnType", "ColumnType '" + type + "' of " + name + " is not known", "use Standard or Super");
+        } else if (type.equals("Standard") && element.attributes().containsKey("CompareSubcolumnsWith")) {
+            error("CompareSubcolumnsWith", name + " has no subcolumns", "remove CompareSubcolumnsWith, or set ColumnType=\"Super\"");
+        }
+        var order = attribute("CompareWith", "BytesType", this::comparator);
+        var inner = attribute("CompareSubcolumnsWith", "BytesType", this::comparator);
+        var keysName = element.attributes().containsKey("KeysCached") ? "KeysCached" : "KeysCachedFraction";
+        var keys = attribute(keysName, "200000", text -> cache(text, keysName.equals("KeysCachedFraction")));
+        var rows = attribute("RowsCached", "0", text -> cache(text, false));
+        if (name.isEmpty()) {
+            error("Name", "a column family has no name", "use <ColumnFamily Name=\"...\">");
+            return Optional.empty();
+        } else if (!name.matches("\\w{1,200}")) {
+            error("Name", "'" + name + "' is not a valid column family name", "use up to 200 letters, digits and '_'");
+            return Optional.empty();
+        }
+        var id = new TableId(keyspace, name);
+        var table = type.equals("Super") ? TableMetadata.superFamily(id, order, inner) : TableMetadata.standard(id, order);
+        return Optional.of(new StorageConf.ColumnFamily(
+                table.with(TableOptions.defaults().withCaches(keys.entries(), rows.entries())),
+                new CacheFractions(keys.fraction(), rows.fraction()),
+                "ColumnType=" + type + " CompareWith=" + order.className()
+                        + (table.isSuper() ? " CompareSubcolumnsWith=" + inner.className() : "")
+                        + " KeysCached=" + text(keysName, "200000") + " RowsCached=" + text("RowsCached", "0")));
+    }
+
+    private void checkAttributes() {
+        for (var attribute : element.attributes().keySet()) {
+            if (attribute.equals("ColumnSort")) {
+                error(attribute, name + " has ColumnSort, which Cassandra 0.6 rejects", "use CompareWith instead");
+            } else if (attribute.equals("KeysCachedFraction")) {
+                problems.warning(element.placeOf(attribute), "KeysCachedFraction is deprecated", "use KeysCached instead");
+            } else if (SAVE_PERIODS.contains(attribute) && attribute(attribute, "0", ColumnFamilies::period) > 0) {
+                problems.warning(element.placeOf(attribute), attribute + " has no effect", "caches are not saved, and start empty");
+            } else if (!ATTRIBUTES.contains(attribute)) {
+                problems.warning(element.placeOf(attribute), "Cassandra 0.6 has no attribute " + attribute + " and ignores it", Suggestion.remedy(attribute, ATTRIBUTES));
+            }
+        }
+    }
+
+    private String text(String attribute, String fallback) {
+        return element.attributes().getOrDefault(attribute, fallback);
+    }
+
+    /** Returns the parsed value of an attribute. If it is invalid, reports an error and returns the default. */
+    private <T> T attribute(String attribute, String fallback, Function<String, T> parser) {
+        try {
+            return parser.apply(text(attribute, fallback));
+        } catch (MalformedText invalid) {
+            error(attribute, attribute + ": " + invalid.description(), invalid.remedy());
+            return parser.apply(fallback);
+        }
+    }
+
+    private void error(String attribute, String what, String remedy) {
+        problems.error(element.placeOf(attribute), what, remedy);
+    }
+
+    private static int period(String text) {
+        StorageConfElement.atLeast(0).accept(text);
+        return Integer.parseInt(text);
+    }
+
+    private ComparatorType comparator(String text) {
+        var simple = text.replaceFirst("^org\\.apache\\.cassandra\\.db\\.marshal\\.", "");
         if (!COMPARATORS.contains(simple)) {
             throw new MalformedText(
-                    "comparator '" + text + "' of " + family + " is not known", Suggestion.remedy(simple, COMPARATORS));
+                    "comparator '" + text + "' of " + name + " is not known", Suggestion.remedy(simple, COMPARATORS));
         }
         return ComparatorType.named(simple);
     }
 
-    /** Parses a cache size: a number of entries, a fraction below 1, or a percentage. */
-    private static int cache(String family, String text) {
-        if (!text.matches("\\d+(\\.\\d+)?%?")) {
+    /** Parses a cache size: a number of entries, a fraction below 1 (or 1 in the deprecated attribute), or a percentage. */
+    private CacheSize cache(String text, boolean oneIsAll) {
+        if (!text.matches("(\\d{1,18}(\\.\\d*)?|\\.\\d+)%?")) {
             throw new MalformedText(
-                    "'" + text + "' is not a valid cache size for " + family,
+                    "'" + text + "' is not a valid cache size for " + name,
                     "use a number such as 200000, or a percentage such as 10%");
         }
         double number = Double.parseDouble(text.replace("%", ""));
-        double share = text.endsWith("%") ? number / 100 : number;
-        boolean isShare = text.endsWith("%") || (number > 0 && number < 1);
-        return (int) Math.min(Integer.MAX_VALUE, isShare ? share * KEYS_CACHED : number);
+        if (text.endsWith("%")) {
+            return new CacheSize(0, number / 100);
+        }
+        return number < 1 || (oneIsAll && number == 1) ? new CacheSize(0, number) : new CacheSize((int) number, 0);
     }
 }

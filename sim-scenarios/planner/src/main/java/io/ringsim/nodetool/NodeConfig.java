@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.input.MalformedText;
 import java.time.Duration;
@@ -18,9 +19,7 @@ import java.util.TreeMap;
  * @param partitioner the class name, or an empty string if the file does not set it
  * @param initialTokens the node's initial tokens, unparsed
  * @param usesNewKeyNames whether the file uses the key names of Cassandra 4.1 and later, whose values have units
- * @param elements the values of the node-level elements of {@code storage-conf.xml}; {@code DataFileDirectory} is the
- *     first data directory
- * @param withoutEffect the settings that were validated but have no effect on a simulation that models only data sizes
+ * @param withoutEffect the settings of the file for which a scenario has no key
  */
 public record NodeConfig(
         String clusterName,
@@ -36,13 +35,12 @@ public record NodeConfig(
         Optional<Duration> streamingSocketTimeout,
         List<KeyspaceConfig> keyspaces,
         boolean usesNewKeyNames,
-        SortedMap<String, String> elements,
+        WritePath writePath,
         List<String> withoutEffect) {
     public NodeConfig {
         initialTokens = List.copyOf(initialTokens);
         seeds = List.copyOf(seeds);
         keyspaces = List.copyOf(keyspaces);
-        elements = Collections.unmodifiableSortedMap(new TreeMap<>(elements));
         withoutEffect = List.copyOf(withoutEffect);
     }
 
@@ -72,16 +70,25 @@ public record NodeConfig(
                 .orElse(0);
     }
 
-    /** A keyspace defined in {@code storage-conf.xml}. */
-    public record KeyspaceConfig(
-            String name, String strategy, String replicationFactor, String snitch, List<TableMetadata> families) {
+    /** A keyspace defined in {@code storage-conf.xml}, with the names of its column families. */
+    public record KeyspaceConfig(String name, String strategy, String replicationFactor, List<String> tables) {
         public KeyspaceConfig {
-            families = List.copyOf(families);
-        }
-
-        /** Returns the names of the keyspace's column families. */
-        public List<String> tables() {
-            return families.stream().map(family -> family.id().table()).toList();
+            tables = List.copyOf(tables);
         }
     }
+
+    /**
+     * The settings of coordinators and storage. Where one is empty, the default of the profile applies. Sizes are in bytes.
+     *
+     * @param hintWindow how long hints are stored for a node that is down; zero if hinted handoff is disabled
+     * @param memtable the memtable size that triggers a flush
+     */
+    public record WritePath(
+            Optional<Duration> hintWindow,
+            OptionalDouble readRepairChance,
+            Optional<SyncMode> commitLogSync,
+            OptionalInt commitLogSegment,
+            OptionalLong memtable,
+            OptionalLong compactionThroughput,
+            Optional<Duration> gcGrace) {}
 }

@@ -7,318 +7,383 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
-import io.ringsim.yaml.Yaml;
-import java.io.StringReader;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.storage.table.ResourceLimits.CacheFractions;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Parses and validates a complete {@code storage-conf.xml} by the rules of Cassandra 0.6. Settings for clients, files
- * or the process have no effect on a simulation that models only data sizes; {@link NodeConfig#withoutEffect()} lists
- * them.
+ * A {@code storage-conf.xml}, validated by the rules of {@code DatabaseDescriptor} in Cassandra 0.6. As there, an empty
+ * element counts as absent, an absent element has its default, and the first of several equal elements applies. What
+ * 0.6 ignores is reported as a warning.
  */
 public final class StorageConf {
-    /** The elements that only contain other elements. */
-    private static final List<String> GROUPS = List.of("Storage", "Keyspaces", "DataFileDirectories", "Seeds");
+    private static final int MIB = 1 << 20;
+    private static final int LARGEST_SEGMENT_MIB = 1024;
+    private static final String STRATEGY = "ReplicaPlacementStrategy";
+    private static final String FACTOR = "ReplicationFactor";
+    private static final String SNITCH = "EndPointSnitch";
 
-    private static final List<String> KEYSPACE_ELEMENTS =
-            List.of("ReplicaPlacementStrategy", "ReplicationFactor", "EndPointSnitch");
+    /** The class name of the datacenter strategy is misspelled in Cassandra 0.6. */
+    private static final Consumer<String> STRATEGIES = StorageConfElement.className(
+            "locator", "RackUnawareStrategy", "RackAwareStrategy", "DatacenterShardStategy", "DatacenterShardStrategy");
+
+    private static final Consumer<String> SNITCHES = StorageConfElement.className(
+            "locator", "EndPointSnitch", "DatacenterEndPointSnitch", "PropertyFileEndPointSnitch");
+
+    /** The elements that {@link #read} carries over to a scenario. */
+    private static final List<StorageConfElement> IN_SCENARIOS = List.of(
+            StorageConfElement.CLUSTER_NAME,
+            StorageConfElement.HINTED_HANDOFF,
+            StorageConfElement.PARTITIONER,
+            StorageConfElement.INITIAL_TOKEN,
+            StorageConfElement.COMMIT_LOG_ROTATION,
+            StorageConfElement.MEMTABLE_THROUGHPUT,
+            StorageConfElement.COMMIT_LOG_SYNC,
+            StorageConfElement.COMMIT_LOG_SYNC_PERIOD,
+            StorageConfElement.COMMIT_LOG_SYNC_WINDOW,
+            StorageConfElement.GC_GRACE,
+            StorageConfElement.CONSISTENCY_CHECKS,
+            StorageConfElement.PHI);
+
+    /** The text of an element, with its position. */
+    public record Value(String text, SourceSpan place) {}
 
     /**
-     * The elements that Cassandra 0.6 needs to start but that are not needed to describe a ring. Their absence is only
-     * a warning.
+     * A {@code <ColumnFamily>}.
+     *
+     * @param attributes the effective attributes, for display
      */
-    private static final List<StorageConfElement> REQUIRED_BY_CASSANDRA =
-            List.of(StorageConfElement.DISK_ACCESS, StorageConfElement.COMMIT_LOG_SYNC);
+    public record ColumnFamily(TableMetadata table, CacheFractions cacheFractions, String attributes) {}
 
-    private static final int MAX_DEPTH = 50;
+    /** A {@code <Keyspace>}. A value that is missing or invalid is empty, and has been reported as an error. */
+    public record Keyspace(String name, Value strategy, Value replicationFactor, Value snitch, List<ColumnFamily> families) {
+        public Keyspace {
+            families = List.copyOf(families);
+        }
+    }
 
-    private final Source source;
+    private final XmlElement root;
     private final Problems problems;
-    private final SortedMap<StorageConfElement, Yaml.Scalar> values = new TreeMap<>();
-    private final List<Yaml.Scalar> directories = new ArrayList<>();
-    private final List<String> seeds = new ArrayList<>();
-    private final List<NodeConfig.KeyspaceConfig> keyspaces = new ArrayList<>();
+    private final EnumMap<StorageConfElement, Value> values = new EnumMap<>(StorageConfElement.class);
+    private final List<Value> directories = new ArrayList<>();
+    private final List<Value> seeds = new ArrayList<>();
+    private final List<Keyspace> keyspaces = new ArrayList<>();
 
-    private StorageConf(Source source, Problems problems) {
-        this.source = source;
+    private StorageConf(XmlElement root, Problems problems) {
+        this.root = root;
         this.problems = problems;
     }
 
     /**
-     * Parses the file. DTDs and external entities are rejected.
+     * Parses the file, and reports its errors without throwing them, so that the caller can add its own. Invalid
+     * elements have their defaults.
+     *
+     * @throws BadInput if the file is not XML with the root element {@code Storage}
+     */
+    public static StorageConf parse(Source source, Problems problems) {
+        var root = XmlElement.parse(source.limitedTo(Source.MAX_SETTINGS_BYTES, Source.MAX_SETTINGS_BYTES), problems);
+        root.filter(found -> !found.name().equals("Storage"))
+                .ifPresent(found -> problems.error(found.tag(), "<" + found.name() + "> is not the root of storage-conf.xml", "the root element must be <Storage>"));
+        problems.throwIfAny();
+        var conf = new StorageConf(root.orElseThrow(), problems);
+        conf.readElements();
+        conf.readKeyspaces();
+        conf.readDirectories();
+        conf.checkCommitLogSync();
+        conf.checkInitialToken();
+        return conf;
+    }
+
+    /**
+     * Parses the file, and returns the settings that a scenario can have.
      *
      * @param problems receives the warnings and errors
      * @throws BadInput if the file has errors
      */
     public static NodeConfig read(Source source, Problems problems) {
-        return new StorageConf(source.limitedTo(Source.MAX_SETTINGS_BYTES, Source.MAX_SETTINGS_BYTES), problems).read();
-    }
-
-    private NodeConfig read() {
-        var factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        try {
-            XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(source.text()));
-            document(xml);
-            xml.close();
-        } catch (XMLStreamException invalid) {
-            int line = invalid.getLocation() == null
-                    ? 1
-                    : Math.max(1, invalid.getLocation().getLineNumber());
-            int column = invalid.getLocation() == null
-                    ? 1
-                    : Math.max(1, invalid.getLocation().getColumnNumber());
-            String message = String.valueOf(invalid.getMessage()).replaceFirst("(?s).*Message: ", "");
-            problems.error(
-                    source, line, column, 1, "invalid XML: " + message, "check the element that begins or ends there");
-        }
-        NodeConfig config = config();
+        var conf = parse(source, problems);
         problems.throwIfAny();
-        return config;
+        return conf.nodeConfig();
     }
 
-    private void document(XMLStreamReader xml) throws XMLStreamException {
-        boolean isStorage = false;
-        while (xml.hasNext()) {
-            int event = xml.next();
-            if (event == XMLStreamConstants.DTD) {
-                error(xml, "document type declarations are not supported", "remove <!DOCTYPE ...>");
-            } else if (event == XMLStreamConstants.START_ELEMENT) {
-                String name = xml.getLocalName();
-                if (!isStorage && !name.equals("Storage")) {
-                    error(
-                            xml,
-                            "<" + name + "> is not the root of storage-conf.xml",
-                            "the root element must be <Storage>");
-                    return;
-                }
-                isStorage = true;
-                element(name, xml);
+    private void readElements() {
+        var known = new ArrayList<>(List.of("Keyspaces", "DataFileDirectories", "Seeds"));
+        for (var element : StorageConfElement.values()) {
+            known.add(element.xml());
+            child(root, element.xml()).flatMap(found -> checked(found, element::check)).ifPresent(value -> values.put(element, value));
+        }
+        warnOfOthers(root, known);
+        require(root, StorageConfElement.PARTITIONER.xml(), "org.apache.cassandra.dht.RandomPartitioner");
+        require(root, StorageConfElement.COMMIT_LOG.xml(), "/var/lib/cassandra/commitlog");
+        require(root, StorageConfElement.COMMIT_LOG_SYNC.xml(), "periodic");
+        for (var seed : group("Seeds", "Seed", "<Seed>127.0.0.1</Seed>")) {
+            listed(seed, text -> {}).ifPresent(seeds::add);
+        }
+        if (integer(StorageConfElement.COMMIT_LOG_ROTATION) > LARGEST_SEGMENT_MIB) {
+            problems.warning(place(StorageConfElement.COMMIT_LOG_ROTATION), "commit log segments are limited to " + LARGEST_SEGMENT_MIB + " MB", "use that value");
+        }
+    }
+
+    /** Returns the first child with the name, unless it is empty. */
+    private Optional<XmlElement> child(XmlElement parent, String name) {
+        var all = parent.children(name);
+        all.stream().skip(1).forEach(again -> problems.warning(again.tag(), "<" + name + "> appears twice, and only the first applies", "remove one of them"));
+        all.forEach(each -> warnOfOthers(each, List.of()));
+        return all.stream().findFirst().filter(first -> !first.text().isEmpty());
+    }
+
+    private void require(XmlElement parent, String name, String example) {
+        var first = parent.children(name).stream().findFirst();
+        if (first.filter(found -> !found.text().isEmpty()).isEmpty()) {
+            problems.error(first.orElse(parent).tag(), "<" + parent.name() + "> has no <" + name + ">", "add <" + name + ">" + example + "</" + name + ">");
+        }
+    }
+
+    /** Returns the members of a list such as {@code <Seeds>}, which needs at least one. */
+    private List<XmlElement> group(String group, String member, String example) {
+        var groups = root.children(group);
+        groups.forEach(each -> warnOfOthers(each, List.of(member)));
+        var members = groups.stream().flatMap(each -> each.children(member).stream()).toList();
+        if (members.isEmpty()) {
+            problems.error((groups.isEmpty() ? root : groups.get(0)).tag(), "the file has no <" + member + ">", "add <" + group + ">" + example + "</" + group + ">");
+        }
+        return members;
+    }
+
+    private Optional<Value> listed(XmlElement member, Consumer<String> rule) {
+        if (member.text().isEmpty()) {
+            problems.error(member.tag(), "<" + member.name() + "> is empty", "give it a value, or remove it");
+            return Optional.empty();
+        }
+        return checked(member, rule);
+    }
+
+    private Optional<Value> checked(XmlElement element, Consumer<String> rule) {
+        try {
+            rule.accept(element.text());
+            return Optional.of(new Value(element.text(), element.content()));
+        } catch (MalformedText invalid) {
+            problems.error(element.content(), element.name() + ": " + invalid.description(), invalid.remedy());
+            return Optional.empty();
+        }
+    }
+
+    private void warnOfOthers(XmlElement parent, List<String> known) {
+        for (var child : parent.children()) {
+            if (!known.contains(child.name())) {
+                problems.warning(
+                        child.tag(),
+                        "Cassandra 0.6 has no <" + child.name() + "> element in <" + parent.name() + "> and ignores it",
+                        known.isEmpty() ? "remove it" : Suggestion.remedy(child.name(), known));
             }
         }
     }
 
-    private void element(String name, XMLStreamReader xml) throws XMLStreamException {
-        var single = StorageConfElement.of(name);
-        if (single.isPresent()) {
-            value(single.get(), text(xml));
-        } else if (name.equals("Keyspace")) {
-            keyspace(xml);
-        } else if (name.equals("Seed")) {
-            seeds.add(text(xml).text());
-        } else if (name.equals("DataFileDirectory")) {
-            directories.add(text(xml));
-        } else if (!GROUPS.contains(name)) {
-            problems.warning(
-                    source,
-                    xml.getLocation().getLineNumber(),
-                    xml.getLocation().getColumnNumber(),
-                    1,
-                    "Cassandra 0.6 has no <" + name + "> element and ignores it",
-                    Suggestion.remedy(name, StorageConfElement.names()));
+    private void readKeyspaces() {
+        for (var element : group("Keyspaces", "Keyspace", "<Keyspace Name=\"...\">...</Keyspace>")) {
+            warnOfOthers(element, List.of("ColumnFamily", STRATEGY, FACTOR, SNITCH));
+            var name = element.attributes().getOrDefault("Name", "");
+            boolean isValid = checkKeyspaceName(name, element.placeOf("Name"));
+            var keyspace = new Keyspace(
+                    name,
+                    part(element, STRATEGY, "org.apache.cassandra.locator.RackUnawareStrategy", STRATEGIES),
+                    part(element, FACTOR, "1", StorageConf::checkFactor),
+                    part(element, SNITCH, "org.apache.cassandra.locator.EndPointSnitch", SNITCHES),
+                    families(isValid ? name : "invalid", element));
+            if (isValid) {
+                keyspaces.add(keyspace);
+            }
         }
     }
 
-    private void value(StorageConfElement element, Yaml.Scalar value) {
-        if (values.containsKey(element)) {
-            problems.error(value.place(), "<" + element.xml() + "> appears twice", "remove one of them");
-            return;
-        }
-        values.put(element, value);
-        if (!value.text().isEmpty()) {
-            checked(element.xml() + ": ", value.place(), () -> element.check(value.text()));
-        }
-    }
-
-    private void checked(String what, SourceSpan place, Runnable check) {
-        try {
-            check.run();
-        } catch (MalformedText invalid) {
-            problems.error(place, what + invalid.description(), invalid.remedy());
-        }
-    }
-
-    private void keyspace(XMLStreamReader xml) throws XMLStreamException {
-        var name = Optional.ofNullable(xml.getAttributeValue(null, "Name")).orElse("");
+    private boolean checkKeyspaceName(String name, SourceSpan place) {
         if (name.isBlank()) {
-            error(xml, "a keyspace has no name", "use <Keyspace Name=\"...\">");
-        } else if (name.equalsIgnoreCase("system")) {
-            error(xml, "'" + name + "' is reserved for Cassandra's system keyspace", "choose another name");
+            problems.error(place, "a keyspace has no name", "use <Keyspace Name=\"...\">");
+        } else if (name.matches("(?i)system(_(schema|auth|traces|distributed|views|virtual_schema))?")) {
+            problems.error(place, "'" + name + "' is reserved for Cassandra's system keyspace", "choose another name");
+        } else if (!name.matches("[\\w-]{1,200}")) {
+            problems.error(place, "'" + name + "' is not a valid keyspace name", "use up to 200 letters, digits, '_' and '-'");
+        } else if (keyspaces.stream().anyMatch(keyspace -> keyspace.name().equals(name))) {
+            problems.error(place, "keyspace " + name + " is defined twice", "remove one of them");
+        } else {
+            return true;
         }
-        SortedMap<String, Yaml.Scalar> parts = new TreeMap<>();
-        var families = new ArrayList<TableMetadata>();
-        while (xml.next() != XMLStreamConstants.END_ELEMENT
-                || !xml.getLocalName().equals("Keyspace")) {
-            if (xml.isStartElement()) {
-                if (xml.getLocalName().equals("ColumnFamily")) {
-                    columnFamily(name, xml, families);
-                } else if (KEYSPACE_ELEMENTS.contains(xml.getLocalName())) {
-                    parts.put(xml.getLocalName(), text(xml));
-                } else if (!xml.getLocalName().equals("Comment")) {
-                    error(
-                            xml,
-                            "a keyspace cannot contain <" + xml.getLocalName() + ">",
-                            Suggestion.remedy(xml.getLocalName(), KEYSPACE_ELEMENTS));
+        return false;
+    }
+
+    private static void checkFactor(String text) {
+        if (!text.matches("\\d{1,3}")) {
+            throw new MalformedText("'" + text + "' is not a valid replication factor", "use an integer, for example 3");
+        }
+    }
+
+    private Value part(XmlElement keyspace, String name, String example, Consumer<String> rule) {
+        require(keyspace, name, example);
+        return child(keyspace, name).flatMap(found -> checked(found, rule)).orElseGet(() -> new Value("", keyspace.content()));
+    }
+
+    private List<ColumnFamily> families(String keyspace, XmlElement parent) {
+        var families = new ArrayList<ColumnFamily>();
+        for (var element : parent.children("ColumnFamily")) {
+            warnOfOthers(element, List.of("Comment"));
+            ColumnFamilies.read(keyspace, element, problems).ifPresent(family -> {
+                var id = family.table().id();
+                if (families.stream().anyMatch(other -> other.table().id().equals(id))) {
+                    problems.error(element.placeOf("Name"), "column family " + id.table() + " is defined twice", "remove one of them");
                 }
-            }
+                families.add(family);
+            });
         }
-        keyspace(name, parts, families, xml);
+        return families;
     }
 
-    private void columnFamily(String keyspace, XMLStreamReader xml, List<TableMetadata> families) {
-        var attributes = new TreeMap<String, String>();
-        for (int i = 0; i < xml.getAttributeCount(); i++) {
-            attributes.put(xml.getAttributeLocalName(i), xml.getAttributeValue(i));
-        }
-        try {
-            var family = ColumnFamilies.read(keyspace, attributes);
-            if (families.stream().anyMatch(other -> other.id().equals(family.id()))) {
-                error(xml, "column family " + family.id().table() + " is defined twice", "remove one of them");
-            }
-            families.add(family);
-        } catch (MalformedText invalid) {
-            error(xml, invalid.description(), invalid.remedy());
+    private void readDirectories() {
+        var commitLog = text(StorageConfElement.COMMIT_LOG);
+        for (var element : group("DataFileDirectories", "DataFileDirectory", "<DataFileDirectory>/var/lib/cassandra/data</DataFileDirectory>")) {
+            listed(element, StorageConfElement::directory).ifPresent(directory -> {
+                if (!commitLog.isEmpty() && isSamePath(directory.text(), commitLog)) {
+                    problems.error(directory.place(), "'" + directory.text() + "' is also the commit log directory", "use separate directories for data and the commit log");
+                } else if (directories.stream().anyMatch(other -> isSamePath(other.text(), directory.text()))) {
+                    problems.warning(directory.place(), "'" + directory.text() + "' is listed twice", "remove one of them");
+                } else {
+                    directories.add(directory);
+                }
+            });
         }
     }
 
-    private void keyspace(
-            String name, SortedMap<String, Yaml.Scalar> parts, List<TableMetadata> families, XMLStreamReader xml) {
-        for (var part : KEYSPACE_ELEMENTS) {
-            if (!parts.containsKey(part)) {
-                error(xml, "keyspace " + name + " has no " + part, "it is required");
-            }
-        }
-        var strategy = parts.get("ReplicaPlacementStrategy");
-        var factor = parts.get("ReplicationFactor");
-        if (strategy == null || factor == null) {
+    private static boolean isSamePath(String one, String other) {
+        return Path.of(one).toAbsolutePath().normalize().equals(Path.of(other).toAbsolutePath().normalize());
+    }
+
+    private void checkCommitLogSync() {
+        var mode = text(StorageConfElement.COMMIT_LOG_SYNC);
+        if (mode.isEmpty()) {
             return;
         }
-        if (!factor.text().matches("\\d{1,3}")) {
-            problems.error(
-                    factor.place(),
-                    "'" + factor.text() + "' is not a valid replication factor",
-                    "use an integer, for example 3");
-            return;
+        boolean isBatch = mode.equals("batch");
+        var wanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_WINDOW : StorageConfElement.COMMIT_LOG_SYNC_PERIOD;
+        var unwanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_PERIOD : StorageConfElement.COMMIT_LOG_SYNC_WINDOW;
+        if (root.children(wanted.xml()).stream().limit(1).allMatch(found -> found.text().isEmpty())) {
+            problems.error(place(StorageConfElement.COMMIT_LOG_SYNC), mode + " needs <" + wanted.xml() + ">", "add it, for example with the value " + (isBatch ? "1" : "10000"));
         }
-        if (keyspaces.stream().anyMatch(keyspace -> keyspace.name().equals(name))) {
-            error(xml, "keyspace " + name + " is defined twice", "remove one of them");
-            return;
+        if (isSet(unwanted)) {
+            problems.error(place(unwanted), mode + " does not allow <" + unwanted.xml() + ">", "remove it");
         }
-        var snitch = Optional.ofNullable(parts.get("EndPointSnitch")).map(Yaml.Scalar::text);
-        keyspaces.add(new NodeConfig.KeyspaceConfig(name, strategy.text(), factor.text(), snitch.orElse(""), families));
     }
 
-    private Yaml.Scalar text(XMLStreamReader xml) throws XMLStreamException {
-        int line = xml.getLocation().getLineNumber();
-        int column = xml.getLocation().getColumnNumber();
-        String text = xml.getElementText().strip();
-        return new Yaml.Scalar(
-                new SourceSpan(source, line, column, Math.max(1, text.length())), text, false, false, false);
-    }
-
-    private void error(XMLStreamReader xml, String what, String remedy) {
-        problems.error(
-                source, xml.getLocation().getLineNumber(), xml.getLocation().getColumnNumber(), 1, what, remedy);
-    }
-
-    private String value(StorageConfElement element) {
-        Yaml.Scalar found = values.get(element);
-        return found == null ? "" : found.text();
-    }
-
-    private NodeConfig config() {
-        if (!problems.hasErrors()) {
-            checkCrossElementRules();
+    private void checkInitialToken() {
+        if (isSet(StorageConfElement.INITIAL_TOKEN) && isSet(StorageConfElement.PARTITIONER)) {
+            try {
+                var unused = Partitioner.named(text(StorageConfElement.PARTITIONER)).parse(text(StorageConfElement.INITIAL_TOKEN));
+            } catch (IllegalArgumentException invalid) {
+                problems.error(place(StorageConfElement.INITIAL_TOKEN), "InitialToken: " + invalid.getMessage(), "use a token of the partitioner, or leave the element empty");
+            }
         }
-        String token = value(StorageConfElement.INITIAL_TOKEN);
-        String phi = value(StorageConfElement.PHI);
+    }
+
+    /** Returns whether the file has a valid value for the element. */
+    public boolean isSet(StorageConfElement element) {
+        return values.containsKey(element);
+    }
+
+    /** Returns the value of an element or else its default, which is an empty string if it has none. */
+    public String text(StorageConfElement element) {
+        var found = values.get(element);
+        return found == null ? element.fallback() : found.text();
+    }
+
+    public int integer(StorageConfElement element) {
+        return Integer.parseInt(text(element));
+    }
+
+    public double decimal(StorageConfElement element) {
+        return Double.parseDouble(text(element));
+    }
+
+    public boolean flag(StorageConfElement element) {
+        return Boolean.parseBoolean(text(element));
+    }
+
+    /** Returns the position of an element's value, or of the root element if it is absent. */
+    public SourceSpan place(StorageConfElement element) {
+        var found = values.get(element);
+        return found == null ? root.tag() : found.place();
+    }
+
+    public List<Value> seeds() {
+        return List.copyOf(seeds);
+    }
+
+    /** Returns the distinct data directories, in the order of the file. */
+    public List<String> dataDirectories() {
+        return directories.stream().map(Value::text).toList();
+    }
+
+    public List<Keyspace> keyspaces() {
+        return List.copyOf(keyspaces);
+    }
+
+    /** Returns the size of a commit log segment, in bytes. */
+    public int segmentSize() {
+        return Math.min(LARGEST_SEGMENT_MIB, integer(StorageConfElement.COMMIT_LOG_ROTATION)) * MIB;
+    }
+
+    /**
+     * Returns the sync mode of a file without errors. The {@code batch} mode of 0.6 fsyncs once for all writes within its
+     * window, which later versions call {@code group}.
+     */
+    public SyncMode sync() {
+        if (text(StorageConfElement.COMMIT_LOG_SYNC).equals("periodic")) {
+            return new SyncMode.Periodic(Duration.ofMillis(integer(StorageConfElement.COMMIT_LOG_SYNC_PERIOD)));
+        }
+        long micros = Math.round(decimal(StorageConfElement.COMMIT_LOG_SYNC_WINDOW) * 1_000);
+        return micros == 0 ? SyncMode.batch() : new SyncMode.Group(Duration.ofNanos(micros * 1_000));
+    }
+
+    private NodeConfig nodeConfig() {
+        var leftOut = Stream.concat(
+                values.keySet().stream().filter(element -> !IN_SCENARIOS.contains(element)).map(StorageConfElement::xml),
+                Stream.of("DataFileDirectories", "Seeds", SNITCH, "the attributes of ColumnFamily other than Name"));
         return new NodeConfig(
-                value(StorageConfElement.CLUSTER_NAME),
-                value(StorageConfElement.PARTITIONER),
+                text(StorageConfElement.CLUSTER_NAME),
+                text(StorageConfElement.PARTITIONER),
                 OptionalInt.of(1),
-                token.isEmpty() ? List.of() : List.of(token),
-                seeds,
+                isSet(StorageConfElement.INITIAL_TOKEN) ? List.of(text(StorageConfElement.INITIAL_TOKEN)) : List.of(),
+                seeds.stream().map(Value::text).toList(),
                 OptionalLong.empty(),
                 OptionalLong.empty(),
-                phi.isEmpty() || problems.hasErrors() ? OptionalDouble.empty() : OptionalDouble.of(NodeConfig.phi(phi)),
+                OptionalDouble.of(decimal(StorageConfElement.PHI)),
                 OptionalInt.empty(),
                 OptionalInt.empty(),
                 Optional.empty(),
-                keyspaces,
+                keyspaces.stream()
+                        .map(keyspace -> new NodeConfig.KeyspaceConfig(
+                                keyspace.name(),
+                                keyspace.strategy().text(),
+                                keyspace.replicationFactor().text(),
+                                keyspace.families().stream().map(family -> family.table().id().table()).toList()))
+                        .toList(),
                 false,
-                elements(),
-                withoutEffect());
-    }
-
-    private SortedMap<String, String> elements() {
-        var elements = new TreeMap<String, String>();
-        values.forEach((element, value) -> {
-            if (!value.text().isEmpty()) {
-                elements.put(element.xml(), value.text());
-            }
-        });
-        directories.stream().findFirst().ifPresent(first -> elements.put("DataFileDirectory", first.text()));
-        return elements;
-    }
-
-    /** Checks the rules that involve several elements. */
-    private void checkCrossElementRules() {
-        if (value(StorageConfElement.PARTITIONER).isEmpty()) {
-            problems.error(source, "has no <Partitioner>", "it is required");
-        }
-        for (var element : REQUIRED_BY_CASSANDRA) {
-            if (value(element).isEmpty()) {
-                problems.warning(source, "has no <" + element.xml() + ">", "Cassandra 0.6 does not start without it");
-            }
-        }
-        if (seeds.isEmpty()) {
-            problems.error(source, "has no <Seed>", "list the seed nodes through which other nodes join the ring");
-        }
-        boolean isBatch = value(StorageConfElement.COMMIT_LOG_SYNC).equalsIgnoreCase("batch");
-        var wanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_WINDOW : StorageConfElement.COMMIT_LOG_SYNC_PERIOD;
-        var unwanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_PERIOD : StorageConfElement.COMMIT_LOG_SYNC_WINDOW;
-        var sync = values.get(StorageConfElement.COMMIT_LOG_SYNC);
-        if (sync != null && value(wanted).isEmpty()) {
-            problems.error(sync.place(), sync.text() + " needs <" + wanted.xml() + ">", "add it");
-        }
-        if (sync != null && !value(unwanted).isEmpty()) {
-            problems.error(sync.place(), sync.text() + " does not allow <" + unwanted.xml() + ">", "remove it");
-        }
-        for (var directory : directories) {
-            if (directory.text().equals(value(StorageConfElement.COMMIT_LOG))) {
-                problems.error(
-                        directory.place(),
-                        "is also the commit log directory",
-                        "use separate directories for data and the commit log");
-            }
-        }
-    }
-
-    /** Lists the settings that have no effect, grouped by area. */
-    private List<String> withoutEffect() {
-        var lines = new ArrayList<String>();
-        for (var concern : StorageConfElement.Concern.values()) {
-            var names = values.keySet().stream()
-                    .filter(element -> element.concern() == concern)
-                    .map(StorageConfElement::xml)
-                    .toList();
-            if (concern != StorageConfElement.Concern.RING && !names.isEmpty()) {
-                lines.add(concern + " (" + String.join(", ", names) + ")");
-            }
-        }
-        return lines;
+                new NodeConfig.WritePath(
+                        flag(StorageConfElement.HINTED_HANDOFF) ? Optional.empty() : Optional.of(Duration.ZERO),
+                        OptionalDouble.of(flag(StorageConfElement.CONSISTENCY_CHECKS) ? 1 : 0),
+                        Optional.of(sync()),
+                        OptionalInt.of(segmentSize()),
+                        OptionalLong.of((long) integer(StorageConfElement.MEMTABLE_THROUGHPUT) * MIB),
+                        OptionalLong.empty(),
+                        Optional.of(Duration.ofSeconds(integer(StorageConfElement.GC_GRACE)))),
+                leftOut.toList());
     }
 }

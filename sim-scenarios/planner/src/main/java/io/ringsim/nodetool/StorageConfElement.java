@@ -1,105 +1,84 @@
 package io.ringsim.nodetool;
 
 import io.ringsim.input.MalformedText;
-import java.util.Arrays;
+import io.ringsim.input.Suggestion;
+import java.math.BigDecimal;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * The single-valued, node-level elements of {@code storage-conf.xml}, each with Cassandra 0.6's validation rule. The
- * constants are in the order of Cassandra's default file.
+ * The single-valued, node-level elements of {@code storage-conf.xml}, each with the default and the validation rule of
+ * {@code DatabaseDescriptor} in Cassandra 0.6. Numbers that 0.6 accepts but cannot run with, such as a negative size,
+ * are rejected too. The constants are in the order of Cassandra's default file.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the rules are stateless
-enum StorageConfElement {
-    CLUSTER_NAME("ClusterName", Concern.RING, StorageConfElement::any),
-    AUTO_BOOTSTRAP("AutoBootstrap", Concern.PROCESS, StorageConfElement::flag),
-    HINTED_HANDOFF("HintedHandoffEnabled", Concern.CLIENTS, StorageConfElement::flag),
-    INDEX_INTERVAL("IndexInterval", Concern.FILES, atLeast(1)),
-    AUTHENTICATOR("Authenticator", Concern.CLIENTS, StorageConfElement::any),
-    PARTITIONER("Partitioner", Concern.RING, StorageConfElement::any),
-    INITIAL_TOKEN("InitialToken", Concern.RING, StorageConfElement::any),
-    SAVED_CACHES("SavedCachesDirectory", Concern.FILES, StorageConfElement::any),
-    COMMIT_LOG("CommitLogDirectory", Concern.FILES, StorageConfElement::any),
-    RPC_TIMEOUT("RpcTimeoutInMillis", Concern.CLIENTS, atLeast(1)),
-    COMMIT_LOG_ROTATION("CommitLogRotationThresholdInMB", Concern.FILES, atLeast(1)),
-    LISTEN_ADDRESS("ListenAddress", Concern.PROCESS, StorageConfElement::ownAddress),
-    STORAGE_PORT("StoragePort", Concern.PROCESS, StorageConfElement::port),
-    THRIFT_ADDRESS("ThriftAddress", Concern.CLIENTS, StorageConfElement::any),
-    THRIFT_PORT("ThriftPort", Concern.CLIENTS, StorageConfElement::port),
-    THRIFT_FRAMED("ThriftFramedTransport", Concern.CLIENTS, StorageConfElement::flag),
-    DISK_ACCESS("DiskAccessMode", Concern.FILES, oneOf("auto", "mmap", "mmap_index_only", "standard")),
-    ROW_WARNING("RowWarningThresholdInMB", Concern.FILES, atLeast(1)),
-    SLICED_BUFFER("SlicedBufferSizeInKB", Concern.FILES, atLeast(1)),
-    FLUSH_DATA_BUFFER("FlushDataBufferSizeInMB", Concern.FILES, StorageConfElement::positive),
-    FLUSH_INDEX_BUFFER("FlushIndexBufferSizeInMB", Concern.FILES, StorageConfElement::positive),
-    COLUMN_INDEX("ColumnIndexSizeInKB", Concern.FILES, atLeast(1)),
-    MEMTABLE_THROUGHPUT("MemtableThroughputInMB", Concern.FILES, atLeast(1)),
-    BINARY_MEMTABLE_THROUGHPUT("BinaryMemtableThroughputInMB", Concern.FILES, atLeast(1)),
-    MEMTABLE_OPERATIONS("MemtableOperationsInMillions", Concern.FILES, StorageConfElement::positive),
-    MEMTABLE_AGE("MemtableFlushAfterMinutes", Concern.FILES, atLeast(1)),
-    CONCURRENT_READS("ConcurrentReads", Concern.PROCESS, atLeast(2)),
-    CONCURRENT_WRITES("ConcurrentWrites", Concern.PROCESS, atLeast(2)),
-    COMMIT_LOG_SYNC("CommitLogSync", Concern.FILES, oneOf("periodic", "batch")),
-    COMMIT_LOG_SYNC_PERIOD("CommitLogSyncPeriodInMS", Concern.FILES, atLeast(1)),
-    COMMIT_LOG_SYNC_WINDOW("CommitLogSyncBatchWindowInMS", Concern.FILES, StorageConfElement::positive),
-    GC_GRACE("GCGraceSeconds", Concern.FILES, atLeast(0)),
-    CONSISTENCY_CHECKS("DoConsistencyChecksBoolean", Concern.CLIENTS, StorageConfElement::flag),
-    PHI("PhiConvictThreshold", Concern.RING, NodeConfig::phi),
-    SNAPSHOT_BEFORE_COMPACTION("SnapshotBeforeCompaction", Concern.FILES, StorageConfElement::flag),
-    JOB_TRACKER("JobTrackerHost", Concern.PROCESS, StorageConfElement::any),
-    JOB_JAR("JobJarFileLocation", Concern.PROCESS, StorageConfElement::any);
-
-    /** The part of a node that an element configures. */
-    enum Concern {
-        RING("the ring"),
-        CLIENTS("clients"),
-        FILES("files and memory"),
-        PROCESS("the process");
-
-        private final String description;
-
-        Concern(String description) {
-            this.description = description;
-        }
-
-        @Override
-        public String toString() {
-            return description;
-        }
-    }
+public enum StorageConfElement {
+    CLUSTER_NAME("ClusterName", "Test Cluster", StorageConfElement::oneLine),
+    AUTO_BOOTSTRAP("AutoBootstrap", "false", StorageConfElement::flag),
+    HINTED_HANDOFF("HintedHandoffEnabled", "true", StorageConfElement::flag),
+    INDEX_INTERVAL("IndexInterval", "128", atLeast(1)),
+    AUTHENTICATOR("Authenticator", "org.apache.cassandra.auth.AllowAllAuthenticator", className("auth", "AllowAllAuthenticator", "SimpleAuthenticator")),
+    PARTITIONER("Partitioner", "", StorageConfElement::partitioner),
+    INITIAL_TOKEN("InitialToken", "", StorageConfElement::any),
+    SAVED_CACHES("SavedCachesDirectory", "", StorageConfElement::any),
+    COMMIT_LOG("CommitLogDirectory", "", StorageConfElement::directory),
+    RPC_TIMEOUT("RpcTimeoutInMillis", "2000", atLeast(1)),
+    COMMIT_LOG_ROTATION("CommitLogRotationThresholdInMB", "128", between(1, 2047)),
+    LISTEN_ADDRESS("ListenAddress", "", StorageConfElement::ownAddress),
+    STORAGE_PORT("StoragePort", "7000", StorageConfElement::port),
+    THRIFT_ADDRESS("ThriftAddress", "", StorageConfElement::any),
+    THRIFT_PORT("ThriftPort", "9160", StorageConfElement::port),
+    THRIFT_FRAMED("ThriftFramedTransport", "false", StorageConfElement::flag),
+    /** Cassandra 0.6 requires this element. It is optional here, because data files are always memory-mapped. */
+    DISK_ACCESS("DiskAccessMode", "auto", oneOf("auto", "mmap", "mmap_index_only", "standard")),
+    ROW_WARNING("RowWarningThresholdInMB", "512", atLeast(1)),
+    SLICED_BUFFER("SlicedBufferSizeInKB", "64", between(1, Integer.MAX_VALUE >> 10)),
+    FLUSH_DATA_BUFFER("FlushDataBufferSizeInMB", "32", positive(2047)),
+    FLUSH_INDEX_BUFFER("FlushIndexBufferSizeInMB", "8", positive(2047)),
+    COLUMN_INDEX("ColumnIndexSizeInKB", "64", between(0, Integer.MAX_VALUE >> 10)),
+    MEMTABLE_THROUGHPUT("MemtableThroughputInMB", "64", atLeast(1)),
+    BINARY_MEMTABLE_THROUGHPUT("BinaryMemtableThroughputInMB", "256", atLeast(1)),
+    MEMTABLE_OPERATIONS("MemtableOperationsInMillions", "0.1", positive(Integer.MAX_VALUE)),
+    MEMTABLE_AGE("MemtableFlushAfterMinutes", "60", between(1, 100_000_000)),
+    CONCURRENT_READS("ConcurrentReads", "8", atLeast(2)),
+    CONCURRENT_WRITES("ConcurrentWrites", "32", atLeast(2)),
+    COMMIT_LOG_SYNC("CommitLogSync", "", oneOf("periodic", "batch")),
+    COMMIT_LOG_SYNC_PERIOD("CommitLogSyncPeriodInMS", "", atLeast(1)),
+    COMMIT_LOG_SYNC_WINDOW("CommitLogSyncBatchWindowInMS", "", StorageConfElement::window),
+    GC_GRACE("GCGraceSeconds", "864000", atLeast(0)),
+    CONSISTENCY_CHECKS("DoConsistencyChecksBoolean", "true", StorageConfElement::flag),
+    PHI("PhiConvictThreshold", "8", NodeConfig::phi),
+    SNAPSHOT_BEFORE_COMPACTION("SnapshotBeforeCompaction", "false", StorageConfElement::flag),
+    JOB_TRACKER("JobTrackerHost", "", StorageConfElement::any),
+    JOB_JAR("JobJarFileLocation", "", StorageConfElement::any);
 
     private final String xml;
-    private final Concern concern;
+    private final String fallback;
     private final Consumer<String> rule;
 
-    StorageConfElement(String xml, Concern concern, Consumer<String> rule) {
+    StorageConfElement(String xml, String fallback, Consumer<String> rule) {
         this.xml = xml;
-        this.concern = concern;
+        this.fallback = fallback;
         this.rule = rule;
     }
 
-    static Optional<StorageConfElement> of(String xml) {
-        return Arrays.stream(values()).filter(each -> each.xml.equals(xml)).findFirst();
-    }
-
-    static List<String> names() {
-        return Arrays.stream(values()).map(each -> each.xml).toList();
-    }
-
-    String xml() {
+    /** Returns the name of the element. */
+    public String xml() {
         return xml;
     }
 
-    Concern concern() {
-        return concern;
+    /** Returns the value of an absent element, or an empty string if it has none. */
+    String fallback() {
+        return fallback;
     }
 
     /**
      * Validates a value.
      *
-     * @throws MalformedText if Cassandra would reject the value
+     * @throws MalformedText if the value is invalid
      */
     void check(String value) {
         rule.accept(value);
@@ -107,9 +86,24 @@ enum StorageConfElement {
 
     private static void any(String value) {}
 
+    private static void oneLine(String value) {
+        if (value.lines().count() > 1) {
+            throw new MalformedText("the value has several lines", "write it on one line");
+        }
+    }
+
     private static void flag(String value) {
         if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
             throw new MalformedText("'" + value + "' is neither true nor false", "use true or false");
+        }
+    }
+
+    static void directory(String value) {
+        oneLine(value);
+        try {
+            var unused = Path.of(value);
+        } catch (InvalidPathException invalid) {
+            throw new MalformedText("'" + value + "' is not a valid path", "use ASCII characters, or a UTF-8 locale");
         }
     }
 
@@ -127,39 +121,82 @@ enum StorageConfElement {
         }
     }
 
-    private static void positive(String value) {
-        double number;
-        try {
-            number = Double.parseDouble(value);
-        } catch (NumberFormatException invalid) {
-            number = Double.NaN;
+    private static void partitioner(String value) {
+        if (value.endsWith("CollatingOrderPreservingPartitioner")) {
+            throw new MalformedText("CollatingOrderPreservingPartitioner is not supported", "use org.apache.cassandra.dht.OrderPreservingPartitioner");
         }
-        if (!(number > 0)) {
-            throw new MalformedText("'" + value + "' is not a positive number", "use a number such as 0.3");
+        className("dht", "RandomPartitioner", "OrderPreservingPartitioner").accept(value);
+    }
+
+    /** Returns the rule for a class of a subpackage of Cassandra. As in 0.6, the name must include the package. */
+    static Consumer<String> className(String subpackage, String... known) {
+        var prefix = "org.apache.cassandra." + subpackage + ".";
+        return value -> {
+            if (Stream.of(known).noneMatch(name -> value.equals(prefix + name))) {
+                var simple = value.substring(value.lastIndexOf('.') + 1);
+                throw new MalformedText(
+                        "the class '" + value + "' is not known",
+                        List.of(known).contains(simple) ? "use " + prefix + simple : "use one of " + String.join(", ", known) + ", with the prefix " + prefix);
+            }
+        };
+    }
+
+    private static void window(String value) {
+        if (parseDecimal(value) != 0) {
+            positive(Integer.MAX_VALUE).accept(value);
         }
     }
 
-    private static Consumer<String> atLeast(int min) {
+    private static Consumer<String> positive(int max) {
+        return value -> {
+            double number = parseDecimal(value);
+            if (number <= 0) {
+                throw new MalformedText("'" + value + "' is not a positive number", "use a number such as 0.3");
+            } else if (number > max) {
+                throw new MalformedText("'" + value + "' is too large", "use " + max + " or less");
+            }
+        };
+    }
+
+    static Consumer<String> atLeast(int min) {
+        return between(min, Integer.MAX_VALUE);
+    }
+
+    private static Consumer<String> between(int min, int max) {
         return value -> {
             if (parseInteger(value) < min) {
                 throw new MalformedText("'" + value + "' is too small", "use " + min + " or more");
+            } else if (parseInteger(value) > max) {
+                throw new MalformedText("'" + value + "' is too large", "use " + max + " or less");
             }
         };
     }
 
     private static Consumer<String> oneOf(String... allowed) {
         return value -> {
-            if (!List.of(allowed).contains(value.toLowerCase(Locale.ROOT))) {
+            if (!List.of(allowed).contains(value)) {
                 throw new MalformedText("'" + value + "' is not known", "use one of " + String.join(", ", allowed));
             }
         };
+    }
+
+    private static double parseDecimal(String value) {
+        try {
+            double number = Double.parseDouble(value);
+            if (!Double.isNaN(number)) {
+                return number;
+            }
+        } catch (NumberFormatException reportedBelow) {
+            // NaN gets the same message.
+        }
+        throw new MalformedText("'" + value + "' is not a number", "use a number such as 0.3");
     }
 
     private static long parseInteger(String value) {
         try {
             return Integer.parseInt(value);
         } catch (NumberFormatException invalid) {
-            throw new MalformedText("'" + value + "' is not an integer", "use an integer");
+            throw new MalformedText("'" + value + "' is not an integer", "use an integer below 2147483648");
         }
     }
 }

@@ -101,10 +101,8 @@ class ConfigTest {
                 .satisfies(keyspace -> assertThat(keyspace.tables())
                         .containsExactly("Standard1", "Standard2", "StandardByUUID1", "Super1", "Super2"));
         assertThat(config.withoutEffect())
-                .hasSize(3)
-                .anyMatch(line -> line.startsWith("clients (") && line.contains("ThriftPort"))
-                .anyMatch(line -> line.startsWith("files and memory (") && line.contains("MemtableThroughputInMB"))
-                .anyMatch(line -> line.startsWith("the process (") && line.contains("StoragePort"));
+                .contains("ThriftPort", "StoragePort", "ConcurrentReads", "Seeds")
+.doesNotContain("MemtableThroughputInMB", "CommitLogSync", "GCGraceSeconds");
     }
 
     /** Each case is an edit to the default file and the expected error. */
@@ -112,6 +110,15 @@ class ConfigTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         <AutoBootstrap>false            | <AutoBootstrap>no              | 'no' is neither true nor false
         Name="Keyspace1"                | Name="System"                  | 'System' is reserved for Cassandra's system keyspace
+        Name="Keyspace1"                | ``                             | a keyspace has no name
+        Name="Standard1"                | ``                             | a column family has no name
+        Name="Standard1"                | Name="S" ColumnSort="Name"     | has ColumnSort
+        Name="Standard1"                | Name="S" CompareSubcolumnsWith="LongType" | S has no subcolumns
+        <ReplicationFactor>1            | <ReplicationFactor>            | <Keyspace> has no <ReplicationFactor>
+        <CommitLogSync>periodic         | <CommitLogSync>                | <Storage> has no <CommitLogSync>
+        /var/lib/cassandra/commitlog    | ``                             | <Storage> has no <CommitLogDirectory>
+        <IndexInterval>128              | <IndexInterval>0               | '0' is too small
+        </Storage>                      | <CommitLogSyncBatchWindowInMS>1</CommitLogSyncBatchWindowInMS></Storage> | periodic does not allow
         Name="Standard1"                | Name="Standard-1"              | 'Standard-1' is not a valid column family name
         Name="Standard1"                | Name="Standard2"               | column family Standard2 is defined twice
         CompareWith="TimeUUIDType"      | CompareWith="TimeType"         | comparator 'TimeType' of StandardByUUID1 is not known

@@ -35,7 +35,7 @@ final class RowLines {
             out.append(start);
             if (item instanceof Row row) {
                 out.append(
-                        row(name(row.clustering()), row, table.subcomparator().orElse(ComparatorType.BYTES)));
+                        row(name(row.clustering()), row, ComparatorType.BYTES));
             } else if (item instanceof RangeTombstoneMarker marker) {
                 out.append(marker(marker));
             }

@@ -160,7 +160,7 @@ public final class SSTableDump {
 
     private void item(Unfiltered item) throws IOException {
         if (item instanceof Row row) {
-            row("row", row, source.table().subcomparator().orElse(ComparatorType.BYTES));
+            row("row", row, ComparatorType.BYTES);
         } else if (item instanceof RangeTombstoneMarker marker) {
             marker(marker);
         }

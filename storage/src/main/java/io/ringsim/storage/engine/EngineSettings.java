@@ -1,5 +1,6 @@
 package io.ringsim.storage.engine;
 
+import io.ringsim.storage.table.ResourceLimits;
 import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
@@ -17,6 +18,7 @@ import org.apiguardian.api.API;
  * @param compaction the compaction settings
  * @param streamEntireSSTables whether an SSTable that lies entirely within the requested ranges is streamed component
  *     by component; Cassandra's {@code stream_entire_sstables}
+ * @param limits the concurrency limits and buffer sizes
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record EngineSettings(
@@ -26,7 +28,8 @@ public record EngineSettings(
         long memory,
         double cleanupThreshold,
         CompactionSettings compaction,
-        boolean streamEntireSSTables) {
+        boolean streamEntireSSTables,
+ ResourceLimits limits) {
     /**
      * Validates the settings.
      *
@@ -39,6 +42,7 @@ public record EngineSettings(
      * @param compaction the compaction settings
      * @param streamEntireSSTables whether an SSTable that lies entirely within the requested ranges is streamed
      *     component by component
+     * @param limits the concurrency limits and buffer sizes
      * @throws IllegalArgumentException if {@code memory} is not positive, or {@code cleanupThreshold} is not in (0, 1]
      */
     public EngineSettings {
@@ -61,7 +65,7 @@ public record EngineSettings(
                 512L << 20,
                 1.0 / 3,
                 CompactionSettings.defaults(),
-                true);
+                true, ResourceLimits.defaults());
     }
 
     /**
@@ -76,7 +80,7 @@ public record EngineSettings(
                 16L << 20,
                 1.0 / 3,
                 CompactionSettings.defaults(),
-                true);
+                true, ResourceLimits.defaults());
     }
 
     /**
@@ -86,7 +90,7 @@ public record EngineSettings(
      */
     public EngineSettings with(SyncMode changed) {
         return new EngineSettings(
-                changed, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables);
+                changed, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
     /**
@@ -95,7 +99,7 @@ public record EngineSettings(
      * @param changed the new commit log settings
      */
     public EngineSettings with(CommitLogSettings changed) {
-        return new EngineSettings(sync, changed, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables);
+        return new EngineSettings(sync, changed, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
     /**
@@ -104,7 +108,7 @@ public record EngineSettings(
      * @param changed the new limits
      */
     public EngineSettings with(MemtableLimits changed) {
-        return new EngineSettings(sync, commitLog, changed, memory, cleanupThreshold, compaction, streamEntireSSTables);
+        return new EngineSettings(sync, commitLog, changed, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
     /**
@@ -113,7 +117,7 @@ public record EngineSettings(
      * @param changed the new compaction settings
      */
     public EngineSettings with(CompactionSettings changed) {
-        return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, changed, streamEntireSSTables);
+        return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, changed, streamEntireSSTables, limits);
     }
 
     /**
@@ -123,7 +127,7 @@ public record EngineSettings(
      * @throws IllegalArgumentException if the fraction is not in (0, 1]
      */
     public EngineSettings withCleanupThreshold(double share) {
-        return new EngineSettings(sync, commitLog, memtables, memory, share, compaction, streamEntireSSTables);
+        return new EngineSettings(sync, commitLog, memtables, memory, share, compaction, streamEntireSSTables, limits);
     }
 
     /**
@@ -134,7 +138,7 @@ public record EngineSettings(
      */
     public EngineSettings withMemory(long bytes) {
         return new EngineSettings(
-                sync, commitLog, memtables, bytes, cleanupThreshold, compaction, streamEntireSSTables);
+                sync, commitLog, memtables, bytes, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
     /**
@@ -144,6 +148,15 @@ public record EngineSettings(
      *     component
      */
     public EngineSettings withEntireSSTables(boolean entire) {
-        return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, compaction, entire);
+        return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, compaction, entire, limits);
+    }
+
+    /**
+     * {@return a copy with the given concurrency limits and buffer sizes}
+     *
+     * @param changed the new limits
+     */
+    public EngineSettings with(ResourceLimits changed) {
+        return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, changed);
     }
 }

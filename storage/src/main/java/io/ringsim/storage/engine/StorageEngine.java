@@ -1,5 +1,6 @@
 package io.ringsim.storage.engine;
 
+import io.ringsim.storage.table.ResourceLimits;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
@@ -40,7 +41,7 @@ import java.util.function.Consumer;
  * all durable writes.
  */
 public final class StorageEngine implements Closeable {
-    private static final String LOG_DIRECTORY = "commitlog";
+    static final String LOG_DIRECTORY = "commitlog";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final DiskWorkMetrics work;
@@ -127,7 +128,8 @@ public final class StorageEngine implements Closeable {
                 new MemtablePool(settings.memory()),
                 settings.compaction(),
                 new DiskWorkMetrics(clock),
-                writing);
+                writing,
+                settings.limits());
         var tables = Tables.open(context, schema);
         var report = marks.recover(disk, LOG_DIRECTORY, partitioner, tables, settings, writing.writeBehind());
         return new StorageEngine(settings, context, marks.log(), tables, report, lock);
@@ -304,6 +306,10 @@ public final class StorageEngine implements Closeable {
 
     public Partitioner partitioner() {
         return partitioner;
+    }
+
+    public ResourceLimits limits() {
+        return settings.limits();
     }
 
     /** Returns true if SSTables that lie entirely within the requested ranges are streamed component by component. */

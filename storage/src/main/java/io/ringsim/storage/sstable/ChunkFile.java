@@ -10,15 +10,15 @@ import java.util.zip.CRC32C;
 /** Writes a {@link Component#DATA} file as compressed chunks, each followed by its checksum. */
 final class ChunkFile {
     private static final int FIRST_OUTPUT = 64 << 10;
-    private static final int FULL_OUTPUT = 1 << 20;
 
     private final TrickleFsyncFile file;
     private final int chunkLength;
+    private final int bufferSize;
     private final Compressor compressor;
     private final CRC32C chunkCheck = new CRC32C();
     private final CRC32 digest = new CRC32();
 
-    private ByteBuffer output = ByteBuffer.allocate(FIRST_OUTPUT);
+    private ByteBuffer output;
 
     /** The number of bytes written from {@code output} to the file so far. */
     private long written;
@@ -26,7 +26,9 @@ final class ChunkFile {
     private int[] lengths = new int[16];
     private int chunks;
 
-    ChunkFile(TrickleFsyncFile file, DataHeader header, boolean portable) {
+    ChunkFile(TrickleFsyncFile file, DataHeader header, boolean portable, int bufferSize) {
+ this.bufferSize = bufferSize;
+ this.output = ByteBuffer.allocate(Math.max(DataHeader.BYTES, Math.min(FIRST_OUTPUT, bufferSize)));
         this.file = file;
         this.chunkLength = header.chunkLength();
         this.compressor = Compressor.of(header.compression(), portable);
@@ -65,11 +67,11 @@ final class ChunkFile {
         if (output.remaining() >= bytes) {
             return;
         }
-        if (output.position() >= FULL_OUTPUT / 2) {
+        if (output.position() + bytes > bufferSize) {
             write();
         }
         if (output.remaining() < bytes) {
-            int larger = Math.max(Math.min(FULL_OUTPUT, 4 * output.capacity()), output.position() + bytes);
+            int larger = Math.max((int) Math.min(bufferSize, 4L * output.capacity()), output.position() + bytes);
             output = ByteBuffer.allocate(larger).put(output.flip());
         }
     }

@@ -24,10 +24,10 @@ final class ChunkWriter {
     /** The number of bytes submitted for compression. */
     private long submitted;
 
-    ChunkWriter(TrickleFsyncFile file, WriteBehind writeBehind, DataHeader header, boolean portable) {
+    ChunkWriter(TrickleFsyncFile file, DataHeader header, SSTableWriter.Options options) {
         this.header = header;
-        this.file = new ChunkFile(file, header, portable);
-        this.chunks = new BufferPipeline(writeBehind, this.file::write);
+        this.file = new ChunkFile(file, header, options.portable(), options.dataBuffer());
+        this.chunks = new BufferPipeline(options.writeBehind(), this.file::write);
         this.plain = ByteBuffer.allocate(Math.max(PLAIN_BYTES, 2 * header.chunkLength()));
     }
 

@@ -11,13 +11,15 @@ import java.util.zip.CRC32C;
 
 /** Writes {@link Component#INDEX} in the format that {@link IndexFile} describes, and builds the index summary. */
 final class IndexWriter {
-    private static final int FULL = 256 << 10;
+    static final int DEFAULT_BUFFER = 512 << 10;
+
     private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
     private final TrickleFsyncFile file;
     private final CRC32C pieceCheck = new CRC32C();
     private final CRC32C check = new CRC32C();
     private final Summary summary;
+    private final int bufferSize;
 
     /** The completed pieces that are not yet written to the file. */
     private ByteBuffer output = ByteBuffer.allocate(4 << 10);
@@ -32,6 +34,11 @@ final class IndexWriter {
     private int keys;
 
     IndexWriter(TrickleFsyncFile file, Partitioner partitioner) {
+ this(file, partitioner, DEFAULT_BUFFER);
+ }
+
+ IndexWriter(TrickleFsyncFile file, Partitioner partitioner, int bufferSize) {
+ this.bufferSize = bufferSize;
         this.file = file;
         this.summary = new Summary(partitioner, 16);
         Header.write(Component.INDEX, output);
@@ -79,11 +86,11 @@ final class IndexWriter {
     private long writePiece(byte kind, ByteBuffer body) throws IOException {
         int length = Math.addExact(body.remaining(), IndexFile.MIN_PIECE);
         if (output.remaining() < length) {
-            if (output.position() >= FULL) {
+            if ((long) output.position() + length > bufferSize) {
                 write();
             }
             if (output.remaining() < length) {
-                int larger = Math.max(2 * output.capacity(), Math.addExact(output.position(), length));
+                int larger = Math.max((int) Math.min(bufferSize, 2L * output.capacity()), Math.addExact(output.position(), length));
                 output = ByteBuffer.allocate(larger).put(output.flip());
             }
         }

@@ -58,6 +58,11 @@ public record SSTableId(long generation) implements Comparable<SSTableId> {
                 .map(FileName::id);
     }
 
+    /** Like {@link #ofFile}, but also accepts the temporary name of a component. */
+    public static Optional<SSTableId> ofAnyFile(String name) {
+        return ofFile(name.endsWith(TEMPORARY) ? name.substring(0, name.length() - TEMPORARY.length()) : name);
+    }
+
     /** Returns true if the name is the temporary name of a component. */
     static boolean isTemporary(String name) {
         return name.endsWith(TEMPORARY)

@@ -119,6 +119,11 @@ public final class SSTableReader {
      * @param slices non-overlapping slices in ascending order, even if {@code reversed} is true
      */
     public UnfilteredRows read(IndexEntry entry, Key key, List<Slice> slices, boolean reversed) throws IOException {
+        return read(entry, key, slices, reversed, 0);
+    }
+
+    /** Reads slices of a partition, {@code bufferSize} bytes at a time, or chunk by chunk if that is 0. */
+    public UnfilteredRows read(IndexEntry entry, Key key, List<Slice> slices, boolean reversed, int bufferSize) throws IOException {
         var order = table.comparator();
         var wanted = new ArrayList<Slice>(slices.size());
         for (var slice : slices) {
@@ -127,7 +132,7 @@ public final class SSTableReader {
             }
         }
         if (entry.columns().isPresent()) {
-            return readWide(entry, entry.columns().get(), key, wanted, reversed);
+            return readWide(entry, entry.columns().get(), key, wanted, reversed, bufferSize);
         }
         var cursor = new DataCursor(files.data(), ReadBuffers.ofThread());
         var header = header(cursor, entry, key);
@@ -144,11 +149,11 @@ public final class SSTableReader {
                                 cursor.position(),
                                 entry.position() + entry.size(),
                                 wanted,
-                                reversed));
+                                reversed, bufferSize));
     }
 
     private UnfilteredRows readWide(
-            IndexEntry entry, ColumnIndex columns, Key key, List<Slice> wanted, boolean reversed) throws IOException {
+            IndexEntry entry, ColumnIndex columns, Key key, List<Slice> wanted, boolean reversed, int bufferSize) throws IOException {
         var staticRow = columns.hasStatic()
                 ? header(new DataCursor(files.data(), ReadBuffers.ofThread()), entry, key)
                         .staticRow()
@@ -158,7 +163,7 @@ public final class SSTableReader {
                 columns.deletion(),
                 staticRow,
                 reversed,
-                SliceReader.wide(files.data(), table.comparator(), entry.position(), columns, wanted, reversed));
+                SliceReader.wide(files.data(), table.comparator(), entry.position(), columns, wanted, reversed, bufferSize));
     }
 
     private PartitionHeader header(DataCursor cursor, IndexEntry entry, Key key) throws IOException {

@@ -24,9 +24,20 @@ public final class SSTableWriter implements Closeable {
      *
      * @param portable whether the files must be byte-identical on every machine; if false, a faster native compression
      *     library may be used
+     * @param dataBuffer the bytes that are buffered before a write to the data file
+     * @param indexBuffer the bytes that are buffered before a write to the index file
      */
-    public record Options(WriteBehind writeBehind, boolean portable) {
+    public record Options(WriteBehind writeBehind, boolean portable, int dataBuffer, int indexBuffer) {
         public static final Options DEFAULT = new Options(WriteBehind.NONE, true);
+
+        /** Creates options with the default buffer sizes. */
+        public Options(WriteBehind writeBehind, boolean portable) {
+            this(writeBehind, portable, 1 << 20, IndexWriter.DEFAULT_BUFFER);
+        }
+
+        public Options withBuffers(int data, int index) {
+            return new Options(writeBehind, portable, data, index);
+        }
     }
 
     private final SSTableId id;
@@ -35,6 +46,7 @@ public final class SSTableWriter implements Closeable {
     private final Optional<BloomFilter> filter;
     private final ContentStatistics statistics;
     private final NewComponents components;
+    private final int indexBuffer;
     private @Nullable IndexWriter index;
     private @Nullable Key first;
     private @Nullable Key last;
@@ -55,7 +67,8 @@ public final class SSTableWriter implements Closeable {
                 ? Optional.of(BloomFilter.sized(expectedPartitions, falsePositiveTarget))
                 : Optional.empty();
         this.data =
-                new ChunkWriter(components.create(Component.DATA), options.writeBehind(), header, options.portable());
+                new ChunkWriter(components.create(Component.DATA), header, options);
+        this.indexBuffer = options.indexBuffer();
     }
 
     /**
@@ -135,7 +148,7 @@ public final class SSTableWriter implements Closeable {
 
     private IndexWriter indexFor(Key key) throws IOException {
         if (index == null) {
-            index = new IndexWriter(components.create(Component.INDEX), partitionerOf(key));
+            index = new IndexWriter(components.create(Component.INDEX), partitionerOf(key), indexBuffer);
         }
         return index;
     }

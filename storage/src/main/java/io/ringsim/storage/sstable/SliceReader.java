@@ -16,7 +16,7 @@ import java.util.NoSuchElementException;
 
 /**
  * An iterator over the rows and markers of a partition that fall within the given slices. Reads only the blocks that
- * the slices need. A forward read proceeds chunk by chunk; a reversed read loads each block whole and reverses it.
+ * the slices need. A forward read proceeds buffer by buffer; a reversed read loads each block whole and reverses it.
  */
 final class SliceReader implements Iterator<Unfiltered> {
     /** A block to read, with the range tombstone that is open at its start and the slice parts that it contains. */
@@ -25,11 +25,16 @@ final class SliceReader implements Iterator<Unfiltered> {
     private final DataFile file;
     private final Comparator<Bytes> order;
     private final boolean reversed;
+
+    /** The bytes to read at a time, or 0 for one chunk of a forward read and one block of a reversed read. */
+    private final int bufferSize;
+
     private final Iterator<Visit> visits;
     private final ArrayDeque<Unfiltered> ready = new ArrayDeque<>();
     private BlockReader reader;
 
-    private SliceReader(DataFile file, Comparator<Bytes> order, boolean reversed, List<Visit> visits) {
+    private SliceReader(DataFile file, Comparator<Bytes> order, boolean reversed, int bufferSize, List<Visit> visits) {
+ this.bufferSize = bufferSize;
         this.file = file;
         this.order = order;
         this.reversed = reversed;
@@ -45,14 +50,14 @@ final class SliceReader implements Iterator<Unfiltered> {
      * header.
      */
     static Iterator<Unfiltered> narrow(
-            DataFile file, Comparator<Bytes> order, long begin, long end, List<Slice> slices, boolean reversed) {
+            DataFile file, Comparator<Bytes> order, long begin, long end, List<Slice> slices, boolean reversed, int bufferSize) {
         var parts = new ArrayList<BlockReader.Part>(slices.size());
         for (var slice : slices) {
             parts.add(new BlockReader.Part(slice, true, true));
         }
         var visits = new ArrayList<Visit>(1);
         visits.add(new Visit(begin, end, Deletion.LIVE, parts));
-        return new SliceReader(file, order, reversed, visits);
+        return new SliceReader(file, order, reversed, bufferSize, visits);
     }
 
     /** Returns an iterator over a wide partition, which uses the column index to skip blocks. */
@@ -62,7 +67,7 @@ final class SliceReader implements Iterator<Unfiltered> {
             long partition,
             ColumnIndex columns,
             List<Slice> slices,
-            boolean reversed) {
+            boolean reversed, int bufferSize) {
         var visits = new ArrayList<Visit>();
         int reached = -1;
         for (var slice : slices) {
@@ -81,7 +86,7 @@ final class SliceReader implements Iterator<Unfiltered> {
                 visits.get(visits.size() - 1).parts().add(new BlockReader.Part(slice, i == first, i == last));
             }
         }
-        return visits.isEmpty() ? Collections.emptyIterator() : new SliceReader(file, order, reversed, visits);
+        return visits.isEmpty() ? Collections.emptyIterator() : new SliceReader(file, order, reversed, bufferSize, visits);
     }
 
     private BlockReader reader(Visit visit) {
@@ -90,15 +95,18 @@ final class SliceReader implements Iterator<Unfiltered> {
 
     @Override
     public boolean hasNext() {
-        while (ready.isEmpty()) {
+        long wanted = ready.isEmpty() ? bufferSize : 0;
+        while (ready.isEmpty() || wanted > 0) {
             if (reader.isFinished()) {
                 if (!visits.hasNext()) {
-                    return false;
+                    return !ready.isEmpty();
                 }
                 reader = reader(visits.next());
             }
             try {
-                fill();
+                long start = reader.position();
+                fill(wanted > 0 ? wanted : file.table().chunkLength());
+                wanted -= reader.position() - start;
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
@@ -106,10 +114,10 @@ final class SliceReader implements Iterator<Unfiltered> {
         return true;
     }
 
-    private void fill() throws IOException {
+    private void fill(long bytes) throws IOException {
         var cursor = new DataCursor(file, ReadBuffers.ofThread());
         if (!reversed) {
-            reader.read(cursor, file.table().chunkLength(), ready);
+            reader.read(cursor, bytes, ready);
             return;
         }
         var block = new ArrayList<Unfiltered>();

@@ -1,5 +1,6 @@
 package io.ringsim.storage.sstable;
 
+import io.ringsim.data.TableOptions;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import io.ringsim.data.Key;
@@ -70,9 +71,7 @@ record Statistics(
         var id = new TableId(text(from), text(from));
         var comparator = ComparatorType.named(text(from));
         var subcomparator = text(from);
-        var table = subcomparator.isEmpty()
-                ? TableMetadata.standard(id, comparator)
-                : TableMetadata.superFamily(id, comparator, ComparatorType.named(subcomparator));
+        var table = new TableMetadata(id, comparator, Optional.of(subcomparator).filter(name -> !name.isEmpty()).map(ComparatorType::named), List.of(), TableOptions.defaults());
         var first = Key.of(partitioner, Varint.getBytes(from));
         var last = Key.of(partitioner, Varint.getBytes(from));
         long partitions = Varint.get(from);
@@ -192,15 +191,9 @@ record Statistics(
         if (!table.id().named().equals(expected.id().named())) {
             throw foreign(path, "the SSTable belongs to table " + table.id() + ", not " + expected.id());
         }
-        if (!table.comparator().equals(expected.comparator())
-                || !table.subcomparator().equals(expected.subcomparator())) {
-            throw foreign(path, "the SSTable uses comparator " + order(table) + ", not " + order(expected));
+        if (!table.comparator().equals(expected.comparator())) {
+            throw foreign(path, "the SSTable uses comparator " + table.comparator().className() + ", not " + expected.comparator().className());
         }
-    }
-
-    private static String order(TableMetadata table) {
-        return table.comparator().className()
-                + table.subcomparator().map(sub -> " and " + sub.className()).orElse("");
     }
 
     private static CorruptFile foreign(String path, String problem) {

@@ -1,5 +1,7 @@
 package io.ringsim.storage.table;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.ringsim.data.Key;
 import io.ringsim.data.Purge;
 import io.ringsim.ring.TokenRange;
@@ -20,6 +22,8 @@ import java.util.Optional;
  * the node does not own. The task runs in steps, so that other work can use the disk in between.
  */
 final class Compaction implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
+
     private final TableStore store;
     private final List<SSTableReader> inputs;
     private final List<PartitionScanner> scanners = new ArrayList<>();
@@ -71,11 +75,20 @@ final class Compaction implements Closeable {
                 return false;
             }
             var merged = partitions.next();
+            long start = writer.position();
             wroteSomething |= tryCopyVerbatim(merged.key())
                     || writer.append(mayPurge ? merged.purge(purge(merged.key())) : merged);
+            warnIfLarge(merged.key(), writer.position() - start);
             read = position();
         }
         return true;
+    }
+
+    /** Follows {@code CompactionManager.doCompaction} of Cassandra 0.6, which calls a partition a row. */
+    private void warnIfLarge(Key key, long bytes) {
+        if (bytes > store.limits().rowWarningThreshold()) {
+            LOG.warn("Large row 0x{} in {}: {} bytes", key.bytes().toHex(), store.table().id(), bytes);
+        }
     }
 
     /**

@@ -1,29 +1,22 @@
 package io.ringsim.storage.table;
 
+import java.util.function.LongSupplier;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A thread-safe map with a fixed capacity, which evicts the least recently used entry. */
+/** A thread-safe map that evicts the least recently used entries when an insertion exceeds its current capacity. */
 final class LruCache<K, V> {
-    private final int capacity;
-    private final LinkedHashMap<K, V> entries;
+    private final LongSupplier capacity;
+    private final LinkedHashMap<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
 
-    LruCache(int capacity) {
+    LruCache(LongSupplier capacity) {
         this.capacity = capacity;
-        this.entries = new LinkedHashMap<>(16, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > capacity;
-            }
-        };
     }
 
     boolean isEnabled() {
-        return capacity > 0;
+        return capacity.getAsLong() > 0;
     }
 
     synchronized Optional<V> get(K key) {
@@ -31,8 +24,12 @@ final class LruCache<K, V> {
     }
 
     synchronized void put(K key, V value) {
-        if (capacity > 0) {
+        long limit = capacity.getAsLong();
+        if (limit > 0) {
             entries.put(key, value);
+            while (entries.size() > limit) {
+                entries.remove(entries.keySet().iterator().next());
+            }
         }
     }
 

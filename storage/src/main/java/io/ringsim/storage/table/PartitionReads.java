@@ -1,5 +1,6 @@
 package io.ringsim.storage.table;
 
+import java.util.function.LongSupplier;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
@@ -35,8 +36,23 @@ final class PartitionReads {
     PartitionReads(TableStore store, TableMetadata table) {
         this.store = store;
         this.table = table;
-        this.keyCache = new LruCache<>(table.options().keysCached());
-        this.rowCache = new RowCache(table.options().rowsCached());
+        var fractions = store.limits().cacheFractions().getOrDefault(table.id().named(), ResourceLimits.CacheFractions.NONE);
+        this.keyCache = new LruCache<>(capacity(store, table.options().keysCached(), fractions.keys()));
+        this.rowCache = new RowCache(capacity(store, table.options().rowsCached(), fractions.rows()));
+    }
+
+    /** A relative capacity is at least 1, as in {@code FBUtilities.absoluteFromFraction} of Cassandra 0.6. */
+    private static LongSupplier capacity(TableStore store, int absolute, double fraction) {
+        if (fraction == 0) {
+            return () -> absolute;
+        }
+        return () -> {
+            long partitions = 0;
+            for (var sstable : store.view().sstables()) {
+                partitions += sstable.stats().partitions();
+            }
+            return Math.max(1, (long) (fraction * partitions));
+        };
     }
 
     RowCache rowCache() {
@@ -126,7 +142,7 @@ final class PartitionReads {
             }
             var entry = locate(sstable, key, trace);
             if (entry.isPresent()) {
-                var rows = sstable.read(entry.get(), key, slices, reversed);
+                var rows = sstable.read(entry.get(), key, slices, reversed, store.limits().sliceBuffer());
                 deletion = deletion.max(rows.deletion());
                 sources.add(rows);
                 read++;

@@ -1,5 +1,6 @@
 package io.ringsim.storage.table;
 
+import java.util.function.LongSupplier;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class RowCache {
 
     private final LruCache<Key, Promise> cache;
 
-    RowCache(int capacity) {
+    RowCache(LongSupplier capacity) {
         this.cache = new LruCache<>(capacity);
     }
 

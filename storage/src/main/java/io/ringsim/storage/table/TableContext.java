@@ -23,9 +23,10 @@ public record TableContext(
         MemtablePool memory,
         CompactionSettings compaction,
         DiskWorkMetrics work,
-        SSTableWriter.Options writing) {
+        SSTableWriter.Options writing,
+        ResourceLimits limits) {
     TableContext with(Partitioner other) {
-        return new TableContext(disk, io, clock, other, writes, log, memory, compaction, work, writing);
+        return new TableContext(disk, io, clock, other, writes, log, memory, compaction, work, writing, limits);
     }
 
     /** Returns the current time, in seconds since the epoch. */

@@ -268,7 +268,11 @@ public final class TableStore {
                 sstables.nextId(),
                 table,
                 Math.max(1, expectedPartitions),
-                context.writing());
+                context.writing().withBuffers(limits().flushDataBuffer(), limits().flushIndexBuffer()));
+    }
+
+    ResourceLimits limits() {
+        return context.limits();
     }
 
     /** Returns the commit log position up to which all writes are in SSTables. */

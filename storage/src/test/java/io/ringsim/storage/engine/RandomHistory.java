@@ -126,7 +126,7 @@ final class RandomHistory {
     }
 
     private Row row(TableMetadata table, Bytes name) {
-        var cells = new TreeMap<Bytes, Cell>(table.cellOrder());
+        var cells = new TreeMap<Bytes, Cell>();
         int count = random.nextInt(3);
         for (int i = 0; i < count; i++) {
             var column = Bytes.utf8("c" + random.nextInt(3));

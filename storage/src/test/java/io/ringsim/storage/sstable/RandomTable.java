@@ -49,10 +49,7 @@ final class RandomTable {
 
     private static TableMetadata table(Randomness random) {
         var comparator = random.pick(List.of(ComparatorType.BYTES, ComparatorType.LONG, COMPOSITE));
-        var table = random.nextInt(4) == 0
-                ? TableMetadata.superFamily(TABLE, comparator, ComparatorType.UTF8)
-                : TableMetadata.standard(TABLE, comparator);
-        return table.with(options(
+        return TableMetadata.standard(TABLE, comparator).with(options(
                 random.pick(List.of(Compression.values())),
                 1024 << random.nextInt(5),
                 random.nextInt(8) == 0 ? 1 : 0.01,

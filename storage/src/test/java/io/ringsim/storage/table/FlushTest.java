@@ -126,7 +126,8 @@ class FlushTest {
                         new MemtablePool(Long.MAX_VALUE),
                         CompactionSettings.defaults(),
                         new DiskWorkMetrics(NOON),
-                        SSTableWriter.Options.DEFAULT),
+                        SSTableWriter.Options.DEFAULT,
+ ResourceLimits.defaults()),
                 ORDERS,
                 "data/shop/orders");
     }

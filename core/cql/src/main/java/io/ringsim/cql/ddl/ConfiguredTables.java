@@ -1,5 +1,8 @@
 package io.ringsim.cql.ddl;
 
+import io.ringsim.data.ComparatorType;
+import io.ringsim.data.CompositeType;
+import java.util.ArrayList;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.TableProperties;
 import io.ringsim.data.TableMetadata;
@@ -13,6 +16,7 @@ import java.util.TreeMap;
 /**
  * Supplies CQL columns for tables that are defined in a configuration file or a scenario. Such a table looks like a
  * Thrift column family in Cassandra: {@code (key blob, column1 COMPARATOR, value blob, PRIMARY KEY (key, column1))}.
+ * As in Cassandra 2, a super column family also has {@code column2}, the name of the subcolumn.
  */
 final class ConfiguredTables {
 
@@ -29,8 +33,8 @@ final class ConfiguredTables {
     }
 
     /**
-     * Returns the table definition that CQL clients see. A super column family, or a table with a comparator that
-     * Cassandra 0.6 did not have, is returned without columns.
+     * Returns the table definition that CQL clients see. A table with a comparator that Cassandra 0.6 did not have is
+     * returned without columns.
      */
     static TableDefinition forClients(TableDefinition table) {
         if (!table.columns().isEmpty()) {
@@ -39,23 +43,30 @@ final class ConfiguredTables {
         var metadata = table.metadata();
         var properties = new TreeMap<>(TableProperties.defaults());
         properties.put("gc_grace_seconds", Long.toString(metadata.gcGrace().toSeconds()));
-        return clusteringType(metadata)
-                .map(type -> new TableDefinition(table.id(), metadata, columns(type), table.indexes(), properties))
+        return columns(metadata)
+                .map(columns -> new TableDefinition(table.id(), metadata, columns, table.indexes(), properties))
                 .orElse(table);
     }
 
-    private static List<ColumnDefinition> columns(String clusteringType) {
-        return List.of(
-                new ColumnDefinition("key", Kind.PARTITION_KEY, 0, false, "blob"),
-                new ColumnDefinition("column1", Kind.CLUSTERING, 0, false, clusteringType),
-                new ColumnDefinition("value", Kind.REGULAR, -1, false, "blob"));
+    private static Optional<List<ColumnDefinition>> columns(TableMetadata table) {
+        var names = table.isSuper() && table.comparator() instanceof CompositeType both
+                ? both.parts()
+                : List.of(table.comparator());
+        var columns = new ArrayList<ColumnDefinition>();
+        columns.add(new ColumnDefinition("key", Kind.PARTITION_KEY, 0, false, "blob"));
+        for (int i = 0; i < names.size(); i++) {
+            var type = cqlType(names.get(i));
+            if (type.isEmpty()) {
+                return Optional.empty();
+            }
+            columns.add(new ColumnDefinition("column" + (i + 1), Kind.CLUSTERING, i, false, type.get()));
+        }
+        columns.add(new ColumnDefinition("value", Kind.REGULAR, -1, false, "blob"));
+        return Optional.of(columns);
     }
 
-    private static Optional<String> clusteringType(TableMetadata table) {
-        if (table.isSuper()) {
-            return Optional.empty();
-        }
-        return switch (table.comparator().className()) {
+    private static Optional<String> cqlType(ComparatorType comparator) {
+        return switch (comparator.className()) {
             case "BytesType" -> Optional.of("blob");
             case "AsciiType" -> Optional.of("ascii");
             case "UTF8Type" -> Optional.of("text");

@@ -1,5 +1,7 @@
 package io.ringsim.cql.ddl;
 
+import io.ringsim.data.ComparatorType;
+import io.ringsim.data.CompositeType;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
@@ -99,6 +101,15 @@ public final class SchemaCatalog {
                                 column.descending(),
                                 types.of(CqlStatementParser.parseType(column.type())))
                         .droppedAt(droppedAt(table, column.name())))
+                .map(column -> withStoredOrder(column, table.metadata().comparator()))
                 .toList();
+    }
+
+    /** CQL has no type that sorts like {@code LexicalUUIDType}, so the order comes from the table's comparator. */
+    private static Column withStoredOrder(Column column, ComparatorType comparator) {
+        var parts = comparator instanceof CompositeType composite ? composite.parts() : List.of(comparator);
+        return column.kind() == Column.Kind.CLUSTERING && parts.get(column.position()).equals(ComparatorType.LEXICAL_UUID)
+                ? column.orderedBy(ComparatorType.LEXICAL_UUID)
+                : column;
     }
 }

@@ -40,7 +40,7 @@ public interface Catalog {
                 .orElseThrow(() -> CqlError.invalid("table " + name.name() + " does not exist"));
         if (table.columns().isEmpty()) {
             throw CqlError.invalid(
-                    table + " is a super column family or has a custom comparator; CQL does not support these");
+                    table + " has a custom comparator, which CQL does not support");
         }
         return table;
     }

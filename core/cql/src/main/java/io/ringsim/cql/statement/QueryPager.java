@@ -326,8 +326,8 @@ final class QueryPager {
                 var before = one.get(columns + i).bytes();
                 var after = other.get(columns + i).bytes();
                 result = column.isDescending()
-                        ? column.type().compare(after, before)
-                        : column.type().compare(before, after);
+                        ? column.order().compare(after, before)
+                        : column.order().compare(before, after);
             }
             return plan.isReversed() ? -result : result;
         };

@@ -81,7 +81,7 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
 
     /** Returns the distinct allowed values, in the column's clustering order. */
     NavigableSet<Bytes> values(EvaluationScope scope) {
-        var order = column.type().order();
+        var order = column.order();
         var sorted = new TreeSet<Bytes>(column.isDescending() ? order.descending() : order);
         allowed.orElseThrow().values().of(scope).stream()
                 .filter(value -> !value.isNull() || !isIn() || column.isPrimaryKey())
@@ -131,7 +131,7 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
         if (bound.isEmpty()) {
             return true;
         }
-        int order = column.type().compare(value, value(bound.get(), scope)) * side;
+        int order = column.order().compare(value, value(bound.get(), scope)) * side;
         return order > 0 || (order == 0 && bound.get().isInclusive());
     }
 }

@@ -91,7 +91,7 @@ final class TupleSlices {
     private void addFrom(List<Bytes> prefix, Optional<TupleBound> lower, Optional<TupleBound> upper, int next) {
         var low = lower.map(end -> end.values().get(next));
         var high = upper.map(end -> end.values().get(next));
-        var type = table.clustering().get(prefix.size()).type();
+        var type = table.clustering().get(prefix.size()).order();
         int order = low.isPresent() && high.isPresent() ? type.compare(low.get(), high.get()) : -1;
         if (order == 0) {
             add(with(prefix, low.orElseThrow()), lower, upper);

@@ -3,6 +3,7 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
+import io.ringsim.data.ComparatorType;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
@@ -336,7 +337,8 @@ final class WhereClause {
     }
 
     private static Column whole(List<Column> columns) {
-        return new Column(inParentheses(columns), Kind.CLUSTERING, -columns.size(), false, tupleOf(columns));
+        return new Column(inParentheses(columns), Kind.CLUSTERING, -columns.size(), false, tupleOf(columns))
+.orderedBy(ComparatorType.tuple(columns.stream().map(Column::order).toList()));
     }
 
     private void compares(Relation.TupleComparison relation) {
@@ -351,13 +353,13 @@ final class WhereClause {
             }
             return;
         }
-        var type = tupleOf(columns);
+        var order = whole(columns).order();
         var value = tuple(columns, relation.value());
         tupleStartColumns.add(columns.get(0));
         tuples.add(compare(whole(columns), relation.comparison(), value));
         filters.add(scope -> isSatisfied(
                 relation.comparison(),
-                type.compare(valuesOf(columns, scope), value.compute(scope).bytes())));
+                order.compare(valuesOf(columns, scope), value.compute(scope).bytes())));
     }
 
     private static String inParentheses(List<Column> columns) {

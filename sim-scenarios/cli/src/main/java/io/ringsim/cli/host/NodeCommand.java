@@ -1,5 +1,6 @@
 package io.ringsim.cli.host;
 
+import java.util.Optional;
 import io.ringsim.cli.run.SweepWorkers;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
@@ -66,10 +67,6 @@ public final class NodeCommand implements Callable<Integer> {
 
         @ArgGroup(exclusive = false)
         private Worker worker = new Worker();
-
-        private HostConfig read() {
-            return config.equals(NONE) ? StorageConfHost.read(storageConf) : HostConfig.read(config);
-        }
     }
 
     /** The options of a sweep worker. */
@@ -135,15 +132,17 @@ public final class NodeCommand implements Callable<Integer> {
         if (Security.getProperty(DNS_TTL) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(DNS_TTL, "5"); // the default of 30s would delay the contact with a seed that has moved
         }
-        var read = configuration.read();
+        var legacy = configuration.config.equals(NONE) ? Optional.of(StorageConfHost.of(configuration.storageConf)) : Optional.<StorageConfHost>empty();
+        var read = legacy.map(StorageConfHost::config).orElseGet(() -> HostConfig.read(configuration.config));
         shell.warn(read.warnings());
         if (check) {
             try {
                 HostDirectory.check(read.settings());
+                read.directories().check();
             } catch (IOException refused) {
                 throw new UncheckedIOException(refused.getMessage(), refused);
             }
-            shell.out().print(read.rendered());
+            shell.out().print(legacy.map(StorageConfHost::rendered).orElseGet(read::rendered));
             return ExitCode.OK;
         }
         LoggerFactory.getLogger(NodeCommand.class)

@@ -1,5 +1,8 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.ring.Token;
+import io.ringsim.storage.engine.SyncMode;
+import java.time.Duration;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
@@ -194,20 +197,31 @@ public final class ImportCommand implements Callable<Integer> {
         Optional<Partitioner> given = ring.partitioner();
         Partitioner partitioner =
                 given.orElseGet(() -> config.partitioner().isEmpty() ? Partitioner.MURMUR3 : partitionerOf(config));
+        Scenario scenario = Imports.scenario(name, version(fallback), config, partitioner, tokens(config, partitioner), count);
         if (!config.initialTokens().isEmpty()) {
-            shell.printErr(
-                    "Note: the initial tokens apply to a single node and were ignored; tokens will be generated from the seed.");
+            shell.printErr("Note: n1 has the initial tokens; those of the other nodes will be generated from the seed.");
         }
-        Scenario scenario = Imports.scenario(name, version(fallback), config, partitioner, count);
+        if (fallback == Profile.V0_6 && scenario.model().commitLogSync() instanceof SyncMode.Group) {
+            shell.printErr("Note: CommitLogSync batch with a window is written as group(WINDOW), its name since Cassandra 4.0.");
+        }
+        if (config.streamingSocketTimeout().filter(Duration::isZero).isPresent()) {
+            shell.printErr("Note: a scenario cannot disable streaming_socket_timeout, so it has the profile's default.");
+        }
         if (!config.withoutEffect().isEmpty()) {
-            shell.printErr(
-                    "Note: these settings are valid but have no effect on a simulation that models only data sizes: "
-                            + String.join("; ", config.withoutEffect()) + ".");
+            shell.printErr("Note: a scenario has no key for these settings: " + String.join(", ", config.withoutEffect()) + ".");
         }
         if (scenario.keyspaces().isEmpty()) {
             shell.printErr("Note: the file defines no keyspace; add keyspaces to the scenario.");
         }
         return scenario;
+    }
+
+    private List<Token> tokens(NodeConfig config, Partitioner partitioner) {
+        try {
+            return config.initialTokens().stream().map(partitioner::parse).toList();
+        } catch (IllegalArgumentException invalid) {
+            throw BadInput.in(file, "the initial token is invalid: " + invalid.getMessage(), "use a token of " + partitioner.name());
+        }
     }
 
     private Partitioner partitionerOf(NodeConfig config) {

@@ -1,5 +1,6 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.ring.Token;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.nodetool.ImportedRing;
@@ -79,12 +80,13 @@ final class Imports {
         return new KeyspaceSpec.Table(TABLE, others, known, SizedTable.likelySSTables(maxLoad(known)));
     }
 
-    /** Returns a scenario with {@code count} identically configured nodes. */
-    static Scenario scenario(String name, Profile profile, NodeConfig config, Partitioner partitioner, int count) {
-        int numTokens = config.numTokens().orElse(profile == Profile.V2_1 ? 1 : profile.numTokens());
+    /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
+    static Scenario scenario(String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
+        int numTokens = config.numTokens().orElse(!initial.isEmpty() ? initial.size() : profile == Profile.V2_1 ? 1 : profile.numTokens());
         var nodes = new ArrayList<RingSpec.Node>();
         for (int i = 1; i <= count; i++) {
-            nodes.add(new RingSpec.Node(new NodeId("n" + i), new Location(DATACENTER, "rack1"), numTokens, List.of()));
+            var tokens = i == 1 ? initial : List.<Token>of();
+            nodes.add(new RingSpec.Node(new NodeId("n" + i), new Location(DATACENTER, "rack1"), tokens.isEmpty() ? numTokens : tokens.size(), tokens));
         }
         var ring = new RingSpec(
                 partitioner, List.of(new RingSpec.Datacenter(DATACENTER, List.of("rack1"), numTokens, nodes)));
@@ -141,7 +143,9 @@ final class Imports {
 
     private static Model model(NodeConfig config, Model model) {
         var streaming = model.streaming();
-        return model.with(
+        var storage = model.storage();
+        var writes = config.writePath();
+        return new Model(
                 new Model.Streaming(
                         rate(config.streamThroughput(), streaming.throughput()),
                         rate(config.interDcStreamThroughput(), streaming.interDcThroughput()),
@@ -151,7 +155,23 @@ final class Imports {
                         config.streamingSocketTimeout()
                                 .filter(timeout -> !timeout.isZero())
                                 .orElse(streaming.socketTimeout())),
-                config.phiConvictThreshold().orElse(model.phiConvictThreshold()));
+                model.ringDelay(),
+                model.gossipInterval(),
+                config.phiConvictThreshold().orElse(model.phiConvictThreshold()),
+                model.consistentRangeMovement(),
+                writes.hintWindow().orElse(model.hintWindow()),
+                writes.readRepairChance().orElse(model.readRepairChance()),
+                writes.commitLogSync().orElse(model.commitLogSync()),
+                model.network(),
+                model.disk(),
+                model.costs(),
+                rate(writes.compactionThroughput(), model.compactionThroughput()),
+                new Model.Storage(
+                        writes.memtable().orElse(storage.memtable()),
+                        writes.commitLogSegment().orElse(storage.segment()),
+                        storage.compaction(),
+                        writes.gcGrace().orElse(storage.gcGrace())),
+                model.plugins());
     }
 
     private static Rate rate(java.util.OptionalLong given, Rate fallback) {

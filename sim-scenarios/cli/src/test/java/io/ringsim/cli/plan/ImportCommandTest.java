@@ -2,6 +2,11 @@ package io.ringsim.cli.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.storage.engine.SyncMode;
+import java.time.Duration;
+import io.ringsim.ring.Partitioner;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.host.Profile;
@@ -105,6 +110,60 @@ class ImportCommandTest {
         assertThat(middle.model().streaming().throughput().bytesPerSecond()).isEqualTo(25L << 20);
         assertThat(recent.profile()).isEqualTo(Profile.V4_1);
         assertThat(recent.model().streaming().interDcThroughput().isUnlimited()).isTrue();
+    }
+
+    @Test
+    void carriesOverTheSettingsOfStorageConfAndNamesTheOthers() throws IOException {
+        String text = Files.readString(Path.of(config("storage-conf.xml")))
+                .replace("<InitialToken>", "<InitialToken>42")
+                .replace("</Storage>", """
+                    <HintedHandoffEnabled>false</HintedHandoffEnabled>
+                    <DoConsistencyChecksBoolean>false</DoConsistencyChecksBoolean>
+                    <CommitLogRotationThresholdInMB>16</CommitLogRotationThresholdInMB>
+                    <MemtableThroughputInMB>8</MemtableThroughputInMB>
+                    <GCGraceSeconds>60</GCGraceSeconds>
+                    </Storage>
+                    """);
+        String conf = Files.writeString(folder.resolve("storage-conf.xml"), text).toString();
+
+        Scenario scenario = imported("storage-conf", conf);
+
+        var model = scenario.model();
+        assertThat(model.commitLogSync()).isEqualTo(new SyncMode.Group(Duration.ofMillis(2)));
+        assertThat(model.hintWindow()).isZero();
+        assertThat(model.readRepairChance()).isZero();
+        assertThat(model.phiConvictThreshold()).isEqualTo(10);
+        assertThat(model.storage().segment()).isEqualTo(16 << 20);
+        assertThat(model.storage().memtable()).isEqualTo(8 << 20);
+        assertThat(model.storage().gcGrace()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(scenario.ring().nodes().get(0).tokens()).containsExactly(Partitioner.RANDOM.parse("42"));
+        assertThat(CommandResult.with("import", "storage-conf", conf).err())
+                .containsPattern("no key for these settings: .*RpcTimeoutInMillis")
+                .doesNotContain("GCGraceSeconds");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "max_hint_window_in_ms: 60000, commitlog_sync_period_in_ms: 5000, commitlog_segment_size_in_mb: 16, compaction_throughput_mb_per_sec: 7",
+        "max_hint_window: 1m, commitlog_sync_period: 5s, commitlog_segment_size: 16MiB, compaction_throughput: 7MiB/s"})
+    void carriesOverTheSettingsOfCassandraYamlAndNamesTheOthers(String keys) throws IOException {
+        String yaml = Files.writeString(folder.resolve("cassandra.yaml"), "{commitlog_sync: periodic, rpc_port: 9160, " + keys + "}").toString();
+
+        var model = imported("cassandra.yaml", yaml).model();
+
+        assertThat(model.hintWindow()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(model.commitLogSync()).isEqualTo(new SyncMode.Periodic(Duration.ofSeconds(5)));
+        assertThat(model.storage().segment()).isEqualTo(16 << 20);
+        assertThat(model.compactionThroughput().bytesPerSecond()).isEqualTo(7 << 20);
+        assertThat(CommandResult.with("import", "cassandra.yaml", yaml).err()).contains("no key for these settings: rpc_port.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"commitlog_sync: group", "commitlog_sync: periodic, commitlog_sync_period_in_ms: 0", "commitlog_sync_period: 0ms", "hinted_handoff_enabled: maybe", "initial_token: x"})
+    void rejectsInvalidSettingsOfCassandraYaml(String keys) throws IOException {
+        var yaml = Files.writeString(folder.resolve("cassandra.yaml"), "{" + keys + "}");
+
+        assertThat(CommandResult.with("import", "cassandra.yaml", yaml.toString()).exitCode()).isEqualTo(2);
     }
 
     private static String pasted(String name) {

@@ -1,5 +1,7 @@
 package io.ringsim.host.config;
 
+import io.ringsim.host.DataDirectories;
+import java.util.ArrayList;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -93,6 +95,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         var akka = akka(keys, whole);
         var admin = new Admin(
                 keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
+        keys.directories();
         OpenPorts.warning(file, settings, akka).ifPresent(problems::add);
         problems.throwIfAny();
         return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
@@ -130,6 +133,14 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     private static String plain(ConfigException invalid) {
         return ConfigSecrets.withoutQuotedText(
                 invalid, String.valueOf(invalid.getMessage()).replaceFirst("^[^:]*: \\d+: ", ""));
+    }
+
+    /** Returns the directories for data and commit logs. */
+    public DataDirectories directories() {
+        var configured = new HostKeys(Path.of(""), akka.getConfig(ROOT), new Problems()).directories();
+        var data = new ArrayList<>(configured.data());
+        data.set(0, settings.directory());
+        return new DataDirectories(data, configured.commitLog());
     }
 
     /** Returns the effective settings as JSON, with passwords masked. */

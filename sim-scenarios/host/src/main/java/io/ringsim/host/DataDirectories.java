@@ -1,0 +1,115 @@
+package io.ringsim.host;
+
+import io.ringsim.host.cluster.LinesFile;
+import io.ringsim.ring.NodeId;
+import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.RealDisk;
+import io.ringsim.storage.engine.MultiDirectoryDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The directories of a process, each with a subdirectory for every node. The first data directory is the
+ * {@link HostDirectory}. Its file {@value #FILE} lists the others, because a start without one of them would lose the
+ * writes in it.
+ *
+ * @param data the directories for SSTables, at least one
+ * @param commitLog the directory for commit logs; if empty, the first data directory
+ */
+@API(status = API.Status.INTERNAL)
+public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
+    private static final String FILE = "directories";
+
+    public DataDirectories {
+        data = List.copyOf(data);
+    }
+
+    /** Returns all directories as absolute paths, starting with the first data directory. */
+    List<Path> absolute() {
+        return Stream.concat(data.stream(), commitLog.stream())
+                .map(path -> path.toAbsolutePath().normalize())
+                .toList();
+    }
+
+    private List<Path> others() {
+        var all = absolute();
+        return all.subList(1, all.size());
+    }
+
+    private LinesFile used() throws IOException {
+        return new LinesFile(RealDisk.at(data.get(0)), FILE);
+    }
+
+    /**
+     * Checks that the directories include all files of earlier starts. Changes nothing.
+     *
+     * @throws IOException if a directory of an earlier start is not configured, or the first one is no longer first
+     */
+    public void check() throws IOException {
+        for (var other : others()) {
+            if (Files.exists(other.resolve(DataFormat.FILE))) {
+                throw new DataFormat.Unsupported(other + " is the first data directory of a host, but the configuration starts with "
+                        + data.get(0) + ". List it first, or use another directory");
+            }
+        }
+        var file = data.get(0).resolve(FILE);
+        for (var line : Files.exists(file) ? used().read() : List.<String>of()) {
+            if (!line.isEmpty() && !others().contains(Path.of(line))) {
+                throw new DataFormat.Unsupported("the host has files in " + line
+                        + ", which is no longer configured. Configure it again, or move its content to a configured"
+                        + " directory and remove its line from " + file);
+            }
+        }
+    }
+
+    /**
+     * Checks and records the directories, and returns the disks in them. The caller holds the {@link HostDirectory}.
+     *
+     * @throws IOException if {@link #check} fails, or a directory cannot be created
+     */
+    public HostDisks open() throws IOException {
+        check();
+        var first = HostDisks.in(data.get(0));
+        if (others().isEmpty()) {
+            return first;
+        }
+        for (var other : others()) {
+            RealDisk.at(other); // fails the start if the directory cannot be created
+        }
+        used().write(others().stream().map(Path::toString).toList());
+        return new HostDisks() {
+            @Override
+            public NodeDisk of(NodeId node) throws IOException {
+                var disks = new ArrayList<Disk>();
+                for (var directory : data) {
+                    disks.add(RealDisk.at(directory.resolve(node.value())));
+                }
+                Optional<Disk> log = commitLog.isPresent()
+                        ? Optional.of(RealDisk.at(commitLog.get().resolve(node.value())))
+                        : Optional.empty();
+                return new NodeDisk(new MultiDirectoryDisk(disks, log), () -> 0);
+            }
+
+            @Override
+            public Disk ofHost() throws IOException {
+                return first.ofHost();
+            }
+
+            @Override
+            public List<NodeId> nodes() throws IOException {
+                return first.nodes();
+            }
+
+            @Override
+            public void crash(NodeId node) {
+                first.crash(node);
+            }
+        };
+    }
+}

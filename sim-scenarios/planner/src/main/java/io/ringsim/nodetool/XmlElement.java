@@ -1,0 +1,113 @@
+package io.ringsim.nodetool;
+
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.input.SourceSpan;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/**
+ * An XML element that knows its position in the file.
+ *
+ * @param text the element's own text, without surrounding white space
+ * @param content the position after the start tag
+ */
+record XmlElement(
+        String name, NavigableMap<String, String> attributes, String text, List<XmlElement> children, SourceSpan content) {
+    private static final int MAX_DEPTH = 50;
+
+    /** Returns the root element, or reports an error and returns empty. DTDs and external entities are rejected. */
+    static Optional<XmlElement> parse(Source source, Problems problems) {
+        var factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        Optional<XmlElement> root = Optional.empty();
+        try {
+            var xml = factory.createXMLStreamReader(new StringReader(source.text()));
+            while (xml.hasNext()) {
+                int event = xml.next();
+                if (event == XMLStreamConstants.DTD) {
+                    var at = xml.getLocation();
+                    problems.error(source, at.getLineNumber(), at.getColumnNumber(), 1, "document type declarations are not supported", "remove <!DOCTYPE ...>");
+                    return Optional.empty();
+                } else if (event == XMLStreamConstants.START_ELEMENT) {
+                    root = Optional.of(read(xml, source));
+                }
+            }
+            xml.close();
+            return root;
+        } catch (XMLStreamException invalid) {
+            var at = invalid.getLocation();
+            problems.error(
+                    source,
+                    at == null ? 1 : Math.max(1, at.getLineNumber()),
+                    at == null ? 1 : Math.max(1, at.getColumnNumber()),
+                    1,
+                    "invalid XML: " + String.valueOf(invalid.getMessage()).replaceFirst("(?s).*Message: ", ""),
+                    "check the element that begins or ends there");
+            return Optional.empty();
+        }
+    }
+
+    private static XmlElement read(XMLStreamReader xml, Source source) throws XMLStreamException {
+        var name = xml.getLocalName();
+        int line = xml.getLocation().getLineNumber();
+        int column = xml.getLocation().getColumnNumber();
+        var attributes = new TreeMap<String, String>();
+        for (int i = 0; i < xml.getAttributeCount(); i++) {
+            attributes.put(xml.getAttributeLocalName(i), xml.getAttributeValue(i));
+        }
+        var text = new StringBuilder();
+        var children = new ArrayList<XmlElement>();
+        for (int event = xml.next(); event != XMLStreamConstants.END_ELEMENT; event = xml.next()) {
+            if (event == XMLStreamConstants.START_ELEMENT) {
+                children.add(read(xml, source));
+            } else if (event == XMLStreamConstants.CHARACTERS || event == XMLStreamConstants.CDATA) {
+                text.append(xml.getText());
+            }
+        }
+        var value = text.toString().strip();
+        return new XmlElement(name, attributes, value, children, new SourceSpan(source, line, column, Math.max(1, value.length())));
+    }
+
+    List<XmlElement> children(String named) {
+        return children.stream().filter(child -> child.name.equals(named)).toList();
+    }
+
+    /** Returns the position of the start tag. */
+    SourceSpan tag() {
+        return inTag(Pattern.compile("^(<" + Pattern.quote(name) + ")")).orElse(content);
+    }
+
+    /** Returns the position of an attribute, or of the start tag if the attribute is absent. */
+    SourceSpan placeOf(String attribute) {
+        return inTag(Pattern.compile("\\b(" + Pattern.quote(attribute) + "\\s*=\\s*(\"[^\"]*\"|'[^']*'))"))
+                .orElseGet(this::tag);
+    }
+
+    /** The parser reports only where a start tag ends, so this method searches its lines backwards. */
+    private Optional<SourceSpan> inTag(Pattern wanted) {
+        for (int line = content.line(); line > 0; line--) {
+            var whole = content.source().line(line);
+            int end = line == content.line() ? Math.min(whole.length(), content.column() - 1) : whole.length();
+            int start = whole.lastIndexOf('<', end - 1);
+            var found = wanted.matcher(whole).region(Math.max(0, start), end);
+            if (found.find()) {
+                return Optional.of(new SourceSpan(content.source(), line, found.start(1) + 1, found.group(1).length()));
+            } else if (start >= 0) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,165 @@
+package io.ringsim.storage.engine;
+
+import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.DiskFile;
+import io.ringsim.storage.sstable.SSTableId;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * The disk of a node with several data directories, or with a separate commit log directory. Thread-safe.
+ *
+ * <p>A new SSTable goes to the data directory with the most free space, as in
+ * {@code DatabaseDescriptor.getDataFileLocationForTable} of Cassandra 0.6, and all its components stay together. A new
+ * commit log segment goes to the commit log directory. All other files, such as manifests, are in the first data
+ * directory. Existing files are found in any directory, so directories can be added to a node that has data.
+ */
+public final class MultiDirectoryDisk implements Disk {
+    /** Directories with at least this fraction of the most free space take turns, as those of one file system should. */
+    private static final double NEARLY_EQUAL = 0.99;
+
+    private final List<Disk> data;
+    private final Disk commitLog;
+    private final List<Disk> all;
+    private int lastChosen = -1;
+
+    /**
+     * Combines disks.
+     *
+     * @param data the data directories, at least one
+     * @param commitLog the commit log directory; if empty, the first data directory
+     */
+    public MultiDirectoryDisk(List<Disk> data, Optional<Disk> commitLog) {
+        this.data = List.copyOf(data);
+        this.commitLog = commitLog.orElse(data.get(0));
+        var disks = new ArrayList<>(data);
+        commitLog.ifPresent(disks::add);
+        this.all = List.copyOf(disks);
+    }
+
+    @Override
+    public DiskFile create(String path) throws IOException {
+        if (exists(path)) {
+            throw new FileAlreadyExistsException(path, null, "file already exists");
+        }
+        int slash = path.lastIndexOf('/');
+        var sstable = SSTableId.ofAnyFile(path.substring(slash + 1));
+        if (sstable.isPresent()) {
+            return placeOf(path.substring(0, Math.max(0, slash)), sstable.get()).create(path);
+        }
+        return (path.startsWith(StorageEngine.LOG_DIRECTORY + "/") ? commitLog : data.get(0)).create(path);
+    }
+
+    private Disk placeOf(String directory, SSTableId sstable) throws IOException {
+        for (var disk : data) {
+            for (var name : disk.list(directory)) {
+                if (SSTableId.ofAnyFile(name).filter(sstable::equals).isPresent()) {
+                    return disk;
+                }
+            }
+        }
+        return withMostFreeSpace();
+    }
+
+    private synchronized Disk withMostFreeSpace() throws IOException {
+        var free = new long[data.size()];
+        long most = 0;
+        for (int i = 0; i < free.length; i++) {
+            free[i] = data.get(i).freeBytes();
+            most = Math.max(most, free[i]);
+        }
+        do {
+            lastChosen = (lastChosen + 1) % free.length;
+        } while (free[lastChosen] < NEARLY_EQUAL * most);
+        return data.get(lastChosen);
+    }
+
+    /** Returns the disk that has the path. If none has it, returns the first, whose operations then fail as usual. */
+    private Disk holding(String path) throws IOException {
+        for (var disk : all) {
+            if (disk.exists(path)) {
+                return disk;
+            }
+        }
+        return data.get(0);
+    }
+
+    @Override
+    public DiskFile open(String path) throws IOException {
+        return holding(path).open(path);
+    }
+
+    @Override
+    public DiskFile openRead(String path) throws IOException {
+        return holding(path).openRead(path);
+    }
+
+    @Override
+    public boolean exists(String path) throws IOException {
+        return holding(path).exists(path);
+    }
+
+    @Override
+    public List<String> list(String directory) throws IOException {
+        var names = new TreeSet<String>();
+        for (var disk : all) {
+            names.addAll(disk.list(directory));
+        }
+        return List.copyOf(names);
+    }
+
+    /** Renames a file within the directory that has it. */
+    @Override
+    public void rename(String from, String to) throws IOException {
+        holding(from).rename(from, to);
+    }
+
+    @Override
+    public void delete(String path) throws IOException {
+        for (var disk : all) {
+            disk.delete(path);
+        }
+    }
+
+    @Override
+    public void syncDirectory(String directory) throws IOException {
+        if (!exists(directory)) {
+            data.get(0).syncDirectory(directory);
+        }
+        for (var disk : all) {
+            if (disk.exists(directory)) {
+                disk.syncDirectory(directory);
+            }
+        }
+    }
+
+    /** Returns the free space of the first data directory or of the commit log, whichever is less: writes need both. */
+    @Override
+    public long freeBytes() throws IOException {
+        return Math.min(data.get(0).freeBytes(), commitLog.freeBytes());
+    }
+
+    @Override
+    public Closeable lock() throws IOException {
+        var locks = new ArrayList<Closeable>();
+        Closeable release = () -> {
+            for (var lock : locks) {
+                lock.close();
+            }
+        };
+        try {
+            for (var disk : all) {
+                locks.add(disk.lock());
+            }
+        } catch (IOException taken) {
+            release.close();
+            throw taken;
+        }
+        return release;
+    }
+}
