@@ -26,5 +26,8 @@ class StorageConfGuideTest {
 
         assertThat(done.exitCode()).as(done.output()).isZero();
         assertThat(done.output()).contains("0x746561").doesNotContain("token map");
+        assertThat(done.output().lines().map(line -> line.replace(" ", "")).filter(line -> line.endsWith("|0x02")))
+                .as("the super column family, ordered by LongType and then by UTF8Type")
+                .containsExactly("0x01|9|rice|0x02", "0x01|9|tea|0x02", "0x01|10|rice|0x02", "0x01|10|tea|0x02");
     }
 }

@@ -66,7 +66,7 @@ public final class CassandraYaml {
                 number(keys, "streaming_connections_per_host", 1, 100),
                 millis(keys, "streaming_socket_timeout_in_ms"),
                 List.of(),
-                !keys.present(NEW_NAMES).isEmpty(),
+                NEW_NAMES.stream().anyMatch(name -> keys.peek(name).isPresent()),
                 new NodeConfig.WritePath(
                         hintWindow(keys),
                         OptionalDouble.empty(),
@@ -80,8 +80,16 @@ public final class CassandraYaml {
 
     private static Optional<Duration> hintWindow(Keys keys) {
         var window = time(keys, "max_hint_window");
-        boolean isEnabled = optional(keys, "hinted_handoff_enabled").filter(text -> text.matches("(?i)false|no|off")).isEmpty();
+        boolean isEnabled = optional(keys, "hinted_handoff_enabled").isEmpty() || keys.read("hinted_handoff_enabled", CassandraYaml::flag).orElse(true);
         return isEnabled ? window : Optional.of(Duration.ZERO);
+    }
+
+    /** Parses a boolean of YAML 1.1, which Cassandra uses. */
+    private static boolean flag(String text) {
+        if (!text.matches("(?i)true|yes|on|false|no|off")) {
+            throw new MalformedText("'" + text + "' is neither true nor false", "use true or false");
+        }
+        return text.matches("(?i)true|yes|on");
     }
 
     /** Returns a time that has a unit from Cassandra 4.1 on, and the suffix {@code _in_ms} before. */
@@ -93,7 +101,11 @@ public final class CassandraYaml {
         var period = time(keys, "commitlog_sync_period");
         var window = time(keys, "commitlog_sync_group_window");
         if (optional(keys, "commitlog_sync").isEmpty()) {
-            return period.filter(time -> !time.isZero()).map(SyncMode.Periodic::new);
+            if (period.filter(Duration::isZero).isPresent()) {
+                keys.error(keys.has("commitlog_sync_period") ? "commitlog_sync_period" : "commitlog_sync_period_in_ms", "the commit log sync period is 0", "use a positive period");
+                return Optional.empty();
+            }
+            return period.map(SyncMode.Periodic::new);
         }
         return keys.read("commitlog_sync", mode -> switch (mode) {
             case "batch" -> SyncMode.batch();
