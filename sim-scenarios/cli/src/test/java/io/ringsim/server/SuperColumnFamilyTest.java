@@ -3,6 +3,7 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.BeforeEach;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -56,11 +57,17 @@ class SuperColumnFamilyTest {
             "10000000-0000-4000-8000-000000000000",
             "20000000-0000-1000-8000-000000000000");
 
-    private final int storagePort = TestLan.freePort();
-    private final int clientPort = TestLan.freePort();
+    private int storagePort;
+    private int clientPort;
 
     @TempDir
     private Path folder;
+
+    @BeforeEach
+    void choosePorts() throws IOException {
+        storagePort = TestLan.freePort();
+        clientPort = TestLan.freePort();
+    }
 
     @Test
     void subcolumnsAreOrderedByBothComparatorsInMemtablesAndInSeveralDirectories() throws IOException {
