@@ -2,6 +2,8 @@ package io.ringsim.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.storage.table.CompactionSettings;
+import io.ringsim.storage.table.SizeTiered;
 import io.ringsim.storage.disk.SimulatedDiskSettings;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -56,7 +58,7 @@ class ResourceLimitsTest extends TableWorld {
                 world,
                 Partitioner.MURMUR3,
                 List.of(TableMetadata.standard(ORDERS.id()).with(options)),
-                EngineSettings.simulated().with(SyncMode.batch()).with(limits),
+                EngineSettings.simulated().with(SyncMode.batch()).with(new CompactionSettings(SizeTiered.defaults(), false, 0)).with(limits),
                 SSTableWriter.Options.DEFAULT);
         orders = engine.table(ORDERS.id());
     }
