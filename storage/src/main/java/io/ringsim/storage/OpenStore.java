@@ -111,15 +111,18 @@ final class OpenStore {
     }
 
     private <T> void read(Io.Task<T> task, Io.Outcome<T> reply) {
-        reads.submit(ended -> io.run(Io.TaskQueue.READ, task, Io.Outcome.<T>of(
-                result -> {
-                    reply.succeeded(result);
-                    ended.run();
-                },
-                reason -> {
-                    reply.failed(reason);
-                    ended.run();
-                })));
+        reads.submit(ended -> io.run(
+                Io.TaskQueue.READ,
+                task,
+                Io.Outcome.<T>of(
+                        result -> {
+                            reply.succeeded(result);
+                            ended.run();
+                        },
+                        reason -> {
+                            reply.failed(reason);
+                            ended.run();
+                        })));
     }
 
     /** Rejects a read of a non-local table if this node is not a replica yet. Returns true if the read was rejected. */

@@ -10,8 +10,6 @@ import java.util.function.Consumer;
  * arrival order. Unlike in a thread pool, a request that waits for the disk blocks no thread. Thread-safe.
  */
 final class Stage {
-    private static final Runnable NOTHING = () -> {};
-
     private final int limit;
     private final Queue<Consumer<Runnable>> pending = new ArrayDeque<>();
     private int active;
@@ -28,7 +26,7 @@ final class Stage {
      */
     void submit(Consumer<Runnable> request) {
         if (limit == 0) {
-            request.accept(NOTHING);
+            request.accept(() -> {});
             return;
         }
         synchronized (this) {

@@ -31,13 +31,15 @@ class ConcurrencyLimitsTest {
     }
 
     private static EngineSettings limited(int reads, int writes) {
-        return EngineSettings.simulated().with(new ResourceLimits(reads, writes, 0, 1 << 20, 1 << 20, Long.MAX_VALUE, new TreeMap<>()));
+        return EngineSettings.simulated()
+                .with(new ResourceLimits(reads, writes, 0, 1 << 20, 1 << 20, Long.MAX_VALUE, new TreeMap<>()));
     }
 
     @ParameterizedTest
     @CsvSource({"0,6", "2,2", "4,4"})
     void oneSyncAcknowledgesAtMostTheConcurrentWrites(int limit, int inFirstSync) {
-        var store = world.rows(SimulatedDisk.empty(), limited(0, limit).with(new SyncMode.Group(Duration.ofSeconds(1))));
+        var store =
+                world.rows(SimulatedDisk.empty(), limited(0, limit).with(new SyncMode.Group(Duration.ofSeconds(1))));
         world.apply(store, 0, 1);
         var listener = world.listener(answers);
         for (int i = 0; i < REQUESTS; i++) {
@@ -62,7 +64,8 @@ class ConcurrencyLimitsTest {
         var started = new TreeSet<Integer>();
         for (int i = 0; i < REQUESTS; i++) {
             int number = i;
-            store.tell(new LocalStore.Read(PartitionQuery.all(StoreWorld.TABLE, StoreWorld.key(i)), listener, step -> started.add(number)));
+            store.tell(new LocalStore.Read(
+                    PartitionQuery.all(StoreWorld.TABLE, StoreWorld.key(i)), listener, step -> started.add(number)));
         }
 
         world.simulation().runFor(Duration.ofMillis(10));

@@ -1,8 +1,6 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
-import io.ringsim.data.ComparatorType;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Liveness;
 import io.ringsim.data.Partition;
@@ -10,7 +8,6 @@ import io.ringsim.data.RangeTombstone;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableMetadata;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Computes the data that one replica is missing, compared with the merged responses of a read. */

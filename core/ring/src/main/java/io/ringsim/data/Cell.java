@@ -1,6 +1,5 @@
 package io.ringsim.data;
 
-import java.util.Comparator;
 import java.util.List;
 
 /**

@@ -233,9 +233,7 @@ public final class Partition {
                 deletion.max(other.deletion),
                 staticRow.isEmpty()
                         ? other.staticRow
-                        : other.staticRow.isEmpty()
-                                ? staticRow
-                                : staticRow.merge(other.staticRow),
+                        : other.staticRow.isEmpty() ? staticRow : staticRow.merge(other.staticRow),
                 merged,
                 ranges.merge(other.ranges, table.comparator()),
                 union.bytes);

@@ -3,7 +3,6 @@ package io.ringsim.data;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -210,9 +209,7 @@ public final class Row implements Unfiltered {
         int j = 0;
         Cell columnCell = null;
         while (i < cells.length || j < other.cells.length) {
-            int order = i == cells.length
-                    ? 1
-                    : j == other.cells.length ? -1 : cells[i].compareNames(other.cells[j]);
+            int order = i == cells.length ? 1 : j == other.cells.length ? -1 : cells[i].compareNames(other.cells[j]);
             var cell = order < 0 ? cells[i] : order > 0 ? other.cells[j] : cells[i].reconcile(other.cells[j]);
             i += order <= 0 ? 1 : 0;
             j += order >= 0 ? 1 : 0;

@@ -1,7 +1,6 @@
 package io.ringsim.data;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +29,7 @@ public record TableMetadata(
      *
      * @param id the name of the table
      * @param comparator the order of rows within a partition: {@code CompareWith}, or in a super column family the
- *     composite of {@code CompareWith} and {@code subcomparator}
+     *     composite of {@code CompareWith} and {@code subcomparator}
      * @param subcomparator the order of subcolumns ({@code CompareSubcolumnsWith}); present only for super column
      *     families
      * @param indexed the columns that have a local secondary index

@@ -12,7 +12,6 @@ import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import io.ringsim.host.HostDirectory;
-import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
@@ -96,7 +95,11 @@ public final class HostProcess implements AutoCloseable {
             var stopped = new CompletableFuture<Done>();
             var requests = new RequestMetrics();
             var disks = config.directories().open();
-            var host = notifyingOnStop(HostParts.of(disks, requests).withGcInspector(gcInspector::start).host(config.settings()), stopped);
+            var host = notifyingOnStop(
+                    HostParts.of(disks, requests)
+                            .withGcInspector(gcInspector::start)
+                            .host(config.settings()),
+                    stopped);
             var system = startSystem(host, GuardedClusterProvider.in(config.akka()));
             try {
                 var admin = AdminServer.start(system, config, token, requests);

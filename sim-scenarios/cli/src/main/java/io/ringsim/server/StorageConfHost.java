@@ -34,36 +34,32 @@ import static io.ringsim.nodetool.StorageConfElement.THRIFT_ADDRESS;
 import static io.ringsim.nodetool.StorageConfElement.THRIFT_FRAMED;
 import static io.ringsim.nodetool.StorageConfElement.THRIFT_PORT;
 
-import io.ringsim.data.TableId;
-import io.ringsim.input.SourceSpan;
-import io.ringsim.input.Units;
-import io.ringsim.nodetool.StorageConfElement;
-import io.ringsim.storage.table.ResourceLimits;
-import java.net.Inet4Address;
-import java.util.TreeMap;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.cql.server.CqlAccessSettings;
+import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.config.OpenPorts;
 import io.ringsim.input.BadInput;
-import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.nodetool.NodeConfig;
+import io.ringsim.input.SourceSpan;
+import io.ringsim.input.Units;
 import io.ringsim.nodetool.StorageConf;
+import io.ringsim.nodetool.StorageConfElement;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.runtime.RealWorld;
-import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.table.MemtableLimits;
+import io.ringsim.storage.table.ResourceLimits;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -73,6 +69,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Converts a Cassandra 0.6 {@code storage-conf.xml} into the configuration of a host with one node. The host is named
@@ -99,10 +96,15 @@ public final class StorageConfHost {
         var listen = resolve(conf.text(LISTEN_ADDRESS), conf.place(LISTEN_ADDRESS));
         this.address = listen.map(InetAddress::getHostAddress).orElse("");
         this.clientAddress = conf.isSet(THRIFT_ADDRESS)
-                ? resolve(conf.text(THRIFT_ADDRESS), conf.place(THRIFT_ADDRESS)).map(InetAddress::getHostAddress).orElse("")
+                ? resolve(conf.text(THRIFT_ADDRESS), conf.place(THRIFT_ADDRESS))
+                        .map(InetAddress::getHostAddress)
+                        .orElse("")
                 : address;
         listen.filter(InetAddress::isAnyLocalAddress)
-                .ifPresent(any -> problems.error(conf.place(LISTEN_ADDRESS), "other nodes cannot reach 0.0.0.0", "use an address at which they can reach this node"));
+                .ifPresent(any -> problems.error(
+                        conf.place(LISTEN_ADDRESS),
+                        "other nodes cannot reach 0.0.0.0",
+                        "use an address at which they can reach this node"));
         resolveSeeds(listen.filter(InetAddress::isLoopbackAddress).isPresent());
         checkPorts();
         conf.keyspaces().forEach(this::checkKeyspace);
@@ -131,8 +133,13 @@ public final class StorageConfHost {
     public String rendered() {
         var text = new StringBuilder();
         for (var keyspace : conf.keyspaces()) {
-            line(text, "Keyspace " + keyspace.name(), simple(keyspace.strategy()) + " ReplicationFactor=" + keyspace.replicationFactor().text() + " " + simple(keyspace.snitch()));
-            keyspace.families().forEach(family -> line(text, "  " + family.table().id().table(), family.attributes()));
+            line(
+                    text,
+                    "Keyspace " + keyspace.name(),
+                    simple(keyspace.strategy()) + " ReplicationFactor="
+                            + keyspace.replicationFactor().text() + " " + simple(keyspace.snitch()));
+            keyspace.families()
+                    .forEach(family -> line(text, "  " + family.table().id().table(), family.attributes()));
         }
         line(text, "DataFileDirectories", String.join(", ", conf.dataDirectories()));
         line(text, "Seeds", String.join(", ", seeds));
@@ -146,9 +153,20 @@ public final class StorageConfHost {
             line(text, element.xml(), value.isEmpty() ? "(none)" : value + (conf.isSet(element) ? "" : " (default)"));
         }
         var settings = host.settings();
-        line(text, "node", settings.nodes().firstKey() + " in datacenter " + settings.location().datacenter() + ", rack " + settings.location().rack());
-        line(text, "memory for memtables", Units.formatSize(settings.tuning().engine().memory()));
-        line(text, "ring delay", Units.formatDuration(settings.tuning().operations().ringDelay()));
+        line(
+                text,
+                "node",
+                settings.nodes().firstKey() + " in datacenter "
+                        + settings.location().datacenter() + ", rack "
+                        + settings.location().rack());
+        line(
+                text,
+                "memory for memtables",
+                Units.formatSize(settings.tuning().engine().memory()));
+        line(
+                text,
+                "ring delay",
+                Units.formatDuration(settings.tuning().operations().ringDelay()));
         line(text, "admin server", host.admin().address() + ":" + host.admin().port());
         return text.toString();
     }
@@ -175,13 +193,18 @@ public final class StorageConfHost {
             var found = name.isEmpty() ? List.of(InetAddress.getLocalHost()) : List.of(InetAddress.getAllByName(name));
             var first = found.stream().filter(Inet4Address.class::isInstance).findFirst();
             if (first.isEmpty()) {
-                problems.error(place, "'" + found.get(0).getHostAddress() + "' is not an IPv4 address, which EndPointSnitch needs", "use an address such as 10.0.0.1");
+                problems.error(
+                        place,
+                        "'" + found.get(0).getHostAddress() + "' is not an IPv4 address, which EndPointSnitch needs",
+                        "use an address such as 10.0.0.1");
             }
             return first;
         } catch (UnknownHostException unknown) {
             problems.error(
                     place,
-                    name.isEmpty() ? "cannot resolve the name of this machine" : "cannot resolve the host '" + name + "'",
+                    name.isEmpty()
+                            ? "cannot resolve the name of this machine"
+                            : "cannot resolve the host '" + name + "'",
                     name.isEmpty() ? "add <ListenAddress>" : "use an IP address, for example 10.0.0.1");
             return Optional.empty();
         }
@@ -202,14 +225,19 @@ public final class StorageConfHost {
         if (listensOnLoopback && !remote.isEmpty()) {
             problems.warning(
                     conf.place(LISTEN_ADDRESS),
-                    "ListenAddress resolves to the loopback address " + address + ", which the remote seeds (" + String.join(", ", remote) + ") cannot reach",
+                    "ListenAddress resolves to the loopback address " + address + ", which the remote seeds ("
+                            + String.join(", ", remote) + ") cannot reach",
                     "set it to the address of this machine in their network");
         }
     }
 
     private void checkPorts() {
-        if (conf.integer(THRIFT_PORT) == conf.integer(STORAGE_PORT) && (clientAddress.equals(address) || clientAddress.equals("0.0.0.0"))) {
-            problems.error(conf.place(conf.isSet(THRIFT_PORT) ? THRIFT_PORT : STORAGE_PORT), "ThriftPort and StoragePort are the same", "use different ports");
+        if (conf.integer(THRIFT_PORT) == conf.integer(STORAGE_PORT)
+                && (clientAddress.equals(address) || clientAddress.equals("0.0.0.0"))) {
+            problems.error(
+                    conf.place(conf.isSet(THRIFT_PORT) ? THRIFT_PORT : STORAGE_PORT),
+                    "ThriftPort and StoragePort are the same",
+                    "use different ports");
         }
     }
 
@@ -218,7 +246,8 @@ public final class StorageConfHost {
         if (simple(keyspace.strategy()).startsWith("DatacenterShard")) {
             problems.error(
                     keyspace.strategy().place(),
-                    "the strategy " + keyspace.strategy().text() + " needs datacenters.properties, which is not supported",
+                    "the strategy " + keyspace.strategy().text()
+                            + " needs datacenters.properties, which is not supported",
                     "use org.apache.cassandra.locator.RackAwareStrategy, or ringsim node --config with replicas per datacenter");
         }
         if (!List.of("", "EndPointSnitch").contains(simple(keyspace.snitch()))) {
@@ -235,7 +264,8 @@ public final class StorageConfHost {
         warnUnless(THRIFT_FRAMED, "false", "ThriftPort serves CQL, not Thrift");
         warnUnless(DISK_ACCESS, "auto|mmap", "SSTables are always memory-mapped");
         warnUnless(BINARY_MEMTABLE_THROUGHPUT, "", "there is no bulk loading through binary memtables");
-        warnUnless(SNAPSHOT_BEFORE_COMPACTION, "false", "no snapshots are taken; copy the directories of a stopped host");
+        warnUnless(
+                SNAPSHOT_BEFORE_COMPACTION, "false", "no snapshots are taken; copy the directories of a stopped host");
         warnUnless(JOB_TRACKER, "", "there are no Hadoop jobs");
         warnUnless(JOB_JAR, "", "there are no Hadoop jobs");
     }
@@ -248,17 +278,26 @@ public final class StorageConfHost {
     }
 
     private HostConfig configure(CqlAccessSettings admission) {
-        var base = HostConfig.of(file, ConfigFactory.parseMap(Map.of(
-                        "akka.cluster.failure-detector.threshold", conf.decimal(PHI),
-                        "ringsim.blocking-io-dispatcher.thread-pool-executor.fixed-pool-size", OTHER_THREADS + Math.min(conf.integer(CONCURRENT_READS), 1024)), file.toString())
-                .withFallback(ConfigFactory.parseMap(hostKeys(), file.toString()).atPath("ringsim.host")));
+        var base = HostConfig.of(
+                file,
+                ConfigFactory.parseMap(
+                                Map.of(
+                                        "akka.cluster.failure-detector.threshold",
+                                        conf.decimal(PHI),
+                                        "ringsim.blocking-io-dispatcher.thread-pool-executor.fixed-pool-size",
+                                        OTHER_THREADS + Math.min(conf.integer(CONCURRENT_READS), 1024)),
+                                file.toString())
+                        .withFallback(ConfigFactory.parseMap(hostKeys(), file.toString())
+                                .atPath("ringsim.host")));
         var tuning = base.settings().tuning();
         var settings = base.settings()
                 .with(new HostSettings.ClientPorts(clientAddress, conf.integer(THRIFT_PORT), admission))
                 .with(ring(base.settings().ring()))
                 .with(engine(tuning.engine()))
                 .with(requests(tuning.requests()))
-                .with(tuning.operations().withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS));
+                .with(tuning.operations()
+                        .withConsistentRangeMovement(false)
+                        .with(OperationSettings.LegacyDelays.DEFAULTS));
         OpenPorts.warning(file, settings, base.akka()).ifPresent(problems::add);
         return new HostConfig(base.name(), settings, base.admin(), base.akka(), problems.warnings());
     }
@@ -289,24 +328,34 @@ public final class StorageConfHost {
             keys.put("initial-tokens", Map.of(HostConfig.quoted(address + "-1"), List.of(conf.text(INITIAL_TOKEN))));
         }
         for (var keyspace : conf.keyspaces()) {
-            keys.put("keyspaces." + keyspace.name(), Map.of(
-                    "replication", Map.of("class", keyspace.strategy().text(), "replication_factor", keyspace.replicationFactor().text()),
-                    "tables", List.of()));
+            keys.put(
+                    "keyspaces." + keyspace.name(),
+                    Map.of(
+                            "replication",
+                                    Map.of(
+                                            "class",
+                                            keyspace.strategy().text(),
+                                            "replication_factor",
+                                            keyspace.replicationFactor().text()),
+                            "tables", List.of()));
         }
         return keys;
     }
 
     private List<StorageConf.ColumnFamily> families() {
-        return conf.keyspaces().stream().flatMap(keyspace -> keyspace.families().stream()).toList();
+        return conf.keyspaces().stream()
+                .flatMap(keyspace -> keyspace.families().stream())
+                .toList();
     }
 
     private HostSettings.RingSettings ring(HostSettings.RingSettings ring) {
         var schema = new ArrayList<TableMetadata>();
         for (var family : families()) {
             var options = family.table().options();
-            schema.add(family.table().with(options.withGcGrace(Duration.ofSeconds(conf.integer(GC_GRACE)))
-                    .withColumnIndexSize(Math.max(1, conf.integer(COLUMN_INDEX) << 10))
-                    .withCompression(Compression.NONE, options.chunkLength())));
+            schema.add(family.table()
+                    .with(options.withGcGrace(Duration.ofSeconds(conf.integer(GC_GRACE)))
+                            .withColumnIndexSize(Math.max(1, conf.integer(COLUMN_INDEX) << 10))
+                            .withCompression(Compression.NONE, options.chunkLength())));
         }
         return new HostSettings.RingSettings(ring.cluster(), ring.partitioner(), ring.keyspaces(), schema);
     }
@@ -342,7 +391,8 @@ public final class StorageConfHost {
         if (wanted > available) {
             problems.warning(
                     conf.place(MEMTABLE_THROUGHPUT),
-                    "memtables may be flushed before they reach MemtableThroughputInMB, because they need " + wanted + " MB and half of the heap is " + available + " MB",
+                    "memtables may be flushed before they reach MemtableThroughputInMB, because they need " + wanted
+                            + " MB and half of the heap is " + available + " MB",
                     "lower the value, or raise the heap with RINGSIM_JAVA_OPTS=-Xmx" + 2 * wanted + "m or more");
         }
         return Math.min(wanted, available) * MIB;
@@ -356,7 +406,8 @@ public final class StorageConfHost {
     private CoordinatorSettings requests(CoordinatorSettings requests) {
         return requests.withTimeout(Duration.ofMillis(conf.integer(RPC_TIMEOUT)))
                 .with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
-                .with(HintSettings.defaults().withWindow(conf.flag(HINTED_HANDOFF) ? HintSettings.NO_WINDOW : Duration.ZERO))
+                .with(HintSettings.defaults()
+                        .withWindow(conf.flag(HINTED_HANDOFF) ? HintSettings.NO_WINDOW : Duration.ZERO))
                 .with(conf.flag(CONSISTENCY_CHECKS) ? ReadRepair.ALWAYS : ReadRepair.NONE);
     }
 }

@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.ringsim.data.CompositeType;
-import io.ringsim.data.TableId;
-import io.ringsim.storage.table.ResourceLimits;
-import io.ringsim.storage.table.MemtableLimits;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.cql.server.Permissions;
 import io.ringsim.data.ComparatorType;
+import io.ringsim.data.CompositeType;
+import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.config.HostConfig;
@@ -22,6 +19,8 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.storage.table.MemtableLimits;
+import io.ringsim.storage.table.ResourceLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that each element of {@code storage-conf.xml} has the same effect on a host as on a Cassandra 0.6 node. The
@@ -89,7 +89,8 @@ class StorageConfHostTest {
     private Path folder;
 
     private HostConfig read(String text) throws IOException {
-        return StorageConfHost.of(Files.writeString(folder.resolve("storage-conf.xml"), text)).config();
+        return StorageConfHost.of(Files.writeString(folder.resolve("storage-conf.xml"), text))
+                .config();
     }
 
     @Test
@@ -103,11 +104,14 @@ class StorageConfHostTest {
         assertThat(settings.tuning().requests().readRepair()).isEqualTo(ReadRepair.ALWAYS);
         assertThat(settings.ring().schema())
                 .extracting(TableMetadata::comparator)
-                .containsExactly(ComparatorType.UTF8, new CompositeType(List.of(ComparatorType.LONG, ComparatorType.ASCII)));
+                .containsExactly(
+                        ComparatorType.UTF8, new CompositeType(List.of(ComparatorType.LONG, ComparatorType.ASCII)));
         assertThat(settings.ring().schema().get(1).subcomparator()).contains(ComparatorType.ASCII);
         var limits = settings.tuning().engine().limits();
-        assertThat(limits.cacheFractions()).containsEntry(new TableId("Keyspace1", "Standard2"), new ResourceLimits.CacheFractions(0.1, 0));
-        assertThat(limits).isEqualTo(new ResourceLimits(3, 5, 2 << 10, 3 << 19, 1 << 18, 9 << 20, limits.cacheFractions()));
+        assertThat(limits.cacheFractions())
+                .containsEntry(new TableId("Keyspace1", "Standard2"), new ResourceLimits.CacheFractions(0.1, 0));
+        assertThat(limits)
+                .isEqualTo(new ResourceLimits(3, 5, 2 << 10, 3 << 19, 1 << 18, 9 << 20, limits.cacheFractions()));
         assertThat(settings.ring().schema().get(0).options().rowsCached()).isEqualTo(7);
         assertThat(settings.ring().keyspaces())
                 .singleElement()
@@ -145,7 +149,8 @@ class StorageConfHostTest {
 
     @Test
     void absentElementsHaveTheDefaultsOfCassandra() throws IOException {
-        var optional = "ClusterName|AutoBootstrap|Rpc|CommitLogRotation|StoragePort|Thrift|DiskAccess|RowWarning|Sliced|Flush|ColumnIndex|Memtable|Concurrent|GCGrace|Phi";
+        var optional =
+                "ClusterName|AutoBootstrap|Rpc|CommitLogRotation|StoragePort|Thrift|DiskAccess|RowWarning|Sliced|Flush|ColumnIndex|Memtable|Concurrent|GCGrace|Phi";
         var host = read(FILE.replaceAll("(?m)^ *<(" + optional + ").*\n", ""));
         var settings = host.settings();
         var engine = settings.tuning().engine();
@@ -157,13 +162,22 @@ class StorageConfHostTest {
         assertThat(settings.tuning().requests().writeRequestTimeout()).isEqualTo(Duration.ofSeconds(2));
         assertThat(engine.commitLog().segmentSize()).isEqualTo(128 << 20);
         assertThat(engine.memtables()).isEqualTo(new MemtableLimits(64 << 20, 104_857, Duration.ofHours(1)));
-        assertThat(engine.limits()).isEqualTo(new ResourceLimits(8, 32, 64 << 10, 32 << 20, 8 << 20, 512 << 20, engine.limits().cacheFractions()));
+        assertThat(engine.limits())
+                .isEqualTo(new ResourceLimits(
+                        8,
+                        32,
+                        64 << 10,
+                        32 << 20,
+                        8 << 20,
+                        512 << 20,
+                        engine.limits().cacheFractions()));
         var table = settings.ring().schema().get(1);
         assertThat(table.gcGrace()).isEqualTo(Duration.ofDays(10));
         assertThat(table.options().columnIndexSize()).isEqualTo(64 << 10);
         assertThat(table.options().keysCached()).isEqualTo(200_000);
         assertThat(table.options().rowsCached()).isZero();
-        assertThat(host.akka().getDouble("akka.cluster.failure-detector.threshold")).isEqualTo(8);
+        assertThat(host.akka().getDouble("akka.cluster.failure-detector.threshold"))
+                .isEqualTo(8);
     }
 
     @Test
@@ -172,14 +186,18 @@ class StorageConfHostTest {
 
         assertThat(read(text).warnings())
                 .extracting(Problem::what)
-                .containsExactly("ListenAddress resolves to the loopback address 127.0.0.1, which the remote seeds (10.0.0.1) cannot reach");
+                .containsExactly(
+                        "ListenAddress resolves to the loopback address 127.0.0.1, which the remote seeds (10.0.0.1) cannot reach");
     }
 
     /** Replaces each value of the file in turn. Any exception other than BadInput would be exit code 70. */
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "-1", "2147483647", "1e-9", "a.b $c"})
     void noValueCausesAnInternalError(String odd) throws IOException {
-        var values = Pattern.compile("(?<=\\w>)[^<\n]+(?=</)|(?<==\")[^\"]+").matcher(FILE).results().toList();
+        var values = Pattern.compile("(?<=\\w>)[^<\n]+(?=</)|(?<==\")[^\"]+")
+                .matcher(FILE)
+                .results()
+                .toList();
         assertThat(values).hasSizeGreaterThan(40);
         for (var value : values) {
             if (value.group().startsWith("127.")) {
@@ -188,7 +206,10 @@ class StorageConfHostTest {
             var text = FILE.substring(0, value.start()) + odd + FILE.substring(value.end());
             var thrown = catchThrowable(() -> read(text));
             if (thrown != null) {
-                assertThat(thrown).as(text).isInstanceOf(BadInput.class).hasMessageFindingMatch("storage-conf.xml:\\d+:\\d+: ");
+                assertThat(thrown)
+                        .as(text)
+                        .isInstanceOf(BadInput.class)
+                        .hasMessageFindingMatch("storage-conf.xml:\\d+:\\d+: ");
             }
         }
     }

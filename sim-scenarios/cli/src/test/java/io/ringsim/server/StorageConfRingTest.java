@@ -54,7 +54,8 @@ class StorageConfRingTest {
             </Storage>
             """.formatted(number);
         try {
-            return StorageConfHost.of(Files.writeString(folder.resolve("storage-conf" + number + ".xml"), text)).config();
+            return StorageConfHost.of(Files.writeString(folder.resolve("storage-conf" + number + ".xml"), text))
+                    .config();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,14 +3,12 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.BeforeEach;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.ringsim.host.Readiness;
 import io.ringsim.host.RingHost;
-
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -22,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,19 +99,25 @@ class SuperColumnFamilyTest {
     private static void checkOrder(CqlSession session) {
         var carts = "SELECT column1, column2 FROM shop.carts WHERE key = 0x01";
         assertThat(query(session, carts)).containsExactly("-1 salt", "9 beans", "9 rice", "10 milk", "10 tea");
-        assertThat(query(session, carts + " AND column1 = 9 AND column2 > 'beans'")).containsExactly("9 rice");
-        assertThat(query(session, carts + " AND column1 >= 9 ORDER BY column1 DESC")).containsExactly("10 tea", "10 milk", "9 rice", "9 beans");
+        assertThat(query(session, carts + " AND column1 = 9 AND column2 > 'beans'"))
+                .containsExactly("9 rice");
+        assertThat(query(session, carts + " AND column1 >= 9 ORDER BY column1 DESC"))
+                .containsExactly("10 tea", "10 milk", "9 rice", "9 beans");
 
         var ids = "SELECT column1, column2 FROM shop.ids WHERE key = 0x01 AND column1 = 'a'";
         var all = UUIDS.stream().map(uuid -> "a " + uuid).toList();
         assertThat(query(session, ids)).isEqualTo(all);
-        assertThat(query(session, ids + " AND column2 IN (" + String.join(", ", UUIDS) + ")")).isEqualTo(all);
-        assertThat(query(session, ids + " AND column2 > " + UUIDS.get(0) + " AND column2 <= " + UUIDS.get(2))).isEqualTo(all.subList(1, 3));
+        assertThat(query(session, ids + " AND column2 IN (" + String.join(", ", UUIDS) + ")"))
+                .isEqualTo(all);
+        assertThat(query(session, ids + " AND column2 > " + UUIDS.get(0) + " AND column2 <= " + UUIDS.get(2)))
+                .isEqualTo(all.subList(1, 3));
     }
 
     private static void insert(CqlSession session, String table, String... names) {
         for (var both : names) {
-            query(session, "INSERT INTO shop." + table + " (key, column1, column2, value) VALUES (0x01, " + both + ", 0xff)");
+            query(
+                    session,
+                    "INSERT INTO shop." + table + " (key, column1, column2, value) VALUES (0x01, " + both + ", 0xff)");
         }
     }
 
@@ -124,7 +129,8 @@ class SuperColumnFamilyTest {
     }
 
     private static void flush(HostProcess host) {
-        assertThat(new RingHostFacade(host.system()).maintain(new NodeId("127.0.0.1-1"), RingHost.MaintenanceTask.FLUSH))
+        assertThat(new RingHostFacade(host.system())
+                        .maintain(new NodeId("127.0.0.1-1"), RingHost.MaintenanceTask.FLUSH))
                 .isInstanceOf(Maintenance.Done.class);
     }
 
@@ -132,14 +138,17 @@ class SuperColumnFamilyTest {
         var text = FILE.formatted(moreDirectories, storagePort, clientPort)
                 .replace("FOLDER", folder.toString())
                 .replace("</Storage>", "<RpcTimeoutInMillis>60000</RpcTimeoutInMillis></Storage>");
-        var read = StorageConfHost.of(Files.writeString(folder.resolve("storage-conf.xml"), text)).config();
+        var read = StorageConfHost.of(Files.writeString(folder.resolve("storage-conf.xml"), text))
+                .config();
         var anyPort = new HostConfig.Admin("127.0.0.1", 0, Optional.empty(), Optional.empty());
         return HostProcess.start(new HostConfig(read.name(), read.settings(), anyPort, read.akka(), List.of()));
     }
 
     private CqlSession connect(HostProcess host) {
         var facade = new RingHostFacade(host.system());
-        TestHost.await("the host is ready", () -> Readiness.notReadyReason(facade.ring(Partitioner.RANDOM)).isEmpty());
+        TestHost.await(
+                "the host is ready",
+                () -> Readiness.notReadyReason(facade.ring(Partitioner.RANDOM)).isEmpty());
         var config = DriverConfigLoader.programmaticBuilder()
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofMinutes(1))
                 .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofMinutes(1))

@@ -54,8 +54,9 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
     public void check() throws IOException {
         for (var other : others()) {
             if (Files.exists(other.resolve(DataFormat.FILE))) {
-                throw new DataFormat.Unsupported(other + " is the first data directory of a host, but the configuration starts with "
-                        + data.get(0) + ". List it first, or use another directory");
+                throw new DataFormat.Unsupported(
+                        other + " is the first data directory of a host, but the configuration starts with "
+                                + data.get(0) + ". List it first, or use another directory");
             }
         }
         var file = data.get(0).resolve(FILE);

@@ -212,7 +212,8 @@ public final class HostKeys {
     /** Checks that the GC inspector's thresholds are positive durations, and in order. */
     public void checkGcThresholds() {
         var remedy = "use a positive duration such as 200ms";
-        var log = read("gc-log-threshold", Duration.ofNanos(1), config -> config.getDuration("gc-log-threshold"), remedy);
+        var log =
+                read("gc-log-threshold", Duration.ofNanos(1), config -> config.getDuration("gc-log-threshold"), remedy);
         var warn = read("gc-warn-threshold", log, config -> config.getDuration("gc-warn-threshold"), remedy);
         if (log.isNegative() || log.isZero()) {
             invalid("gc-log-threshold", "is not positive", remedy);
@@ -245,11 +246,18 @@ public final class HostKeys {
     public DataDirectories directories() {
         var key = "more-data-directories";
         var data = new ArrayList<>(List.of(Path.of(text("data-directory"))));
-        data.addAll(read(key, List.<Path>of(), config -> config.getStringList(key).stream().map(Path::of).toList(), "use the form [\"DIRECTORY\"]"));
+        data.addAll(read(
+                key,
+                List.<Path>of(),
+                config -> config.getStringList(key).stream().map(Path::of).toList(),
+                "use the form [\"DIRECTORY\"]"));
         var directories = new DataDirectories(data, file("commitlog-directory"));
         var all = directories.absolute();
         if (all.stream().distinct().count() < all.size()) {
-            invalid(data.size() > 1 ? key : "commitlog-directory", "a directory is named twice", "use different directories");
+            invalid(
+                    data.size() > 1 ? key : "commitlog-directory",
+                    "a directory is named twice",
+                    "use different directories");
         }
         return directories;
     }

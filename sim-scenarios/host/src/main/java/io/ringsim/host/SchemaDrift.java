@@ -31,14 +31,16 @@ final class SchemaDrift {
                     .filter(found -> found.columns().isEmpty()) // otherwise a client has created the table
                     .map(found -> layout(found.metadata()))
                     .filter(actual -> !actual.equals(layout(table)))
-                    .ifPresent(actual -> differences.add("table " + table.id() + " is configured with " + layout(table) + ", but has " + actual + " in the live schema"));
+                    .ifPresent(actual -> differences.add("table " + table.id() + " is configured with " + layout(table)
+                            + ", but has " + actual + " in the live schema"));
         }
         return differences;
     }
 
     private static String layout(TableMetadata table) {
         var options = table.options();
-        return "{comparator=" + table.comparator().className() + ", gc_grace_seconds=" + options.gcGrace().toSeconds()
+        return "{comparator=" + table.comparator().className() + ", gc_grace_seconds="
+                + options.gcGrace().toSeconds()
                 + ", column_index_size=" + options.columnIndexSize() + ", keys_cached=" + options.keysCached()
                 + ", rows_cached=" + options.rowsCached() + "}";
     }

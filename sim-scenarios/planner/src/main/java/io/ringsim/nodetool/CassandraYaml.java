@@ -1,16 +1,15 @@
 package io.ringsim.nodetool;
 
-import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.Units;
+import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -80,7 +79,8 @@ public final class CassandraYaml {
 
     private static Optional<Duration> hintWindow(Keys keys) {
         var window = time(keys, "max_hint_window");
-        boolean isEnabled = optional(keys, "hinted_handoff_enabled").isEmpty() || keys.read("hinted_handoff_enabled", CassandraYaml::flag).orElse(true);
+        boolean isEnabled = optional(keys, "hinted_handoff_enabled").isEmpty()
+                || keys.read("hinted_handoff_enabled", CassandraYaml::flag).orElse(true);
         return isEnabled ? window : Optional.of(Duration.ZERO);
     }
 
@@ -102,7 +102,10 @@ public final class CassandraYaml {
         var window = time(keys, "commitlog_sync_group_window");
         if (optional(keys, "commitlog_sync").isEmpty()) {
             if (period.filter(Duration::isZero).isPresent()) {
-                keys.error(keys.has("commitlog_sync_period") ? "commitlog_sync_period" : "commitlog_sync_period_in_ms", "the commit log sync period is 0", "use a positive period");
+                keys.error(
+                        keys.has("commitlog_sync_period") ? "commitlog_sync_period" : "commitlog_sync_period_in_ms",
+                        "the commit log sync period is 0",
+                        "use a positive period");
                 return Optional.empty();
             }
             return period.map(SyncMode.Periodic::new);
@@ -110,14 +113,18 @@ public final class CassandraYaml {
         return keys.read("commitlog_sync", mode -> switch (mode) {
             case "batch" -> SyncMode.batch();
             case "periodic" -> period.<SyncMode>map(SyncMode.Periodic::new).orElse(SyncMode.periodic());
-            case "group" -> new SyncMode.Group(window.orElseThrow(() -> new MalformedText("group has no window", "add commitlog_sync_group_window")));
+            case "group" ->
+                new SyncMode.Group(window.orElseThrow(
+                        () -> new MalformedText("group has no window", "add commitlog_sync_group_window")));
             default -> throw new MalformedText("'" + mode + "' is not known", "use periodic, batch or group");
         });
     }
 
     private static OptionalInt segment(Keys keys) {
         if (optional(keys, "commitlog_segment_size").isEmpty()) {
-            return number(keys, "commitlog_segment_size_in_mb", 1, 1024).stream().map(mib -> mib << 20).findFirst();
+            return number(keys, "commitlog_segment_size_in_mb", 1, 1024).stream()
+                    .map(mib -> mib << 20)
+                    .findFirst();
         }
         return keys.read("commitlog_segment_size", text -> {
                     long bytes = Units.size(text);
@@ -132,7 +139,9 @@ public final class CassandraYaml {
     private static OptionalLong compactionThroughput(Keys keys) {
         return optional(keys, "compaction_throughput").isPresent()
                 ? of(keys.read("compaction_throughput", CassandraYaml::newRate))
-                : number(keys, "compaction_throughput_mb_per_sec", 0, MAX_MEGABITS).stream().mapToLong(mib -> (long) mib << 20).findFirst();
+                : number(keys, "compaction_throughput_mb_per_sec", 0, MAX_MEGABITS).stream()
+                        .mapToLong(mib -> (long) mib << 20)
+                        .findFirst();
     }
 
     /** Returns a key's value, treating a blank value as absent, because many files list keys without a value. */

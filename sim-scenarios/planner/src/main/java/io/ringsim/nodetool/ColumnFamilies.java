@@ -14,7 +14,8 @@ import java.util.function.Function;
 
 /** Parses a {@code <ColumnFamily>} element of {@code storage-conf.xml} by the rules of Cassandra 0.6. */
 final class ColumnFamilies {
-    private static final List<String> SAVE_PERIODS = List.of("KeyCacheSavePeriodInSeconds", "RowCacheSavePeriodInSeconds");
+    private static final List<String> SAVE_PERIODS =
+            List.of("KeyCacheSavePeriodInSeconds", "RowCacheSavePeriodInSeconds");
     private static final List<String> ATTRIBUTES = List.of(
             "Name",
             "ColumnType",
@@ -53,7 +54,10 @@ final class ColumnFamilies {
         if (!type.equals("Standard") && !type.equals("Super")) {
             error("ColumnType", "ColumnType '" + type + "' of " + name + " is not known", "use Standard or Super");
         } else if (type.equals("Standard") && element.attributes().containsKey("CompareSubcolumnsWith")) {
-            error("CompareSubcolumnsWith", name + " has no subcolumns", "remove CompareSubcolumnsWith, or set ColumnType=\"Super\"");
+            error(
+                    "CompareSubcolumnsWith",
+                    name + " has no subcolumns",
+                    "remove CompareSubcolumnsWith, or set ColumnType=\"Super\"");
         }
         var order = attribute("CompareWith", "BytesType", this::comparator);
         var inner = attribute("CompareSubcolumnsWith", "BytesType", this::comparator);
@@ -68,7 +72,8 @@ final class ColumnFamilies {
             return Optional.empty();
         }
         var id = new TableId(keyspace, name);
-        var table = type.equals("Super") ? TableMetadata.superFamily(id, order, inner) : TableMetadata.standard(id, order);
+        var table =
+                type.equals("Super") ? TableMetadata.superFamily(id, order, inner) : TableMetadata.standard(id, order);
         return Optional.of(new StorageConf.ColumnFamily(
                 table.with(TableOptions.defaults().withCaches(keys.entries(), rows.entries())),
                 new CacheFractions(keys.fraction(), rows.fraction()),
@@ -82,11 +87,18 @@ final class ColumnFamilies {
             if (attribute.equals("ColumnSort")) {
                 error(attribute, name + " has ColumnSort, which Cassandra 0.6 rejects", "use CompareWith instead");
             } else if (attribute.equals("KeysCachedFraction")) {
-                problems.warning(element.placeOf(attribute), "KeysCachedFraction is deprecated", "use KeysCached instead");
+                problems.warning(
+                        element.placeOf(attribute), "KeysCachedFraction is deprecated", "use KeysCached instead");
             } else if (SAVE_PERIODS.contains(attribute) && attribute(attribute, "0", ColumnFamilies::period) > 0) {
-                problems.warning(element.placeOf(attribute), attribute + " has no effect", "caches are not saved, and start empty");
+                problems.warning(
+                        element.placeOf(attribute),
+                        attribute + " has no effect",
+                        "caches are not saved, and start empty");
             } else if (!ATTRIBUTES.contains(attribute)) {
-                problems.warning(element.placeOf(attribute), "Cassandra 0.6 has no attribute " + attribute + " and ignores it", Suggestion.remedy(attribute, ATTRIBUTES));
+                problems.warning(
+                        element.placeOf(attribute),
+                        "Cassandra 0.6 has no attribute " + attribute + " and ignores it",
+                        Suggestion.remedy(attribute, ATTRIBUTES));
             }
         }
     }

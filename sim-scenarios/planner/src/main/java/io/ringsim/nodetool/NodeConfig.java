@@ -1,17 +1,13 @@
 package io.ringsim.nodetool;
 
-import io.ringsim.storage.engine.SyncMode;
-import io.ringsim.data.TableMetadata;
 import io.ringsim.input.MalformedText;
+import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The ring-related settings of a Cassandra configuration file. Rates are in bytes per second, and 0 means unlimited.

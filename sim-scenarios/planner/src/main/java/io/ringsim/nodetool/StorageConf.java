@@ -67,7 +67,8 @@ public final class StorageConf {
     public record ColumnFamily(TableMetadata table, CacheFractions cacheFractions, String attributes) {}
 
     /** A {@code <Keyspace>}. A value that is missing or invalid is empty, and has been reported as an error. */
-    public record Keyspace(String name, Value strategy, Value replicationFactor, Value snitch, List<ColumnFamily> families) {
+    public record Keyspace(
+            String name, Value strategy, Value replicationFactor, Value snitch, List<ColumnFamily> families) {
         public Keyspace {
             families = List.copyOf(families);
         }
@@ -94,7 +95,10 @@ public final class StorageConf {
     public static StorageConf parse(Source source, Problems problems) {
         var root = XmlElement.parse(source.limitedTo(Source.MAX_SETTINGS_BYTES, Source.MAX_SETTINGS_BYTES), problems);
         root.filter(found -> !found.name().equals("Storage"))
-                .ifPresent(found -> problems.error(found.tag(), "<" + found.name() + "> is not the root of storage-conf.xml", "the root element must be <Storage>"));
+                .ifPresent(found -> problems.error(
+                        found.tag(),
+                        "<" + found.name() + "> is not the root of storage-conf.xml",
+                        "the root element must be <Storage>"));
         problems.throwIfAny();
         var conf = new StorageConf(root.orElseThrow(), problems);
         conf.readElements();
@@ -121,7 +125,9 @@ public final class StorageConf {
         var known = new ArrayList<>(List.of("Keyspaces", "DataFileDirectories", "Seeds"));
         for (var element : StorageConfElement.values()) {
             known.add(element.xml());
-            child(root, element.xml()).flatMap(found -> checked(found, element::check)).ifPresent(value -> values.put(element, value));
+            child(root, element.xml())
+                    .flatMap(found -> checked(found, element::check))
+                    .ifPresent(value -> values.put(element, value));
         }
         warnOfOthers(root, known);
         require(root, StorageConfElement.PARTITIONER.xml(), "org.apache.cassandra.dht.RandomPartitioner");
@@ -131,14 +137,20 @@ public final class StorageConf {
             listed(seed, text -> {}).ifPresent(seeds::add);
         }
         if (integer(StorageConfElement.COMMIT_LOG_ROTATION) > LARGEST_SEGMENT_MIB) {
-            problems.warning(place(StorageConfElement.COMMIT_LOG_ROTATION), "commit log segments are limited to " + LARGEST_SEGMENT_MIB + " MB", "use that value");
+            problems.warning(
+                    place(StorageConfElement.COMMIT_LOG_ROTATION),
+                    "commit log segments are limited to " + LARGEST_SEGMENT_MIB + " MB",
+                    "use that value");
         }
     }
 
     /** Returns the first child with the name, unless it is empty. */
     private Optional<XmlElement> child(XmlElement parent, String name) {
         var all = parent.children(name);
-        all.stream().skip(1).forEach(again -> problems.warning(again.tag(), "<" + name + "> appears twice, and only the first applies", "remove one of them"));
+        all.stream()
+                .skip(1)
+                .forEach(again -> problems.warning(
+                        again.tag(), "<" + name + "> appears twice, and only the first applies", "remove one of them"));
         all.forEach(each -> warnOfOthers(each, List.of()));
         return all.stream().findFirst().filter(first -> !first.text().isEmpty());
     }
@@ -146,7 +158,10 @@ public final class StorageConf {
     private void require(XmlElement parent, String name, String example) {
         var first = parent.children(name).stream().findFirst();
         if (first.filter(found -> !found.text().isEmpty()).isEmpty()) {
-            problems.error(first.orElse(parent).tag(), "<" + parent.name() + "> has no <" + name + ">", "add <" + name + ">" + example + "</" + name + ">");
+            problems.error(
+                    first.orElse(parent).tag(),
+                    "<" + parent.name() + "> has no <" + name + ">",
+                    "add <" + name + ">" + example + "</" + name + ">");
         }
     }
 
@@ -154,9 +169,13 @@ public final class StorageConf {
     private List<XmlElement> group(String group, String member, String example) {
         var groups = root.children(group);
         groups.forEach(each -> warnOfOthers(each, List.of(member)));
-        var members = groups.stream().flatMap(each -> each.children(member).stream()).toList();
+        var members =
+                groups.stream().flatMap(each -> each.children(member).stream()).toList();
         if (members.isEmpty()) {
-            problems.error((groups.isEmpty() ? root : groups.get(0)).tag(), "the file has no <" + member + ">", "add <" + group + ">" + example + "</" + group + ">");
+            problems.error(
+                    (groups.isEmpty() ? root : groups.get(0)).tag(),
+                    "the file has no <" + member + ">",
+                    "add <" + group + ">" + example + "</" + group + ">");
         }
         return members;
     }
@@ -213,7 +232,8 @@ public final class StorageConf {
         } else if (name.matches("(?i)system(_(schema|auth|traces|distributed|views|virtual_schema))?")) {
             problems.error(place, "'" + name + "' is reserved for Cassandra's system keyspace", "choose another name");
         } else if (!name.matches("[\\w-]{1,200}")) {
-            problems.error(place, "'" + name + "' is not a valid keyspace name", "use up to 200 letters, digits, '_' and '-'");
+            problems.error(
+                    place, "'" + name + "' is not a valid keyspace name", "use up to 200 letters, digits, '_' and '-'");
         } else if (keyspaces.stream().anyMatch(keyspace -> keyspace.name().equals(name))) {
             problems.error(place, "keyspace " + name + " is defined twice", "remove one of them");
         } else {
@@ -224,13 +244,16 @@ public final class StorageConf {
 
     private static void checkFactor(String text) {
         if (!text.matches("\\d{1,3}")) {
-            throw new MalformedText("'" + text + "' is not a valid replication factor", "use an integer, for example 3");
+            throw new MalformedText(
+                    "'" + text + "' is not a valid replication factor", "use an integer, for example 3");
         }
     }
 
     private Value part(XmlElement keyspace, String name, String example, Consumer<String> rule) {
         require(keyspace, name, example);
-        return child(keyspace, name).flatMap(found -> checked(found, rule)).orElseGet(() -> new Value("", keyspace.content()));
+        return child(keyspace, name)
+                .flatMap(found -> checked(found, rule))
+                .orElseGet(() -> new Value("", keyspace.content()));
     }
 
     private List<ColumnFamily> families(String keyspace, XmlElement parent) {
@@ -240,7 +263,10 @@ public final class StorageConf {
             ColumnFamilies.read(keyspace, element, problems).ifPresent(family -> {
                 var id = family.table().id();
                 if (families.stream().anyMatch(other -> other.table().id().equals(id))) {
-                    problems.error(element.placeOf("Name"), "column family " + id.table() + " is defined twice", "remove one of them");
+                    problems.error(
+                            element.placeOf("Name"),
+                            "column family " + id.table() + " is defined twice",
+                            "remove one of them");
                 }
                 families.add(family);
             });
@@ -250,12 +276,19 @@ public final class StorageConf {
 
     private void readDirectories() {
         var commitLog = text(StorageConfElement.COMMIT_LOG);
-        for (var element : group("DataFileDirectories", "DataFileDirectory", "<DataFileDirectory>/var/lib/cassandra/data</DataFileDirectory>")) {
+        for (var element : group(
+                "DataFileDirectories",
+                "DataFileDirectory",
+                "<DataFileDirectory>/var/lib/cassandra/data</DataFileDirectory>")) {
             listed(element, StorageConfElement::directory).ifPresent(directory -> {
                 if (!commitLog.isEmpty() && isSamePath(directory.text(), commitLog)) {
-                    problems.error(directory.place(), "'" + directory.text() + "' is also the commit log directory", "use separate directories for data and the commit log");
+                    problems.error(
+                            directory.place(),
+                            "'" + directory.text() + "' is also the commit log directory",
+                            "use separate directories for data and the commit log");
                 } else if (directories.stream().anyMatch(other -> isSamePath(other.text(), directory.text()))) {
-                    problems.warning(directory.place(), "'" + directory.text() + "' is listed twice", "remove one of them");
+                    problems.warning(
+                            directory.place(), "'" + directory.text() + "' is listed twice", "remove one of them");
                 } else {
                     directories.add(directory);
                 }
@@ -264,7 +297,10 @@ public final class StorageConf {
     }
 
     private static boolean isSamePath(String one, String other) {
-        return Path.of(one).toAbsolutePath().normalize().equals(Path.of(other).toAbsolutePath().normalize());
+        return Path.of(one)
+                .toAbsolutePath()
+                .normalize()
+                .equals(Path.of(other).toAbsolutePath().normalize());
     }
 
     private void checkCommitLogSync() {
@@ -275,8 +311,13 @@ public final class StorageConf {
         boolean isBatch = mode.equals("batch");
         var wanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_WINDOW : StorageConfElement.COMMIT_LOG_SYNC_PERIOD;
         var unwanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_PERIOD : StorageConfElement.COMMIT_LOG_SYNC_WINDOW;
-        if (root.children(wanted.xml()).stream().limit(1).allMatch(found -> found.text().isEmpty())) {
-            problems.error(place(StorageConfElement.COMMIT_LOG_SYNC), mode + " needs <" + wanted.xml() + ">", "add it, for example with the value " + (isBatch ? "1" : "10000"));
+        if (root.children(wanted.xml()).stream()
+                .limit(1)
+                .allMatch(found -> found.text().isEmpty())) {
+            problems.error(
+                    place(StorageConfElement.COMMIT_LOG_SYNC),
+                    mode + " needs <" + wanted.xml() + ">",
+                    "add it, for example with the value " + (isBatch ? "1" : "10000"));
         }
         if (isSet(unwanted)) {
             problems.error(place(unwanted), mode + " does not allow <" + unwanted.xml() + ">", "remove it");
@@ -286,9 +327,13 @@ public final class StorageConf {
     private void checkInitialToken() {
         if (isSet(StorageConfElement.INITIAL_TOKEN) && isSet(StorageConfElement.PARTITIONER)) {
             try {
-                var unused = Partitioner.named(text(StorageConfElement.PARTITIONER)).parse(text(StorageConfElement.INITIAL_TOKEN));
+                var unused = Partitioner.named(text(StorageConfElement.PARTITIONER))
+                        .parse(text(StorageConfElement.INITIAL_TOKEN));
             } catch (IllegalArgumentException invalid) {
-                problems.error(place(StorageConfElement.INITIAL_TOKEN), "InitialToken: " + invalid.getMessage(), "use a token of the partitioner, or leave the element empty");
+                problems.error(
+                        place(StorageConfElement.INITIAL_TOKEN),
+                        "InitialToken: " + invalid.getMessage(),
+                        "use a token of the partitioner, or leave the element empty");
             }
         }
     }
@@ -354,7 +399,9 @@ public final class StorageConf {
 
     private NodeConfig nodeConfig() {
         var leftOut = Stream.concat(
-                values.keySet().stream().filter(element -> !IN_SCENARIOS.contains(element)).map(StorageConfElement::xml),
+                values.keySet().stream()
+                        .filter(element -> !IN_SCENARIOS.contains(element))
+                        .map(StorageConfElement::xml),
                 Stream.of("DataFileDirectories", "Seeds", SNITCH, "the attributes of ColumnFamily other than Name"));
         return new NodeConfig(
                 text(StorageConfElement.CLUSTER_NAME),
@@ -373,7 +420,9 @@ public final class StorageConf {
                                 keyspace.name(),
                                 keyspace.strategy().text(),
                                 keyspace.replicationFactor().text(),
-                                keyspace.families().stream().map(family -> family.table().id().table()).toList()))
+                                keyspace.families().stream()
+                                        .map(family -> family.table().id().table())
+                                        .toList()))
                         .toList(),
                 false,
                 new NodeConfig.WritePath(

@@ -1,8 +1,6 @@
 package io.ringsim.nodetool;
 
 import io.ringsim.input.MalformedText;
-import io.ringsim.input.Suggestion;
-import java.math.BigDecimal;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +18,10 @@ public enum StorageConfElement {
     AUTO_BOOTSTRAP("AutoBootstrap", "false", StorageConfElement::flag),
     HINTED_HANDOFF("HintedHandoffEnabled", "true", StorageConfElement::flag),
     INDEX_INTERVAL("IndexInterval", "128", atLeast(1)),
-    AUTHENTICATOR("Authenticator", "org.apache.cassandra.auth.AllowAllAuthenticator", className("auth", "AllowAllAuthenticator", "SimpleAuthenticator")),
+    AUTHENTICATOR(
+            "Authenticator",
+            "org.apache.cassandra.auth.AllowAllAuthenticator",
+            className("auth", "AllowAllAuthenticator", "SimpleAuthenticator")),
     PARTITIONER("Partitioner", "", StorageConfElement::partitioner),
     INITIAL_TOKEN("InitialToken", "", StorageConfElement::any),
     SAVED_CACHES("SavedCachesDirectory", "", StorageConfElement::any),
@@ -123,7 +124,9 @@ public enum StorageConfElement {
 
     private static void partitioner(String value) {
         if (value.endsWith("CollatingOrderPreservingPartitioner")) {
-            throw new MalformedText("CollatingOrderPreservingPartitioner is not supported", "use org.apache.cassandra.dht.OrderPreservingPartitioner");
+            throw new MalformedText(
+                    "CollatingOrderPreservingPartitioner is not supported",
+                    "use org.apache.cassandra.dht.OrderPreservingPartitioner");
         }
         className("dht", "RandomPartitioner", "OrderPreservingPartitioner").accept(value);
     }
@@ -136,7 +139,9 @@ public enum StorageConfElement {
                 var simple = value.substring(value.lastIndexOf('.') + 1);
                 throw new MalformedText(
                         "the class '" + value + "' is not known",
-                        List.of(known).contains(simple) ? "use " + prefix + simple : "use one of " + String.join(", ", known) + ", with the prefix " + prefix);
+                        List.of(known).contains(simple)
+                                ? "use " + prefix + simple
+                                : "use one of " + String.join(", ", known) + ", with the prefix " + prefix);
             }
         };
     }

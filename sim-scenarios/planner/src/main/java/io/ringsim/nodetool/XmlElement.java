@@ -22,7 +22,11 @@ import javax.xml.stream.XMLStreamReader;
  * @param content the position after the start tag
  */
 record XmlElement(
-        String name, NavigableMap<String, String> attributes, String text, List<XmlElement> children, SourceSpan content) {
+        String name,
+        NavigableMap<String, String> attributes,
+        String text,
+        List<XmlElement> children,
+        SourceSpan content) {
     private static final int MAX_DEPTH = 50;
 
     /** Returns the root element, or reports an error and returns empty. DTDs and external entities are rejected. */
@@ -38,7 +42,13 @@ record XmlElement(
                 int event = xml.next();
                 if (event == XMLStreamConstants.DTD) {
                     var at = xml.getLocation();
-                    problems.error(source, at.getLineNumber(), at.getColumnNumber(), 1, "document type declarations are not supported", "remove <!DOCTYPE ...>");
+                    problems.error(
+                            source,
+                            at.getLineNumber(),
+                            at.getColumnNumber(),
+                            1,
+                            "document type declarations are not supported",
+                            "remove <!DOCTYPE ...>");
                     return Optional.empty();
                 } else if (event == XMLStreamConstants.START_ELEMENT) {
                     root = Optional.of(read(xml, source));
@@ -77,7 +87,8 @@ record XmlElement(
             }
         }
         var value = text.toString().strip();
-        return new XmlElement(name, attributes, value, children, new SourceSpan(source, line, column, Math.max(1, value.length())));
+        return new XmlElement(
+                name, attributes, value, children, new SourceSpan(source, line, column, Math.max(1, value.length())));
     }
 
     List<XmlElement> children(String named) {
@@ -103,7 +114,11 @@ record XmlElement(
             int start = whole.lastIndexOf('<', end - 1);
             var found = wanted.matcher(whole).region(Math.max(0, start), end);
             if (found.find()) {
-                return Optional.of(new SourceSpan(content.source(), line, found.start(1) + 1, found.group(1).length()));
+                return Optional.of(new SourceSpan(
+                        content.source(),
+                        line,
+                        found.start(1) + 1,
+                        found.group(1).length()));
             } else if (start >= 0) {
                 break;
             }

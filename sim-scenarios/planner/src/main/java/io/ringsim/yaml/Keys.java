@@ -172,7 +172,9 @@ public final class Keys {
 
     /** Returns the keys that have not been requested, in the order of the file. */
     public List<String> unread() {
-        return mapping.entries().keySet().stream().filter(key -> !requested.contains(key)).toList();
+        return mapping.entries().keySet().stream()
+                .filter(key -> !requested.contains(key))
+                .toList();
     }
 
     private String inPath() {

@@ -102,7 +102,7 @@ class ConfigTest {
                         .containsExactly("Standard1", "Standard2", "StandardByUUID1", "Super1", "Super2"));
         assertThat(config.withoutEffect())
                 .contains("ThriftPort", "StoragePort", "ConcurrentReads", "Seeds")
-.doesNotContain("MemtableThroughputInMB", "CommitLogSync", "GCGraceSeconds");
+                .doesNotContain("MemtableThroughputInMB", "CommitLogSync", "GCGraceSeconds");
     }
 
     /** Each case is an edit to the default file and the expected error. */

@@ -34,8 +34,7 @@ final class RowLines {
             var item = partition.next();
             out.append(start);
             if (item instanceof Row row) {
-                out.append(
-                        row(name(row.clustering()), row, ComparatorType.BYTES));
+                out.append(row(name(row.clustering()), row, ComparatorType.BYTES));
             } else if (item instanceof RangeTombstoneMarker marker) {
                 out.append(marker(marker));
             }

@@ -1,9 +1,9 @@
 package io.ringsim.storage.engine;
 
-import io.ringsim.storage.table.ResourceLimits;
 import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
+import io.ringsim.storage.table.ResourceLimits;
 import org.apiguardian.api.API;
 
 /**
@@ -29,7 +29,7 @@ public record EngineSettings(
         double cleanupThreshold,
         CompactionSettings compaction,
         boolean streamEntireSSTables,
- ResourceLimits limits) {
+        ResourceLimits limits) {
     /**
      * Validates the settings.
      *
@@ -65,7 +65,8 @@ public record EngineSettings(
                 512L << 20,
                 1.0 / 3,
                 CompactionSettings.defaults(),
-                true, ResourceLimits.defaults());
+                true,
+                ResourceLimits.defaults());
     }
 
     /**
@@ -80,7 +81,8 @@ public record EngineSettings(
                 16L << 20,
                 1.0 / 3,
                 CompactionSettings.defaults(),
-                true, ResourceLimits.defaults());
+                true,
+                ResourceLimits.defaults());
     }
 
     /**
@@ -99,7 +101,8 @@ public record EngineSettings(
      * @param changed the new commit log settings
      */
     public EngineSettings with(CommitLogSettings changed) {
-        return new EngineSettings(sync, changed, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
+        return new EngineSettings(
+                sync, changed, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
     /**
@@ -108,7 +111,8 @@ public record EngineSettings(
      * @param changed the new limits
      */
     public EngineSettings with(MemtableLimits changed) {
-        return new EngineSettings(sync, commitLog, changed, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
+        return new EngineSettings(
+                sync, commitLog, changed, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
     /**
@@ -117,7 +121,8 @@ public record EngineSettings(
      * @param changed the new compaction settings
      */
     public EngineSettings with(CompactionSettings changed) {
-        return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, changed, streamEntireSSTables, limits);
+        return new EngineSettings(
+                sync, commitLog, memtables, memory, cleanupThreshold, changed, streamEntireSSTables, limits);
     }
 
     /**
@@ -157,6 +162,7 @@ public record EngineSettings(
      * @param changed the new limits
      */
     public EngineSettings with(ResourceLimits changed) {
-        return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, changed);
+        return new EngineSettings(
+                sync, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, changed);
     }
 }

@@ -1,6 +1,5 @@
 package io.ringsim.storage.engine;
 
-import io.ringsim.storage.table.ResourceLimits;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
@@ -22,6 +21,7 @@ import io.ringsim.storage.table.DiskWorkMetrics;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.MemtablePool;
+import io.ringsim.storage.table.ResourceLimits;
 import io.ringsim.storage.table.TableContext;
 import io.ringsim.storage.table.TableStore;
 import java.io.Closeable;

@@ -27,8 +27,8 @@ final class ChunkFile {
     private int chunks;
 
     ChunkFile(TrickleFsyncFile file, DataHeader header, boolean portable, int bufferSize) {
- this.bufferSize = bufferSize;
- this.output = ByteBuffer.allocate(Math.max(DataHeader.BYTES, Math.min(FIRST_OUTPUT, bufferSize)));
+        this.bufferSize = bufferSize;
+        this.output = ByteBuffer.allocate(Math.max(DataHeader.BYTES, Math.min(FIRST_OUTPUT, bufferSize)));
         this.file = file;
         this.chunkLength = header.chunkLength();
         this.compressor = Compressor.of(header.compression(), portable);

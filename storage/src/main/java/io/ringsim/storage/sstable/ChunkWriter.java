@@ -3,7 +3,6 @@ package io.ringsim.storage.sstable;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.storage.disk.BufferPipeline;
 import io.ringsim.storage.disk.TrickleFsyncFile;
-import io.ringsim.storage.disk.WriteBehind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -34,11 +34,11 @@ final class IndexWriter {
     private int keys;
 
     IndexWriter(TrickleFsyncFile file, Partitioner partitioner) {
- this(file, partitioner, DEFAULT_BUFFER);
- }
+        this(file, partitioner, DEFAULT_BUFFER);
+    }
 
- IndexWriter(TrickleFsyncFile file, Partitioner partitioner, int bufferSize) {
- this.bufferSize = bufferSize;
+    IndexWriter(TrickleFsyncFile file, Partitioner partitioner, int bufferSize) {
+        this.bufferSize = bufferSize;
         this.file = file;
         this.summary = new Summary(partitioner, 16);
         Header.write(Component.INDEX, output);
@@ -90,7 +90,8 @@ final class IndexWriter {
                 write();
             }
             if (output.remaining() < length) {
-                int larger = Math.max((int) Math.min(bufferSize, 2L * output.capacity()), Math.addExact(output.position(), length));
+                int larger = Math.max(
+                        (int) Math.min(bufferSize, 2L * output.capacity()), Math.addExact(output.position(), length));
                 output = ByteBuffer.allocate(larger).put(output.flip());
             }
         }

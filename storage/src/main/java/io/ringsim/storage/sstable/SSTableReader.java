@@ -123,7 +123,8 @@ public final class SSTableReader {
     }
 
     /** Reads slices of a partition, {@code bufferSize} bytes at a time, or chunk by chunk if that is 0. */
-    public UnfilteredRows read(IndexEntry entry, Key key, List<Slice> slices, boolean reversed, int bufferSize) throws IOException {
+    public UnfilteredRows read(IndexEntry entry, Key key, List<Slice> slices, boolean reversed, int bufferSize)
+            throws IOException {
         var order = table.comparator();
         var wanted = new ArrayList<Slice>(slices.size());
         for (var slice : slices) {
@@ -149,11 +150,13 @@ public final class SSTableReader {
                                 cursor.position(),
                                 entry.position() + entry.size(),
                                 wanted,
-                                reversed, bufferSize));
+                                reversed,
+                                bufferSize));
     }
 
     private UnfilteredRows readWide(
-            IndexEntry entry, ColumnIndex columns, Key key, List<Slice> wanted, boolean reversed, int bufferSize) throws IOException {
+            IndexEntry entry, ColumnIndex columns, Key key, List<Slice> wanted, boolean reversed, int bufferSize)
+            throws IOException {
         var staticRow = columns.hasStatic()
                 ? header(new DataCursor(files.data(), ReadBuffers.ofThread()), entry, key)
                         .staticRow()
@@ -163,7 +166,8 @@ public final class SSTableReader {
                 columns.deletion(),
                 staticRow,
                 reversed,
-                SliceReader.wide(files.data(), table.comparator(), entry.position(), columns, wanted, reversed, bufferSize));
+                SliceReader.wide(
+                        files.data(), table.comparator(), entry.position(), columns, wanted, reversed, bufferSize));
     }
 
     private PartitionHeader header(DataCursor cursor, IndexEntry entry, Key key) throws IOException {

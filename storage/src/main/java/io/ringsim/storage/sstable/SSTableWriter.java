@@ -66,8 +66,7 @@ public final class SSTableWriter implements Closeable {
         this.filter = falsePositiveTarget < 1
                 ? Optional.of(BloomFilter.sized(expectedPartitions, falsePositiveTarget))
                 : Optional.empty();
-        this.data =
-                new ChunkWriter(components.create(Component.DATA), header, options);
+        this.data = new ChunkWriter(components.create(Component.DATA), header, options);
         this.indexBuffer = options.indexBuffer();
     }
 

@@ -34,7 +34,7 @@ final class SliceReader implements Iterator<Unfiltered> {
     private BlockReader reader;
 
     private SliceReader(DataFile file, Comparator<Bytes> order, boolean reversed, int bufferSize, List<Visit> visits) {
- this.bufferSize = bufferSize;
+        this.bufferSize = bufferSize;
         this.file = file;
         this.order = order;
         this.reversed = reversed;
@@ -50,7 +50,13 @@ final class SliceReader implements Iterator<Unfiltered> {
      * header.
      */
     static Iterator<Unfiltered> narrow(
-            DataFile file, Comparator<Bytes> order, long begin, long end, List<Slice> slices, boolean reversed, int bufferSize) {
+            DataFile file,
+            Comparator<Bytes> order,
+            long begin,
+            long end,
+            List<Slice> slices,
+            boolean reversed,
+            int bufferSize) {
         var parts = new ArrayList<BlockReader.Part>(slices.size());
         for (var slice : slices) {
             parts.add(new BlockReader.Part(slice, true, true));
@@ -67,7 +73,8 @@ final class SliceReader implements Iterator<Unfiltered> {
             long partition,
             ColumnIndex columns,
             List<Slice> slices,
-            boolean reversed, int bufferSize) {
+            boolean reversed,
+            int bufferSize) {
         var visits = new ArrayList<Visit>();
         int reached = -1;
         for (var slice : slices) {
@@ -86,7 +93,9 @@ final class SliceReader implements Iterator<Unfiltered> {
                 visits.get(visits.size() - 1).parts().add(new BlockReader.Part(slice, i == first, i == last));
             }
         }
-        return visits.isEmpty() ? Collections.emptyIterator() : new SliceReader(file, order, reversed, bufferSize, visits);
+        return visits.isEmpty()
+                ? Collections.emptyIterator()
+                : new SliceReader(file, order, reversed, bufferSize, visits);
     }
 
     private BlockReader reader(Visit visit) {

@@ -1,11 +1,11 @@
 package io.ringsim.storage.sstable;
 
-import io.ringsim.data.TableOptions;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.ComparatorType;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.data.TableOptions;
 import io.ringsim.network.wire.Malformed;
 import io.ringsim.network.wire.Varint;
 import io.ringsim.ring.Partitioner;
@@ -71,7 +71,12 @@ record Statistics(
         var id = new TableId(text(from), text(from));
         var comparator = ComparatorType.named(text(from));
         var subcomparator = text(from);
-        var table = new TableMetadata(id, comparator, Optional.of(subcomparator).filter(name -> !name.isEmpty()).map(ComparatorType::named), List.of(), TableOptions.defaults());
+        var table = new TableMetadata(
+                id,
+                comparator,
+                Optional.of(subcomparator).filter(name -> !name.isEmpty()).map(ComparatorType::named),
+                List.of(),
+                TableOptions.defaults());
         var first = Key.of(partitioner, Varint.getBytes(from));
         var last = Key.of(partitioner, Varint.getBytes(from));
         long partitions = Varint.get(from);
@@ -192,7 +197,10 @@ record Statistics(
             throw foreign(path, "the SSTable belongs to table " + table.id() + ", not " + expected.id());
         }
         if (!table.comparator().equals(expected.comparator())) {
-            throw foreign(path, "the SSTable uses comparator " + table.comparator().className() + ", not " + expected.comparator().className());
+            throw foreign(
+                    path,
+                    "the SSTable uses comparator " + table.comparator().className() + ", not "
+                            + expected.comparator().className());
         }
     }
 

@@ -1,7 +1,5 @@
 package io.ringsim.storage.table;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.ringsim.data.Key;
 import io.ringsim.data.Purge;
 import io.ringsim.ring.TokenRange;
@@ -15,6 +13,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A task that merges several SSTables into one. It keeps the newest version of each cell, and purges tombstones that
@@ -87,7 +87,11 @@ final class Compaction implements Closeable {
     /** Follows {@code CompactionManager.doCompaction} of Cassandra 0.6, which calls a partition a row. */
     private void warnIfLarge(Key key, long bytes) {
         if (bytes > store.limits().rowWarningThreshold()) {
-            LOG.warn("Large row 0x{} in {}: {} bytes", key.bytes().toHex(), store.table().id(), bytes);
+            LOG.warn(
+                    "Large row 0x{} in {}: {} bytes",
+                    key.bytes().toHex(),
+                    store.table().id(),
+                    bytes);
         }
     }
 

@@ -1,9 +1,8 @@
 package io.ringsim.storage.table;
 
-import java.util.function.LongSupplier;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** A thread-safe map that evicts the least recently used entries when an insertion exceeds its current capacity. */

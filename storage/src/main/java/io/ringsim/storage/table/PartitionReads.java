@@ -1,6 +1,5 @@
 package io.ringsim.storage.table;
 
-import java.util.function.LongSupplier;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Executes single-partition reads, like Cassandra's {@code SinglePartitionReadCommand}. Consults the row cache, the
@@ -36,7 +36,8 @@ final class PartitionReads {
     PartitionReads(TableStore store, TableMetadata table) {
         this.store = store;
         this.table = table;
-        var fractions = store.limits().cacheFractions().getOrDefault(table.id().named(), ResourceLimits.CacheFractions.NONE);
+        var fractions =
+                store.limits().cacheFractions().getOrDefault(table.id().named(), ResourceLimits.CacheFractions.NONE);
         this.keyCache = new LruCache<>(capacity(store, table.options().keysCached(), fractions.keys()));
         this.rowCache = new RowCache(capacity(store, table.options().rowsCached(), fractions.rows()));
     }
@@ -142,7 +143,8 @@ final class PartitionReads {
             }
             var entry = locate(sstable, key, trace);
             if (entry.isPresent()) {
-                var rows = sstable.read(entry.get(), key, slices, reversed, store.limits().sliceBuffer());
+                var rows = sstable.read(
+                        entry.get(), key, slices, reversed, store.limits().sliceBuffer());
                 deletion = deletion.max(rows.deletion());
                 sources.add(rows);
                 read++;

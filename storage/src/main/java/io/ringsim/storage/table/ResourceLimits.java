@@ -58,7 +58,8 @@ public record ResourceLimits(
      */
     public ResourceLimits {
         if (concurrentReads < 0 || concurrentWrites < 0 || sliceBuffer < 0) {
-            throw new IllegalArgumentException("concurrentReads, concurrentWrites and sliceBuffer must not be negative");
+            throw new IllegalArgumentException(
+                    "concurrentReads, concurrentWrites and sliceBuffer must not be negative");
         }
         if (flushDataBuffer < 1 || flushIndexBuffer < 1 || rowWarningThreshold < 1) {
             throw new IllegalArgumentException("the flush buffers and rowWarningThreshold must be positive");

@@ -1,9 +1,9 @@
 package io.ringsim.storage.table;
 
-import java.util.function.LongSupplier;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

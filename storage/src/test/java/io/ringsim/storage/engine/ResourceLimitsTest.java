@@ -2,9 +2,6 @@ package io.ringsim.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.storage.table.CompactionSettings;
-import io.ringsim.storage.table.SizeTiered;
-import io.ringsim.storage.disk.SimulatedDiskSettings;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -21,8 +18,11 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.SimulatedDisk;
+import io.ringsim.storage.disk.SimulatedDiskSettings;
 import io.ringsim.storage.sstable.SSTableWriter;
+import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.ResourceLimits;
+import io.ringsim.storage.table.SizeTiered;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,10 @@ class ResourceLimitsTest extends TableWorld {
                 world,
                 Partitioner.MURMUR3,
                 List.of(TableMetadata.standard(ORDERS.id()).with(options)),
-                EngineSettings.simulated().with(SyncMode.batch()).with(new CompactionSettings(SizeTiered.defaults(), false, 0)).with(limits),
+                EngineSettings.simulated()
+                        .with(SyncMode.batch())
+                        .with(new CompactionSettings(SizeTiered.defaults(), false, 0))
+                        .with(limits),
                 SSTableWriter.Options.DEFAULT);
         orders = engine.table(ORDERS.id());
     }
@@ -103,7 +106,9 @@ class ResourceLimitsTest extends TableWorld {
         writeWide(1);
         flush();
         disk.takeCost();
-        assertThat(orders.read(PartitionQuery.slice(ORDERS.id(), key(1), slice, 1), Tracing.NONE).rowCount()).isOne();
+        assertThat(orders.read(PartitionQuery.slice(ORDERS.id(), key(1), slice, 1), Tracing.NONE)
+                        .rowCount())
+                .isOne();
         return disk.takeCost();
     }
 
@@ -159,7 +164,8 @@ class ResourceLimitsTest extends TableWorld {
             read(i);
         }
 
-        assertThat(List.of(isCached(3), isCached(2), isCached(1), isCached(0))).containsExactly(true, true, true, false);
+        assertThat(List.of(isCached(3), isCached(2), isCached(1), isCached(0)))
+                .containsExactly(true, true, true, false);
     }
 
     private void start(List<SimulatedDisk> data, SimulatedDisk log) throws IOException {
@@ -167,7 +173,9 @@ class ResourceLimitsTest extends TableWorld {
     }
 
     private static long sstables(Disk directory) throws IOException {
-        return directory.list(DIRECTORY).stream().filter(name -> name.contains("Data")).count();
+        return directory.list(DIRECTORY).stream()
+                .filter(name -> name.contains("Data"))
+                .count();
     }
 
     @Test

@@ -49,11 +49,12 @@ final class RandomTable {
 
     private static TableMetadata table(Randomness random) {
         var comparator = random.pick(List.of(ComparatorType.BYTES, ComparatorType.LONG, COMPOSITE));
-        return TableMetadata.standard(TABLE, comparator).with(options(
-                random.pick(List.of(Compression.values())),
-                1024 << random.nextInt(5),
-                random.nextInt(8) == 0 ? 1 : 0.01,
-                1 + random.nextInt(random.nextBoolean() ? 60 : 2000)));
+        return TableMetadata.standard(TABLE, comparator)
+                .with(options(
+                        random.pick(List.of(Compression.values())),
+                        1024 << random.nextInt(5),
+                        random.nextInt(8) == 0 ? 1 : 0.01,
+                        1 + random.nextInt(random.nextBoolean() ? 60 : 2000)));
     }
 
     static TableOptions options(Compression compression, int chunkLength, double bloomChance, int columnIndexSize) {

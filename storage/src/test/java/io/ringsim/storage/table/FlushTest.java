@@ -127,7 +127,7 @@ class FlushTest {
                         CompactionSettings.defaults(),
                         new DiskWorkMetrics(NOON),
                         SSTableWriter.Options.DEFAULT,
- ResourceLimits.defaults()),
+                        ResourceLimits.defaults()),
                 ORDERS,
                 "data/shop/orders");
     }

@@ -1,14 +1,14 @@
 package io.ringsim.cql.ddl;
 
-import io.ringsim.data.ComparatorType;
-import io.ringsim.data.CompositeType;
-import java.util.ArrayList;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.TableProperties;
+import io.ringsim.data.ComparatorType;
+import io.ringsim.data.CompositeType;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.schema.ColumnDefinition;
 import io.ringsim.schema.ColumnDefinition.Kind;
 import io.ringsim.schema.TableDefinition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

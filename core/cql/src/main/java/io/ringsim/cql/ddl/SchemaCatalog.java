@@ -1,13 +1,13 @@
 package io.ringsim.cql.ddl;
 
-import io.ringsim.data.ComparatorType;
-import io.ringsim.data.CompositeType;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
 import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.type.UserType;
+import io.ringsim.data.ComparatorType;
+import io.ringsim.data.CompositeType;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.schema.Schema;
@@ -108,7 +108,8 @@ public final class SchemaCatalog {
     /** CQL has no type that sorts like {@code LexicalUUIDType}, so the order comes from the table's comparator. */
     private static Column withStoredOrder(Column column, ComparatorType comparator) {
         var parts = comparator instanceof CompositeType composite ? composite.parts() : List.of(comparator);
-        return column.kind() == Column.Kind.CLUSTERING && parts.get(column.position()).equals(ComparatorType.LEXICAL_UUID)
+        return column.kind() == Column.Kind.CLUSTERING
+                        && parts.get(column.position()).equals(ComparatorType.LEXICAL_UUID)
                 ? column.orderedBy(ComparatorType.LEXICAL_UUID)
                 : column;
     }

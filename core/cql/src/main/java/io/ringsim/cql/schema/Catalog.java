@@ -39,8 +39,7 @@ public interface Catalog {
         var table = table(idOf(keyspace, name.name()))
                 .orElseThrow(() -> CqlError.invalid("table " + name.name() + " does not exist"));
         if (table.columns().isEmpty()) {
-            throw CqlError.invalid(
-                    table + " has a custom comparator, which CQL does not support");
+            throw CqlError.invalid(table + " has a custom comparator, which CQL does not support");
         }
         return table;
     }

@@ -1,9 +1,9 @@
 package io.ringsim.cql.schema;
 
-import io.ringsim.data.ComparatorType;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.data.Bytes;
+import io.ringsim.data.ComparatorType;
 
 /**
  * A column of a CQL table.
@@ -16,7 +16,14 @@ import io.ringsim.data.Bytes;
  *     stands for {@code LexicalUUIDType}
  */
 public record Column(
-        String name, Kind kind, int position, boolean isDescending, CqlType type, Bytes id, long droppedAt, ComparatorType order) {
+        String name,
+        Kind kind,
+        int position,
+        boolean isDescending,
+        CqlType type,
+        Bytes id,
+        long droppedAt,
+        ComparatorType order) {
     public enum Kind {
         PARTITION_KEY,
         CLUSTERING,

@@ -3,7 +3,6 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
-import io.ringsim.data.ComparatorType;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
@@ -22,6 +21,7 @@ import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.TupleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.Bytes;
+import io.ringsim.data.ComparatorType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -338,7 +338,8 @@ final class WhereClause {
 
     private static Column whole(List<Column> columns) {
         return new Column(inParentheses(columns), Kind.CLUSTERING, -columns.size(), false, tupleOf(columns))
-.orderedBy(ComparatorType.tuple(columns.stream().map(Column::order).toList()));
+                .orderedBy(
+                        ComparatorType.tuple(columns.stream().map(Column::order).toList()));
     }
 
     private void compares(Relation.TupleComparison relation) {

@@ -1,6 +1,5 @@
 package io.ringsim.cli.host;
 
-import java.util.Optional;
 import io.ringsim.cli.run.SweepWorkers;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
@@ -18,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ArgGroup;
@@ -140,7 +140,9 @@ public final class NodeCommand implements Callable<Integer> {
             Security.setProperty(DNS_TTL, "5"); // the default of 30s would delay the contact with a seed that has moved
         }
         long began = System.nanoTime();
-        var legacy = configuration.config.equals(NONE) ? Optional.of(StorageConfHost.of(configuration.storageConf)) : Optional.<StorageConfHost>empty();
+        var legacy = configuration.config.equals(NONE)
+                ? Optional.of(StorageConfHost.of(configuration.storageConf))
+                : Optional.<StorageConfHost>empty();
         var read = legacy.map(StorageConfHost::config).orElseGet(() -> HostConfig.read(configuration.config));
         var parsing = Duration.ofNanos(System.nanoTime() - began);
         shell.warn(read.warnings());

@@ -1,8 +1,5 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.ring.Token;
-import io.ringsim.storage.engine.SyncMode;
-import java.time.Duration;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
@@ -20,12 +17,15 @@ import io.ringsim.nodetool.RingFiles;
 import io.ringsim.nodetool.StorageConf;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.Token;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.file.ScenarioWriter;
 import io.ringsim.scenario.generate.ScenarioRing;
+import io.ringsim.storage.engine.SyncMode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -197,18 +197,23 @@ public final class ImportCommand implements Callable<Integer> {
         Optional<Partitioner> given = ring.partitioner();
         Partitioner partitioner =
                 given.orElseGet(() -> config.partitioner().isEmpty() ? Partitioner.MURMUR3 : partitionerOf(config));
-        Scenario scenario = Imports.scenario(name, version(fallback), config, partitioner, tokens(config, partitioner), count);
+        Scenario scenario =
+                Imports.scenario(name, version(fallback), config, partitioner, tokens(config, partitioner), count);
         if (!config.initialTokens().isEmpty()) {
-            shell.printErr("Note: n1 has the initial tokens; those of the other nodes will be generated from the seed.");
+            shell.printErr(
+                    "Note: n1 has the initial tokens; those of the other nodes will be generated from the seed.");
         }
         if (fallback == Profile.V0_6 && scenario.model().commitLogSync() instanceof SyncMode.Group) {
-            shell.printErr("Note: CommitLogSync batch with a window is written as group(WINDOW), its name since Cassandra 4.0.");
+            shell.printErr(
+                    "Note: CommitLogSync batch with a window is written as group(WINDOW), its name since Cassandra 4.0.");
         }
         if (config.streamingSocketTimeout().filter(Duration::isZero).isPresent()) {
-            shell.printErr("Note: a scenario cannot disable streaming_socket_timeout, so it has the profile's default.");
+            shell.printErr(
+                    "Note: a scenario cannot disable streaming_socket_timeout, so it has the profile's default.");
         }
         if (!config.withoutEffect().isEmpty()) {
-            shell.printErr("Note: a scenario has no key for these settings: " + String.join(", ", config.withoutEffect()) + ".");
+            shell.printErr("Note: a scenario has no key for these settings: "
+                    + String.join(", ", config.withoutEffect()) + ".");
         }
         if (scenario.keyspaces().isEmpty()) {
             shell.printErr("Note: the file defines no keyspace; add keyspaces to the scenario.");
@@ -220,7 +225,10 @@ public final class ImportCommand implements Callable<Integer> {
         try {
             return config.initialTokens().stream().map(partitioner::parse).toList();
         } catch (IllegalArgumentException invalid) {
-            throw BadInput.in(file, "the initial token is invalid: " + invalid.getMessage(), "use a token of " + partitioner.name());
+            throw BadInput.in(
+                    file,
+                    "the initial token is invalid: " + invalid.getMessage(),
+                    "use a token of " + partitioner.name());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.ring.Token;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.nodetool.ImportedRing;
@@ -9,6 +8,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.Token;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
@@ -81,12 +81,18 @@ final class Imports {
     }
 
     /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
-    static Scenario scenario(String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
-        int numTokens = config.numTokens().orElse(!initial.isEmpty() ? initial.size() : profile == Profile.V2_1 ? 1 : profile.numTokens());
+    static Scenario scenario(
+            String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
+        int numTokens = config.numTokens()
+                .orElse(!initial.isEmpty() ? initial.size() : profile == Profile.V2_1 ? 1 : profile.numTokens());
         var nodes = new ArrayList<RingSpec.Node>();
         for (int i = 1; i <= count; i++) {
             var tokens = i == 1 ? initial : List.<Token>of();
-            nodes.add(new RingSpec.Node(new NodeId("n" + i), new Location(DATACENTER, "rack1"), tokens.isEmpty() ? numTokens : tokens.size(), tokens));
+            nodes.add(new RingSpec.Node(
+                    new NodeId("n" + i),
+                    new Location(DATACENTER, "rack1"),
+                    tokens.isEmpty() ? numTokens : tokens.size(),
+                    tokens));
         }
         var ring = new RingSpec(
                 partitioner, List.of(new RingSpec.Datacenter(DATACENTER, List.of("rack1"), numTokens, nodes)));

@@ -2,28 +2,28 @@ package io.ringsim.cli.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.storage.engine.SyncMode;
-import java.time.Duration;
-import io.ringsim.ring.Partitioner;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.host.Profile;
 import io.ringsim.operation.Decommission;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.storage.engine.SyncMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ImportCommandTest {
     @TempDir
@@ -124,7 +124,8 @@ class ImportCommandTest {
                     <GCGraceSeconds>60</GCGraceSeconds>
                     </Storage>
                     """);
-        String conf = Files.writeString(folder.resolve("storage-conf.xml"), text).toString();
+        String conf =
+                Files.writeString(folder.resolve("storage-conf.xml"), text).toString();
 
         Scenario scenario = imported("storage-conf", conf);
 
@@ -143,11 +144,15 @@ class ImportCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "max_hint_window_in_ms: 60000, commitlog_sync_period_in_ms: 5000, commitlog_segment_size_in_mb: 16, compaction_throughput_mb_per_sec: 7",
-        "max_hint_window: 1m, commitlog_sync_period: 5s, commitlog_segment_size: 16MiB, compaction_throughput: 7MiB/s"})
+    @ValueSource(
+            strings = {
+                "max_hint_window_in_ms: 60000, commitlog_sync_period_in_ms: 5000, commitlog_segment_size_in_mb: 16, compaction_throughput_mb_per_sec: 7",
+                "max_hint_window: 1m, commitlog_sync_period: 5s, commitlog_segment_size: 16MiB, compaction_throughput: 7MiB/s"
+            })
     void carriesOverTheSettingsOfCassandraYamlAndNamesTheOthers(String keys) throws IOException {
-        String yaml = Files.writeString(folder.resolve("cassandra.yaml"), "{commitlog_sync: periodic, rpc_port: 9160, " + keys + "}").toString();
+        String yaml = Files.writeString(
+                        folder.resolve("cassandra.yaml"), "{commitlog_sync: periodic, rpc_port: 9160, " + keys + "}")
+                .toString();
 
         var model = imported("cassandra.yaml", yaml).model();
 
@@ -155,15 +160,25 @@ class ImportCommandTest {
         assertThat(model.commitLogSync()).isEqualTo(new SyncMode.Periodic(Duration.ofSeconds(5)));
         assertThat(model.storage().segment()).isEqualTo(16 << 20);
         assertThat(model.compactionThroughput().bytesPerSecond()).isEqualTo(7 << 20);
-        assertThat(CommandResult.with("import", "cassandra.yaml", yaml).err()).contains("no key for these settings: rpc_port.");
+        assertThat(CommandResult.with("import", "cassandra.yaml", yaml).err())
+                .contains("no key for these settings: rpc_port.");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"commitlog_sync: group", "commitlog_sync: periodic, commitlog_sync_period_in_ms: 0", "commitlog_sync_period: 0ms", "hinted_handoff_enabled: maybe", "initial_token: x"})
+    @ValueSource(
+            strings = {
+                "commitlog_sync: group",
+                "commitlog_sync: periodic, commitlog_sync_period_in_ms: 0",
+                "commitlog_sync_period: 0ms",
+                "hinted_handoff_enabled: maybe",
+                "initial_token: x"
+            })
     void rejectsInvalidSettingsOfCassandraYaml(String keys) throws IOException {
         var yaml = Files.writeString(folder.resolve("cassandra.yaml"), "{" + keys + "}");
 
-        assertThat(CommandResult.with("import", "cassandra.yaml", yaml.toString()).exitCode()).isEqualTo(2);
+        assertThat(CommandResult.with("import", "cassandra.yaml", yaml.toString())
+                        .exitCode())
+                .isEqualTo(2);
     }
 
     private static String pasted(String name) {
