@@ -101,7 +101,7 @@ final class OpenStore {
     private Behavior<LocalStore.Command> onApply(LocalStore.Apply apply) {
         writes.submit(ended -> executor.execute(() -> {
             try {
-                engine.apply(apply.mutation(), new WriteReply(apply.replyTo(), apply.tracing(), ended));
+                engine.apply(apply.mutation(), new WriteReply(apply.replyTo(), apply.tracing().on(Tracing.Stage.MUTATION), ended));
             } catch (RuntimeException bug) {
                 ended.run();
                 throw bug;
@@ -141,7 +141,7 @@ final class OpenStore {
         read(
                 () -> {
                     diskTime.beginRead();
-                    var partition = engine.read(read.query(), read.tracing());
+                    var partition = engine.read(read.query(), read.tracing().on(Tracing.Stage.READ));
                     diskTime.endRead(partition.dataSize());
                     return partition;
                 },

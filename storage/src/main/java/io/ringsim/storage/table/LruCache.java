@@ -7,15 +7,26 @@ import java.util.function.Predicate;
 
 /** A thread-safe map that evicts the least recently used entries when an insertion exceeds its current capacity. */
 final class LruCache<K, V> {
-    private final LongSupplier capacity;
+    private volatile int capacity;
+    private final LongSupplier relativeCapacity;
     private final LinkedHashMap<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
 
-    LruCache(LongSupplier capacity) {
+    /** Creates a cache in which the larger of a fixed capacity and one that follows the size of the table applies. */
+    LruCache(int capacity, LongSupplier relativeCapacity) {
         this.capacity = capacity;
+        this.relativeCapacity = relativeCapacity;
+    }
+
+    /** Changes the capacity. A change empties the cache. */
+    synchronized void resize(int changed) {
+        if (changed != capacity) {
+            capacity = changed;
+            entries.clear();
+        }
     }
 
     boolean isEnabled() {
-        return capacity.getAsLong() > 0;
+        return capacity > 0 || relativeCapacity.getAsLong() > 0;
     }
 
     synchronized Optional<V> get(K key) {
@@ -23,7 +34,7 @@ final class LruCache<K, V> {
     }
 
     synchronized void put(K key, V value) {
-        long limit = capacity.getAsLong();
+        long limit = Math.max(capacity, relativeCapacity.getAsLong());
         if (limit > 0) {
             entries.put(key, value);
             while (entries.size() > limit) {

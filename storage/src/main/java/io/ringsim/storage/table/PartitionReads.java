@@ -8,6 +8,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.data.TableOptions;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.sstable.IndexEntry;
@@ -38,14 +39,14 @@ final class PartitionReads {
         this.table = table;
         var fractions =
                 store.limits().cacheFractions().getOrDefault(table.id().named(), ResourceLimits.CacheFractions.NONE);
-        this.keyCache = new LruCache<>(capacity(store, table.options().keysCached(), fractions.keys()));
-        this.rowCache = new RowCache(capacity(store, table.options().rowsCached(), fractions.rows()));
+        this.keyCache = new LruCache<>(table.options().keysCached(), relativeCapacity(store, fractions.keys()));
+        this.rowCache = new RowCache(table.options().rowsCached(), relativeCapacity(store, fractions.rows()));
     }
 
     /** A relative capacity is at least 1, as in {@code FBUtilities.absoluteFromFraction} of Cassandra 0.6. */
-    private static LongSupplier capacity(TableStore store, int absolute, double fraction) {
+    private static LongSupplier relativeCapacity(TableStore store, double fraction) {
         if (fraction == 0) {
-            return () -> absolute;
+            return () -> 0;
         }
         return () -> {
             long partitions = 0;
@@ -54,6 +55,11 @@ final class PartitionReads {
             }
             return Math.max(1, (long) (fraction * partitions));
         };
+    }
+
+    void resizeCaches(TableOptions options) {
+        keyCache.resize(options.keysCached());
+        rowCache.resize(options.rowsCached());
     }
 
     RowCache rowCache() {

@@ -23,8 +23,12 @@ final class RowCache {
 
     private final LruCache<Key, Promise> cache;
 
-    RowCache(LongSupplier capacity) {
-        this.cache = new LruCache<>(capacity);
+    RowCache(int capacity, LongSupplier relativeCapacity) {
+        this.cache = new LruCache<>(capacity, relativeCapacity);
+    }
+
+    void resize(int capacity) {
+        cache.resize(capacity);
     }
 
     boolean isEnabled() {
