@@ -101,7 +101,9 @@ final class OpenStore {
     private Behavior<LocalStore.Command> onApply(LocalStore.Apply apply) {
         writes.submit(ended -> executor.execute(() -> {
             try {
-                engine.apply(apply.mutation(), new WriteReply(apply.replyTo(), apply.tracing().on(Tracing.Stage.MUTATION), ended));
+                engine.apply(
+                        apply.mutation(),
+                        new WriteReply(apply.replyTo(), apply.tracing().on(Tracing.Stage.MUTATION), ended));
             } catch (RuntimeException bug) {
                 ended.run();
                 throw bug;
