@@ -176,7 +176,8 @@ final class Imports {
                         writes.memtable().orElse(storage.memtable()),
                         writes.commitLogSegment().orElse(storage.segment()),
                         storage.compaction(),
-                        writes.gcGrace().orElse(storage.gcGrace())),
+                        writes.gcGrace().orElse(storage.gcGrace()),
+                        storage.appendDelay()),
                 model.plugins());
     }
 
