@@ -3,6 +3,7 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.InetAddress;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -158,7 +159,7 @@ class SuperColumnFamilyTest {
                 .build();
         return CqlSession.builder()
                 .withConfigLoader(config)
-                .addContactPoint(new InetSocketAddress("127.0.0.1", clientPort))
+                .addContactPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), clientPort))
                 .withLocalDatacenter("0")
                 .build();
     }
