@@ -120,12 +120,12 @@ final class RandomHistory {
         int count = 1 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
             var name = name();
-            rows.put(name, row(table, name));
+            rows.put(name, row(name));
         }
         return Partition.of(key, List.copyOf(rows.values()));
     }
 
-    private Row row(TableMetadata table, Bytes name) {
+    private Row row(Bytes name) {
         var cells = new TreeMap<Bytes, Cell>();
         int count = random.nextInt(3);
         for (int i = 0; i < count; i++) {
