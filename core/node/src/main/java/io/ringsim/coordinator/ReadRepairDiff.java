@@ -1,8 +1,6 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
-import io.ringsim.data.ComparatorType;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Liveness;
 import io.ringsim.data.Partition;
@@ -10,7 +8,6 @@ import io.ringsim.data.RangeTombstone;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableMetadata;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Computes the data that one replica is missing, compared with the merged responses of a read. */
@@ -28,7 +25,7 @@ final class ReadRepairDiff {
         for (int i = 0; i < merged.rowCount(); i++) {
             var row = merged.row(i);
             var same = theirs.row(row.clustering(), table.comparator());
-            var missing = same.isPresent() ? of(row, same.get(), table.cellOrder()) : row;
+            var missing = same.isPresent() ? of(row, same.get()) : row;
             if (!missing.isEmpty()) {
                 rows.add(missing);
             }
@@ -39,7 +36,7 @@ final class ReadRepairDiff {
         return Partition.of(
                 merged.key(),
                 of(merged.deletion(), theirs.deletion()),
-                of(merged.staticRow(), theirs.staticRow(), ComparatorType.BYTES),
+                of(merged.staticRow(), theirs.staticRow()),
                 rows,
                 ranges);
     }
@@ -48,11 +45,11 @@ final class ReadRepairDiff {
         return merged.equals(theirs) ? Deletion.LIVE : merged;
     }
 
-    private static Row of(Row merged, Row theirs, Comparator<Bytes> columns) {
+    private static Row of(Row merged, Row theirs) {
         var cells = new ArrayList<Cell>();
         int theirNext = 0;
         for (var cell : merged.cells()) {
-            while (theirNext < theirs.size() && theirs.cell(theirNext).compareNames(cell, columns) < 0) {
+            while (theirNext < theirs.size() && theirs.cell(theirNext).compareNames(cell) < 0) {
                 theirNext++;
             }
             if (theirNext == theirs.size() || !theirs.cell(theirNext).equals(cell)) {

@@ -12,7 +12,6 @@ import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import io.ringsim.host.HostDirectory;
-import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
@@ -89,13 +88,18 @@ public final class HostProcess implements AutoCloseable {
      */
     public static HostProcess start(HostConfig config) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
+        config.directories().check(); // before a misplaced first directory is claimed
         var directory = HostDirectory.take(config.settings());
         var gcInspector = GcInspector.logging(config.gcLogThreshold(), config.gcWarnThreshold());
         try {
             var stopped = new CompletableFuture<Done>();
             var requests = new RequestMetrics();
-            var disks = HostDisks.in(config.settings().directory());
-            var host = notifyingOnStop(HostParts.of(disks, requests).withGcInspector(gcInspector::start).host(config.settings()), stopped);
+            var disks = config.directories().open();
+            var host = notifyingOnStop(
+                    HostParts.of(disks, requests)
+                            .withGcInspector(gcInspector::start)
+                            .host(config.settings()),
+                    stopped);
             var system = startSystem(host, GuardedClusterProvider.in(config.akka()));
             try {
                 var admin = AdminServer.start(system, config, token, requests);

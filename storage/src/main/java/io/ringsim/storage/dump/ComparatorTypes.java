@@ -8,7 +8,7 @@ import io.ringsim.data.TableMetadata;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The types of a table without CQL columns: clusterings and subcolumn names by comparator, and all else as hex. */
+/** The types of a table without CQL columns: clusterings by comparator, and all else as hex. */
 record ComparatorTypes(TableMetadata table) implements DumpTypes {
 
     @Override
@@ -39,10 +39,7 @@ record ComparatorTypes(TableMetadata table) implements DumpTypes {
 
     @Override
     public String column(Cell cell, boolean isStatic) {
-        return table.subcomparator()
-                .filter(any -> !isStatic)
-                .map(type -> print(type, cell.column()).text())
-                .orElseGet(() -> ReadableText.bytes(cell.column()));
+        return ReadableText.bytes(cell.column());
     }
 
     @Override

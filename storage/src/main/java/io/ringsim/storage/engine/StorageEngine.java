@@ -21,6 +21,7 @@ import io.ringsim.storage.table.DiskWorkMetrics;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.MemtablePool;
+import io.ringsim.storage.table.ResourceLimits;
 import io.ringsim.storage.table.TableContext;
 import io.ringsim.storage.table.TableStore;
 import java.io.Closeable;
@@ -40,7 +41,7 @@ import java.util.function.Consumer;
  * all durable writes.
  */
 public final class StorageEngine implements Closeable {
-    private static final String LOG_DIRECTORY = "commitlog";
+    static final String LOG_DIRECTORY = "commitlog";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final DiskWorkMetrics work;
@@ -142,7 +143,8 @@ public final class StorageEngine implements Closeable {
                 new MemtablePool(settings.memory()),
                 settings.compaction(),
                 new DiskWorkMetrics(clock),
-                writing);
+                writing,
+                settings.limits());
         var tables = Tables.open(context, schema);
         beforeReplay.accept(tables);
         var report = marks.recover(disk, LOG_DIRECTORY, partitioner, tables, settings, writing.writeBehind());
@@ -340,6 +342,10 @@ public final class StorageEngine implements Closeable {
 
     public Partitioner partitioner() {
         return partitioner;
+    }
+
+    public ResourceLimits limits() {
+        return settings.limits();
     }
 
     /** Returns true if SSTables that lie entirely within the requested ranges are streamed component by component. */

@@ -3,7 +3,6 @@ package io.ringsim.storage.sstable;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.storage.disk.BufferPipeline;
 import io.ringsim.storage.disk.TrickleFsyncFile;
-import io.ringsim.storage.disk.WriteBehind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -24,10 +23,10 @@ final class ChunkWriter {
     /** The number of bytes submitted for compression. */
     private long submitted;
 
-    ChunkWriter(TrickleFsyncFile file, WriteBehind writeBehind, DataHeader header, boolean portable) {
+    ChunkWriter(TrickleFsyncFile file, DataHeader header, SSTableWriter.Options options) {
         this.header = header;
-        this.file = new ChunkFile(file, header, portable);
-        this.chunks = new BufferPipeline(writeBehind, this.file::write);
+        this.file = new ChunkFile(file, header, options.portable(), options.dataBuffer());
+        this.chunks = new BufferPipeline(options.writeBehind(), this.file::write);
         this.plain = ByteBuffer.allocate(Math.max(PLAIN_BYTES, 2 * header.chunkLength()));
     }
 

@@ -1,25 +1,20 @@
 package io.ringsim.storage.table;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** A thread-safe map with a limited capacity, which evicts the least recently used entry. */
+/** A thread-safe map that evicts the least recently used entries when an insertion exceeds its current capacity. */
 final class LruCache<K, V> {
     private volatile int capacity;
-    private final LinkedHashMap<K, V> entries;
+    private final LongSupplier relativeCapacity;
+    private final LinkedHashMap<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
 
-    LruCache(int capacity) {
+    /** Creates a cache in which the larger of a fixed capacity and one that follows the size of the table applies. */
+    LruCache(int capacity, LongSupplier relativeCapacity) {
         this.capacity = capacity;
-        this.entries = new LinkedHashMap<>(16, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > LruCache.this.capacity;
-            }
-        };
+        this.relativeCapacity = relativeCapacity;
     }
 
     /** Changes the capacity. A change empties the cache. */
@@ -31,7 +26,7 @@ final class LruCache<K, V> {
     }
 
     boolean isEnabled() {
-        return capacity > 0;
+        return capacity > 0 || relativeCapacity.getAsLong() > 0;
     }
 
     synchronized Optional<V> get(K key) {
@@ -39,8 +34,12 @@ final class LruCache<K, V> {
     }
 
     synchronized void put(K key, V value) {
-        if (capacity > 0) {
+        long limit = Math.max(capacity, relativeCapacity.getAsLong());
+        if (limit > 0) {
             entries.put(key, value);
+            while (entries.size() > limit) {
+                entries.remove(entries.keySet().iterator().next());
+            }
         }
     }
 

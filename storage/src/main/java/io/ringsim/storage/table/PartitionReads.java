@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Executes single-partition reads, like Cassandra's {@code SinglePartitionReadCommand}. Consults the row cache, the
@@ -36,8 +37,24 @@ final class PartitionReads {
     PartitionReads(TableStore store, TableMetadata table) {
         this.store = store;
         this.table = table;
-        this.keyCache = new LruCache<>(table.options().keysCached());
-        this.rowCache = new RowCache(table.options().rowsCached());
+        var fractions =
+                store.limits().cacheFractions().getOrDefault(table.id().named(), ResourceLimits.CacheFractions.NONE);
+        this.keyCache = new LruCache<>(table.options().keysCached(), relativeCapacity(store, fractions.keys()));
+        this.rowCache = new RowCache(table.options().rowsCached(), relativeCapacity(store, fractions.rows()));
+    }
+
+    /** A relative capacity is at least 1, as in {@code FBUtilities.absoluteFromFraction} of Cassandra 0.6. */
+    private static LongSupplier relativeCapacity(TableStore store, double fraction) {
+        if (fraction == 0) {
+            return () -> 0;
+        }
+        return () -> {
+            long partitions = 0;
+            for (var sstable : store.view().sstables()) {
+                partitions += sstable.stats().partitions();
+            }
+            return Math.max(1, (long) (fraction * partitions));
+        };
     }
 
     void resizeCaches(TableOptions options) {
@@ -132,7 +149,8 @@ final class PartitionReads {
             }
             var entry = locate(sstable, key, trace);
             if (entry.isPresent()) {
-                var rows = sstable.read(entry.get(), key, slices, reversed);
+                var rows = sstable.read(
+                        entry.get(), key, slices, reversed, store.limits().sliceBuffer());
                 deletion = deletion.max(rows.deletion());
                 sources.add(rows);
                 read++;

@@ -3,6 +3,7 @@ package io.ringsim.storage.table;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +23,8 @@ final class RowCache {
 
     private final LruCache<Key, Promise> cache;
 
-    RowCache(int capacity) {
-        this.cache = new LruCache<>(capacity);
+    RowCache(int capacity, LongSupplier relativeCapacity) {
+        this.cache = new LruCache<>(capacity, relativeCapacity);
     }
 
     void resize(int capacity) {

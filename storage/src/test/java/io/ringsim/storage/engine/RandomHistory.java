@@ -120,13 +120,13 @@ final class RandomHistory {
         int count = 1 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
             var name = name();
-            rows.put(name, row(table, name));
+            rows.put(name, row(name));
         }
         return Partition.of(key, List.copyOf(rows.values()));
     }
 
-    private Row row(TableMetadata table, Bytes name) {
-        var cells = new TreeMap<Bytes, Cell>(table.cellOrder());
+    private Row row(Bytes name) {
+        var cells = new TreeMap<Bytes, Cell>();
         int count = random.nextInt(3);
         for (int i = 0; i < count; i++) {
             var column = Bytes.utf8("c" + random.nextInt(3));

@@ -21,6 +21,7 @@ import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.TupleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.Bytes;
+import io.ringsim.data.ComparatorType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -336,7 +337,9 @@ final class WhereClause {
     }
 
     private static Column whole(List<Column> columns) {
-        return new Column(inParentheses(columns), Kind.CLUSTERING, -columns.size(), false, tupleOf(columns));
+        return new Column(inParentheses(columns), Kind.CLUSTERING, -columns.size(), false, tupleOf(columns))
+                .orderedBy(
+                        ComparatorType.tuple(columns.stream().map(Column::order).toList()));
     }
 
     private void compares(Relation.TupleComparison relation) {
@@ -351,13 +354,13 @@ final class WhereClause {
             }
             return;
         }
-        var type = tupleOf(columns);
+        var order = whole(columns).order();
         var value = tuple(columns, relation.value());
         tupleStartColumns.add(columns.get(0));
         tuples.add(compare(whole(columns), relation.comparison(), value));
         filters.add(scope -> isSatisfied(
                 relation.comparison(),
-                type.compare(valuesOf(columns, scope), value.compute(scope).bytes())));
+                order.compare(valuesOf(columns, scope), value.compute(scope).bytes())));
     }
 
     private static String inParentheses(List<Column> columns) {

@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ArgGroup;
@@ -71,10 +72,6 @@ public final class NodeCommand implements Callable<Integer> {
 
         private Path file() {
             return config.equals(NONE) ? storageConf : config;
-        }
-
-        private HostConfig read() {
-            return config.equals(NONE) ? StorageConfHost.read(storageConf) : HostConfig.read(config);
         }
     }
 
@@ -143,16 +140,20 @@ public final class NodeCommand implements Callable<Integer> {
             Security.setProperty(DNS_TTL, "5"); // the default of 30s would delay the contact with a seed that has moved
         }
         long began = System.nanoTime();
-        var read = configuration.read();
+        var legacy = configuration.config.equals(NONE)
+                ? Optional.of(StorageConfHost.of(configuration.storageConf))
+                : Optional.<StorageConfHost>empty();
+        var read = legacy.map(StorageConfHost::config).orElseGet(() -> HostConfig.read(configuration.config));
         var parsing = Duration.ofNanos(System.nanoTime() - began);
         shell.warn(read.warnings());
         if (check) {
             try {
                 HostDirectory.check(read.settings());
+                read.directories().check();
             } catch (IOException refused) {
                 throw new UncheckedIOException(refused.getMessage(), refused);
             }
-            shell.out().print(read.rendered());
+            shell.out().print(legacy.map(StorageConfHost::rendered).orElseGet(read::rendered));
             return ExitCode.OK;
         }
         // This also initializes logging before several threads use it.

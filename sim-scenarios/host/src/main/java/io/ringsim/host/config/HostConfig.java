@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.gossip.cluster.ClusterLayer;
+import io.ringsim.host.DataDirectories;
 import io.ringsim.host.HostKeys;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.cluster.HandshakeSerializer;
@@ -18,6 +19,7 @@ import io.ringsim.network.remote.HostNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         var akka = akka(keys, whole);
         var admin = new Admin(
                 keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
+        keys.directories();
         OpenPorts.warning(file, settings, akka).ifPresent(problems::add);
         problems.throwIfAny();
         return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
@@ -132,6 +135,14 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     private static String plain(ConfigException invalid) {
         return ConfigSecrets.withoutQuotedText(
                 invalid, String.valueOf(invalid.getMessage()).replaceFirst("^[^:]*: \\d+: ", ""));
+    }
+
+    /** Returns the directories for data and commit logs. */
+    public DataDirectories directories() {
+        var configured = new HostKeys(Path.of(""), akka.getConfig(ROOT), new Problems()).directories();
+        var data = new ArrayList<>(configured.data());
+        data.set(0, settings.directory());
+        return new DataDirectories(data, configured.commitLog());
     }
 
     /** Returns the shortest GC pause that is logged. */
