@@ -130,7 +130,7 @@ final class OpenStore {
         }
         io.run(
                 Io.TaskQueue.READ,
-                () -> engine.read(read.query()),
+                () -> engine.read(read.query(), read.tracing()),
                 DiskOutcomes.replyingTo(read.replyTo(), LocalStore.Page::new, LocalStore.Refused::new));
         return Behaviors.same();
     }

@@ -78,7 +78,7 @@ record Incarnations(Schema schema, boolean resolvesNames) {
                 query.slices(),
                 query.columns(),
                 query.perPartition(),
-                query.limit());
+                query.limit(), query.candidates());
     }
 
     /** Returns a mutation without its updates to obsolete incarnations, or empty if no update remains. */

@@ -1,5 +1,7 @@
 package io.ringsim.coordinator;
 
+import java.util.stream.Stream;
+import io.ringsim.data.Candidates;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.coordinator.StorageMessage.Page;
 import io.ringsim.coordinator.StorageMessage.ReadRange;
@@ -27,21 +29,25 @@ import java.util.TreeSet;
  * position at which it stopped. Rows beyond the earliest such position may be shadowed by tombstones that were not
  * returned, so the page ends there and the next page starts there.
  *
- * @param query the client's query; replicas are asked without its per-partition limit, because one replica's tombstones
+  * @param query the client's query; replicas are asked without its per-partition limit, because one replica's tombstones
  *     can bring more rows of another replica into the result
  */
-record RangeRound(RangeQuery query, TableMetadata table, SortedMap<NodeId, RangePage> byReplica) implements ReadRound {
+record RangeRound(RangeQuery query, TableMetadata table, SortedMap<NodeId, RangePage> byReplica, Optional<Recheck> recheck) implements ReadRound {
+    /** The second round of an indexed read: the keys that any replica returned, up to the end of the first round. */
+    record Recheck(Candidates.Listed keys, Optional<RangeQuery.PagingPosition> end) {}
+
     RangeRound {
         byReplica = Collections.unmodifiableSortedMap(new TreeMap<>(byReplica));
     }
 
     static RangeRound first(RangeQuery query, TableMetadata table) {
-        return new RangeRound(query, table, Collections.emptySortedMap());
+        return new RangeRound(query, table, Collections.emptySortedMap(), Optional.empty());
     }
 
     @Override
     public StorageMessage.Request request(long id) {
-        return new ReadRange(id, query.wholePartitions());
+        var asked = recheck.map(second -> query.among(second.keys())).orElse(query);
+return new ReadRange(id, asked.wholePartitions());
     }
 
     @Override
@@ -49,7 +55,7 @@ record RangeRound(RangeQuery query, TableMetadata table, SortedMap<NodeId, Range
         if (response instanceof Page page) {
             var more = new TreeMap<>(byReplica);
             more.put(replica, page.page());
-            return new RangeRound(query, table, more);
+            return new RangeRound(query, table, more, recheck);
         }
         throw new IllegalStateException(replica + " sent an unexpected response to a range read: " + response);
     }
@@ -59,9 +65,24 @@ record RangeRound(RangeQuery query, TableMetadata table, SortedMap<NodeId, Range
         return new TreeSet<>(byReplica.keySet());
     }
 
+    /**
+     * Returns a second round if the replicas of an indexed read returned different partitions. A replica that omitted a
+     * partition may hold a newer version that no longer matches. Follows Cassandra's {@code ReplicaFilteringProtection}.
+     */
     @Override
     public Optional<ReadRound> shortReadRetry(long nowSeconds) {
-        return Optional.empty();
+        if (query.candidates().isEmpty() || recheck.isPresent() || byReplica.size() == 1) {
+            return Optional.empty();
+        }
+        var end = end();
+        var returned = byReplica.values().stream().map(page -> upTo(end, page).keySet()).toList();
+        var keys = new TreeSet<Key>();
+        returned.forEach(keys::addAll);
+        if (returned.stream().allMatch(theirs -> theirs.size() == keys.size())) {
+            return Optional.empty();
+        }
+        var second = new Recheck(new Candidates.Listed(List.copyOf(keys)), end);
+        return Optional.of(new RangeRound(query, table, Collections.emptySortedMap(), Optional.of(second)));
     }
 
     @Override
@@ -120,8 +141,7 @@ record RangeRound(RangeQuery query, TableMetadata table, SortedMap<NodeId, Range
 
     /** Returns the earliest position at which a replica stopped. */
     private Optional<RangeQuery.PagingPosition> end() {
-        return byReplica.values().stream()
-                .flatMap(page -> page.end().stream())
+        return Stream.concat(byReplica.values().stream().flatMap(page -> page.end().stream()), recheck.flatMap(Recheck::end).stream())
                 .reduce((a, b) -> b.isBefore(a, table.comparator()) ? b : a);
     }
 

@@ -107,7 +107,7 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
                     read.query(),
                     context.messageAdapter(
                             LocalStore.ReadOutcome.class,
-                            outcome -> new Answered(self, answer(request.id(), outcome)))));
+                            outcome -> new Answered(self, answer(request.id(), outcome))), tracing()));
         }
     }
 

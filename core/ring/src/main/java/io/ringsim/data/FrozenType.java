@@ -35,7 +35,7 @@ record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorTy
     }
 
     /** The offset and length of one element within a serialized value. */
-    private record Element(int from, int size) {
+    record Element(int from, int size) {
         boolean isNull() {
             return size < 0;
         }
@@ -50,11 +50,11 @@ record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorTy
         }
     }
 
-    private ComparatorType typeOf(int element) {
+    ComparatorType typeOf(int element) {
         return parts.get(element % parts.size());
     }
 
-    private List<Element> elements(Bytes value) {
+    List<Element> elements(Bytes value) {
         var elements = new ArrayList<Element>();
         int next = kind == Kind.TUPLE ? 0 : Integer.BYTES;
         while (next < value.size()) {

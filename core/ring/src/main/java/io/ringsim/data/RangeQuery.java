@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param perPartition the maximum number of live rows per partition; at least 1
  * @param limit the maximum number of live rows in the page; at least 1. A partition with only a live static row counts
  *     as one row
+ * @param candidates the partitions that an indexed query must read; empty to read all partitions
  */
 public record RangeQuery(
         TableId table,
@@ -25,7 +26,7 @@ public record RangeQuery(
         List<Slice> slices,
         List<Bytes> columns,
         int perPartition,
-        int limit) {
+        int limit, Optional<Candidates> candidates) {
     /**
      * The position at which a page ended.
      *
@@ -69,6 +70,7 @@ public record RangeQuery(
      * @param perPartition the maximum number of live rows per partition; at least 1
      * @param limit the maximum number of live rows in the page; at least 1. A partition with only a live static row
      *     counts as one row
+     * @param candidates the partitions that an indexed query must read; empty to read all partitions
      * @throws IllegalArgumentException if there are no slices or a limit is less than 1
      */
     public RangeQuery {
@@ -77,6 +79,30 @@ public record RangeQuery(
         if (slices.isEmpty() || perPartition < 1 || limit < 1) {
             throw new IllegalArgumentException("a query needs at least one slice and positive limits");
         }
+    }
+
+    /**
+     * Creates a query that reads all partitions of the range.
+     *
+     * @param table the table to read
+     * @param range the token range
+     * @param after the position at which the previous page ended; empty for the first page
+     * @param slices the rows to read in each partition, sorted and non-overlapping; not empty
+     * @param columns the columns to read; empty for all
+     * @param perPartition the maximum number of live rows per partition; at least 1
+     * @param limit the maximum number of live rows in the page; at least 1
+     */
+    public RangeQuery(TableId table, TokenRange range, Optional<PagingPosition> after, List<Slice> slices, List<Bytes> columns, int perPartition, int limit) {
+        this(table, range, after, slices, columns, perPartition, limit, Optional.empty());
+    }
+
+    /**
+     * {@return a copy that needs to read only the given partitions}
+     *
+     * @param wanted the partitions
+     */
+    public RangeQuery among(Candidates wanted) {
+        return new RangeQuery(table, range, after, slices, columns, perPartition, limit, Optional.of(wanted));
     }
 
     /**
@@ -97,7 +123,7 @@ public record RangeQuery(
      * @param position the position at which the previous page ended
      */
     public RangeQuery from(PagingPosition position) {
-        return new RangeQuery(table, range, Optional.of(position), slices, columns, perPartition, limit);
+        return new RangeQuery(table, range, Optional.of(position), slices, columns, perPartition, limit, candidates);
     }
 
     /**
@@ -106,7 +132,7 @@ public record RangeQuery(
      * @param rows the maximum number of live rows in the page; at least 1
      */
     public RangeQuery withLimit(int rows) {
-        return new RangeQuery(table, range, after, slices, columns, perPartition, rows);
+        return new RangeQuery(table, range, after, slices, columns, perPartition, rows, candidates);
     }
 
     /**
@@ -116,12 +142,12 @@ public record RangeQuery(
      */
     public RangeQuery within(TokenRange part) {
         var within = after.filter(position -> part.contains(position.key().token()));
-        return new RangeQuery(table, part, within, slices, columns, perPartition, limit);
+        return new RangeQuery(table, part, within, slices, columns, perPartition, limit, candidates);
     }
 
     /** {@return a copy without the per-partition limit} */
     public RangeQuery wholePartitions() {
-        return new RangeQuery(table, range, after, slices, columns, Integer.MAX_VALUE, limit);
+        return new RangeQuery(table, range, after, slices, columns, Integer.MAX_VALUE, limit, candidates);
     }
 
     /** {@return the non-wrapping parts of the range that earlier pages have not finished, in reading order} */

@@ -15,14 +15,14 @@ import java.util.Optional;
  * @param id the name of the table
  * @param comparator the order of rows within a partition ({@code CompareWith})
  * @param subcomparator the order of subcolumns ({@code CompareSubcolumnsWith}); present only for super column families
- * @param indexed the columns that have a local secondary index
+ * @param indexed the local secondary indexes
  * @param options the table options
  */
 public record TableMetadata(
         TableId id,
         ComparatorType comparator,
         Optional<ComparatorType> subcomparator,
-        List<Bytes> indexed,
+        List<TableIndex> indexed,
         TableOptions options) {
     /**
      * Creates the definition with an immutable copy of the list.
@@ -31,7 +31,7 @@ public record TableMetadata(
      * @param comparator the order of rows within a partition ({@code CompareWith})
      * @param subcomparator the order of subcolumns ({@code CompareSubcolumnsWith}); present only for super column
      *     families
-     * @param indexed the columns that have a local secondary index
+     * @param indexed the local secondary indexes
      * @param options the table options
      */
     public TableMetadata {
@@ -78,12 +78,12 @@ public record TableMetadata(
     }
 
     /**
-     * {@return a copy with secondary indexes on exactly the given columns}
+     * {@return a copy with exactly the given secondary indexes}
      *
-     * @param columns the column names
+     * @param indexes the indexes
      */
-    public TableMetadata indexing(Bytes... columns) {
-        return new TableMetadata(id, comparator, subcomparator, List.of(columns), options);
+    public TableMetadata indexing(List<TableIndex> indexes) {
+        return new TableMetadata(id, comparator, subcomparator, indexes, options);
     }
 
     /** {@return whether this table is a super column family} */

@@ -309,8 +309,13 @@ public final class StorageEngine implements Closeable {
 
     /** Reads one page of a token range. */
     public RangePage read(RangeQuery query) throws IOException {
+        return read(query, Tracing.NONE);
+    }
+
+    /** Reads one page of a token range, and records the steps of an indexed read in the trace. */
+    public RangePage read(RangeQuery query, Tracing tracing) throws IOException {
         var table = tables.known(query.table());
-        var page = table.read(query);
+        var page = table.read(query, tracing);
         for (var partition : page.partitions()) {
             sync.syncWritesTo(partition.key());
         }

@@ -136,7 +136,7 @@ public final class Tables {
     }
 
     /**
-     * Applies a schema change: creates missing tables, updates the options of existing tables, and then drops tables.
+     * Applies a schema change: creates missing tables, updates the options and indexes of existing tables, and then drops tables.
      * Completes with the number of bytes freed, once all tables are available.
      *
      * @param precondition runs first on the flush queue; if it fails, nothing is changed
@@ -186,6 +186,7 @@ public final class Tables {
             var known = stores.get(table.id());
             if (known != null) {
                 known.alter(table.options());
+known.defineIndexes(table.indexed());
             } else {
                 stores.put(table.id(), TableStore.create(context, table, directoryOf(table.id())));
             }

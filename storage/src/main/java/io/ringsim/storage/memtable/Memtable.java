@@ -1,5 +1,9 @@
 package io.ringsim.storage.memtable;
 
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.List;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableMetadata;
@@ -21,6 +25,7 @@ public final class Memtable {
     private static final int PARTITION_OVERHEAD = 350;
 
     private static final long ROW_OVERHEAD = 200;
+private static final long INDEX_ENTRY_OVERHEAD = 64;
 
     private final TableMetadata table;
     private final Partitions partitions;
@@ -29,7 +34,13 @@ public final class Memtable {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong operations = new AtomicLong();
     private final AtomicLong minTimestamp = new AtomicLong(Long.MAX_VALUE);
+    private final ConcurrentSkipListSet<IndexedKey> indexed = new ConcurrentSkipListSet<>(IndexedKey.ORDER);
     private volatile @Nullable CommitLogPosition sealed;
+
+    /** An entry of a secondary index. */
+    private record IndexedKey(long term, Key key) {
+        static final Comparator<IndexedKey> ORDER = Comparator.comparingLong(IndexedKey::term).thenComparing(IndexedKey::key);
+    }
 
     /**
      * Creates an empty memtable.
@@ -65,6 +76,25 @@ public final class Memtable {
         operations.incrementAndGet();
         bytes.addAndGet(grown);
         return grown;
+    }
+
+    /** Adds an entry of a secondary index, and returns the change in size, in bytes. */
+    public long index(long term, Key key) {
+        long grown = indexed.add(new IndexedKey(term, key)) ? INDEX_ENTRY_OVERHEAD : 0;
+        bytes.addAndGet(grown);
+        return grown;
+    }
+
+    /** Returns up to {@code limit} keys that were indexed under the term, in token order, starting at a key or after it. */
+    public List<Key> indexed(long term, Key from, boolean inclusive, int limit) {
+        var keys = new ArrayList<Key>();
+        for (var entry : indexed.tailSet(new IndexedKey(term, from), inclusive)) {
+            if (entry.term() != term || keys.size() == limit) {
+                break;
+            }
+            keys.add(entry.key());
+        }
+        return keys;
     }
 
     private static long oldest(Partition update) {

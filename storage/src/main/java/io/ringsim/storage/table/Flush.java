@@ -70,25 +70,15 @@ final class Flush {
      * @param logged the commit log position after all writes in these memtables
      * @param barrier the barrier that is passed when all writes to these memtables have finished
      */
-    private record Sealed(List<StoreMemtables> memtables, CommitLogPosition logged, OpOrder.Barrier barrier) {}
+    private record Sealed(List<Memtable> memtables, CommitLogPosition logged, OpOrder.Barrier barrier) {}
 
-    private record StoreMemtables(TableStore store, List<Memtable> memtables) {
-        static StoreMemtables of(TableStore store) {
-            var all = store.view().memtables();
-            return new StoreMemtables(store, all.subList(0, all.size() - 1));
-        }
-    }
+    
 
-    /**
-     * Seals the memtable of the base table and then those of its indexes, so that every flushed row has its index
-     * entries flushed too.
-     */
+    
     private Sealed seal() {
         store.tracker().switchMemtable();
-        store.indexes().forEach(index -> index.store().tracker().switchMemtable());
-        var sealed = new ArrayList<StoreMemtables>();
-        store.indexes().forEach(index -> sealed.add(StoreMemtables.of(index.store())));
-        sealed.add(StoreMemtables.of(store));
+        var all = store.view().memtables();
+var sealed = all.subList(0, all.size() - 1);
         var logged = context.log().appended();
         return new Sealed(sealed, logged, context.writes().issue());
     }
@@ -105,15 +95,9 @@ final class Flush {
 
     private long writeAll(Sealed sealed) throws IOException {
         long bytes = 0;
-        for (var each : sealed.memtables()) {
-            var flush = new Flush(each.store(), context);
-            for (var memtable : each.memtables()) {
-                if (each.store()
-                        .view()
-                        .memtables()
-                        .contains(memtable)) { // Otherwise an earlier flush has already written this memtable.
-                    bytes += flush.write(memtable, sealed.logged());
-                }
+        for (var memtable : sealed.memtables()) {
+            if (store.view().memtables().contains(memtable)) { // Otherwise an earlier flush has written it.
+                bytes += write(memtable, sealed.logged());
             }
         }
         store.compactions().maybeStart();

@@ -74,7 +74,7 @@ final class RangeReads {
             return new Start(key, false);
         }
 
-        private boolean isReachedBy(Key other) {
+        boolean isReachedBy(Key other) {
             return other.compareTo(key) >= (inclusive ? 0 : 1);
         }
     }

@@ -1,152 +1,217 @@
 package io.ringsim.storage.table;
 
-import io.ringsim.data.Bytes;
-import io.ringsim.data.Cell;
-import io.ringsim.data.ComparatorType;
-import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
-import io.ringsim.data.Liveness;
 import io.ringsim.data.Partition;
-import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Position;
 import io.ringsim.data.Row;
+import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableIndex;
 import io.ringsim.data.TableMetadata;
-import io.ringsim.data.UnfilteredRows;
-import io.ringsim.ring.Partitioner;
-import io.ringsim.spi.Tracing;
-import io.ringsim.storage.commitlog.CommitLogPosition;
+import io.ringsim.storage.disk.CorruptFile;
+import io.ringsim.storage.memtable.Memtable;
+import io.ringsim.storage.sstable.Component;
+import io.ringsim.storage.sstable.SSTableFiles;
+import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A local secondary index on one column. It is stored as a hidden table whose partition keys are the indexed values,
- * and whose clusterings are the primary keys of the base rows.
+ * A local secondary index, which maps terms to partition keys. Thread-safe.
  *
- * <p>Index entries are written together with the base table's memtable, and are flushed first. Overwrites and deletions
- * leave stale entries, which reads detect, skip and delete.
+ * <p>As in Cassandra's {@code StorageAttachedIndex}, each memtable holds its own entries, and each SSTable has its own
+ * index SSTable. Entries are never deleted one by one: the entry of an overwritten value disappears when a flush or a
+ * compaction drops the value. An index SSTable depends only on its base SSTable, so a missing or corrupt one is rebuilt.
  */
 final class SecondaryIndex {
-    private final Bytes column;
-    private final TableStore base;
-    private final TableStore store;
+    static final String DIRECTORY_SUFFIX = "_idx";
 
-    private SecondaryIndex(Bytes column, TableStore base, TableStore store) {
-        this.column = column;
+    private static final Logger LOG = LoggerFactory.getLogger(SecondaryIndex.class);
+    private static final int NAME_LENGTH = 48;
+
+    private final TableIndex definition;
+    private final long fingerprint;
+    private final TableContext context;
+    private final SSTables base;
+    private final TableMetadata table;
+    private final String directory;
+    /** The index SSTables, by the id that they share with their base SSTables. */
+    private final ConcurrentSkipListMap<SSTableId, SSTableReader> attached = new ConcurrentSkipListMap<>();
+
+    private volatile boolean coversMemtables;
+
+    private SecondaryIndex(TableIndex definition, TableContext context, TableId id, SSTables base) {
+        this.definition = definition;
+        this.fingerprint = definition.fingerprint();
+        this.context = context;
         this.base = base;
-        this.store = store;
+        var name = definition.name().substring(0, Math.min(NAME_LENGTH, definition.name().length()));
+        this.table = TableMetadata.standard(new TableId(id.keyspace(), id.table() + "." + name));
+        this.directory = base.directory() + "/" + name + "-" + Long.toHexString(fingerprint) + DIRECTORY_SUFFIX;
     }
 
-    static SecondaryIndex open(TableContext context, TableStore base, Bytes column, String directory)
+    /** Opens the index SSTables of the live base SSTables, and deletes all other files in the index's directory. */
+    static SecondaryIndex open(TableIndex definition, TableContext context, TableId id, SSTables base)
             throws IOException {
-        var id = base.table().id();
-        var name = new TableId(id.keyspace(), id.table() + "." + column.toHex() + "_idx");
-        var table = TableMetadata.standard(name, ComparatorType.BYTES)
-                .with(base.table().options());
-        var ofIndex = context.with(Partitioner.BYTE_ORDERED);
-        var store = TableStore.open(ofIndex, table, directory + "/" + column.toHex() + "_idx");
-        return new SecondaryIndex(column, base, store);
-    }
-
-    Bytes column() {
-        return column;
-    }
-
-    TableStore store() {
-        return store;
-    }
-
-    void apply(Partition update, CommitLogPosition position) throws IOException {
-        for (int i = 0; i < update.rowCount(); i++) {
-            var entry = entry(update.key(), update.row(i));
-            if (entry.isPresent()) {
-                store.apply(entry.get(), position);
+        var index = new SecondaryIndex(definition, context, id, base);
+        try {
+            SSTableFiles.cleanTemporary(context.disk(), index.directory);
+            for (var found : SSTableFiles.list(context.disk(), index.directory)) {
+                index.open(found);
             }
+        } catch (IOException failed) {
+            index.close();
+            throw failed;
+        }
+        return index;
+    }
+
+    private void open(SSTableId id) throws IOException {
+        if (base.current().sstables().contains(id)) {
+            try {
+                attached.put(id, SSTableReader.open(context.disk(), directory, id, table, IndexFormat.PARTITIONER));
+                return;
+            } catch (CorruptFile corrupt) {
+                logCorrupt(corrupt);
+            }
+        }
+        deleteFiles(id);
+    }
+
+    private void deleteFiles(SSTableId id) throws IOException {
+        SSTableFiles.delete(context.disk(), directory, id, List.of(Component.values()));
+    }
+
+    private void logCorrupt(CorruptFile corrupt) {
+        LOG.warn("rebuilding a corrupt file of index {}: {}", table.id(), corrupt.getMessage());
+    }
+
+    TableIndex definition() {
+        return definition;
+    }
+
+    String directory() {
+        return directory;
+    }
+
+    /** Adds the entries of an update to a memtable. */
+    void add(Partition update, Memtable memtable) {
+        // The indexes of a table share the memtable's entries, and the fingerprint keeps their terms apart.
+        LongConsumer add = term -> context.memory().allocated(memtable.index(term ^ fingerprint, update.key()));
+        definition.termsOf(update.key(), update.staticRow(), add);
+        for (int i = 0; i < update.rowCount(); i++) {
+            definition.termsOf(update.key(), update.row(i), add);
         }
     }
 
-    /** Returns the index entry for a row, or empty if the row has no value in the indexed column. */
-    private Optional<Partition> entry(Key key, Row row) {
-        return row.cell(column)
-                .filter(cell -> !cell.isTombstone() && !cell.value().isEmpty())
-                .map(cell -> Partition.of(
-                        Key.of(Partitioner.BYTE_ORDERED, cell.value()),
-                        Row.of(primaryKey(key, row.clustering()), liveness(cell), Deletion.LIVE, List.of())));
+    /** Indexes the contents of the memtables. All writes that have not finished must call {@link #add}. */
+    void cover(List<Memtable> memtables) {
+        for (var memtable : memtables) {
+            memtable.iterator().forEachRemaining(partition -> add(partition, memtable));
+        }
+        coversMemtables = true;
     }
 
-    private static Liveness liveness(Cell cell) {
-        return new Liveness(cell.timestamp(), cell.ttl(), cell.localDeletionTime());
+    boolean covers(SSTableReader sstable) {
+        return attached.containsKey(sstable.id());
     }
 
-    private static Bytes primaryKey(Key key, Bytes clustering) {
-        var buffer = ByteBuffer.allocate(Integer.BYTES + key.bytes().size() + clustering.size());
-        buffer.putInt(key.bytes().size());
-        key.bytes().writeTo(buffer);
-        clustering.writeTo(buffer);
-        return Bytes.wrap(buffer.array());
+    /** Builds the index SSTable of a base SSTable. Blocks until it is durable. */
+    void attach(SSTableReader sstable) throws IOException {
+        if (SSTableFiles.list(context.disk(), directory).contains(sstable.id())) {
+            deleteFiles(sstable.id()); // An earlier deletion failed.
+        }
+        attached.put(sstable.id(), new IndexBuild(context, directory, table, base::nextId).run(definition, sstable));
     }
 
-    /** Indexes the rows of streamed SSTables, and flushes the index. */
-    void build(List<SSTableReader> received) throws IOException {
-        for (var sstable : received) {
-            for (Iterator<UnfilteredRows> partitions = sstable.scan(List.of()); partitions.hasNext(); ) {
-                var rows = partitions.next();
-                while (rows.hasNext()) {
-                    if (rows.next() instanceof Row row) {
-                        var entry = entry(rows.key(), row);
-                        if (entry.isPresent()) {
-                            store.applyUnlogged(entry.get());
-                        }
-                    }
+    /** Deletes the index SSTable of a base SSTable, if there is one, as soon as no reader uses it. */
+    void detach(SSTableId id) {
+        var removed = attached.remove(id);
+        if (removed != null) {
+            delete(removed);
+        }
+    }
+
+    static void delete(SSTableReader sstable) {
+        sstable.markObsolete();
+        sstable.release();
+    }
+
+    /**
+     * Returns the first keys with the term in token order, starting at {@code from}. Returns empty if the index does not
+     * cover all data of the view.
+     */
+    Optional<List<Key>> find(View view, long term, RangeReads.Start from, int limit) throws IOException {
+        if (!coversMemtables) {
+            return Optional.empty();
+        }
+        var keys = new TreeSet<Key>();
+        for (var memtable : view.memtables()) {
+            keys.addAll(memtable.indexed(term ^ fingerprint, from.key(), from.inclusive(), limit));
+        }
+        var key = IndexFormat.key(term);
+        var start = IndexFormat.clustering(from.key());
+        var slice = new Slice(from.inclusive() ? Position.before(start) : Position.after(start), Position.TOP);
+        for (var sstable : view.sstables()) {
+            var entries = attached.get(sstable.id());
+            if (entries == null || !entries.tryAcquire()) {
+                return Optional.empty();
+            }
+            try {
+                read(entries, key, slice, limit, keys);
+            } catch (CorruptFile corrupt) {
+                logCorrupt(corrupt);
+                if (attached.remove(sstable.id(), entries)) {
+                    delete(entries);
+                }
+                return Optional.empty();
+            } finally {
+                entries.release();
+            }
+        }
+        return Optional.of(new ArrayList<>(keys).subList(0, Math.min(limit, keys.size())));
+    }
+
+    private void read(SSTableReader entries, Key term, Slice slice, int limit, NavigableSet<Key> keys)
+            throws IOException {
+        if (!entries.mayContain(term)) {
+            return;
+        }
+        try {
+            var entry = entries.locate(term);
+            if (entry.isPresent()) {
+                var rows = entries.read(entry.get(), term, List.of(slice), false);
+                for (int i = 0; i < limit && rows.hasNext(); i++) {
+                    keys.add(IndexFormat.baseKey(((Row) rows.next()).clustering(), context.partitioner()));
                 }
             }
+        } catch (UncheckedIOException wrapped) {
+            throw wrapped.getCause();
         }
-        store.flushNow();
     }
 
-    /** Returns the rows that currently have the value, each as a single-row partition. */
-    List<Partition> read(Bytes value, int limit) throws IOException {
-        var key = Key.of(Partitioner.BYTE_ORDERED, value);
-        var entries = store.read(PartitionQuery.all(store.table().id(), key), Tracing.NONE);
-        var found = new ArrayList<Partition>();
-        for (int i = 0; i < entries.rowCount() && found.size() < limit; i++) {
-            var entry = entries.row(i);
-            if (!entry.isLive(base.nowSeconds())) {
-                continue;
-            }
-            var indexed = indexed(entry.clustering(), value);
-            if (indexed.isPresent()) {
-                found.add(indexed.get());
-            } else {
-                delete(key, entry);
-            }
+    long diskBytes() {
+        return Flush.bytes(List.copyOf(attached.values()));
+    }
+
+    /** Deletes all index SSTables, as soon as no reader uses them. */
+    void drop() {
+        attached.keySet().forEach(this::detach);
+    }
+
+    void close() {
+        for (var first = attached.pollFirstEntry(); first != null; first = attached.pollFirstEntry()) {
+            first.getValue().release();
         }
-        return found;
-    }
-
-    private Optional<Partition> indexed(Bytes primaryKey, Bytes value) throws IOException {
-        var buffer = ByteBuffer.wrap(primaryKey.toArray());
-        var key = Key.of(base.partitioner(), Bytes.read(buffer, buffer.getInt()));
-        var clustering = Bytes.read(buffer, buffer.remaining());
-        var query = PartitionQuery.named(base.table().id(), key, List.of(clustering));
-        var partition = base.read(query, Tracing.NONE);
-        return partition
-                        .row(clustering, base.table().comparator())
-                        .flatMap(row -> row.cell(column))
-                        .filter(cell ->
-                                cell.isLive(base.nowSeconds()) && cell.value().equals(value))
-                        .isPresent()
-                ? Optional.of(partition)
-                : Optional.empty();
-    }
-
-    /** Deletes a stale entry without logging. If a crash loses the deletion, the next read repeats it. */
-    private void delete(Key key, Row stale) throws IOException {
-        var deletion = new Deletion(stale.liveness().timestamp(), base.nowSeconds());
-        store.applyUnlogged(Partition.of(key, Row.deleted(stale.clustering(), deletion)));
     }
 }

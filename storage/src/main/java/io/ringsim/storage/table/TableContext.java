@@ -24,9 +24,7 @@ public record TableContext(
         CompactionSettings compaction,
         DiskWorkMetrics work,
         SSTableWriter.Options writing) {
-    TableContext with(Partitioner other) {
-        return new TableContext(disk, io, clock, other, writes, log, memory, compaction, work, writing);
-    }
+    
 
     /** Returns the current time, in seconds since the epoch. */
     long nowSeconds() {

@@ -1,5 +1,6 @@
 package io.ringsim.storage.table;
 
+import io.ringsim.data.TableIndex;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.MerkleTree;
@@ -41,7 +42,7 @@ public final class TableStore {
     private volatile TableMetadata table;
     private final SSTables sstables;
     private final PartitionReads reads;
-    private final List<SecondaryIndex> indexes = new ArrayList<>();
+    private final SecondaryIndexes indexes;
     private final Flush flush;
     private final Compactions compactions;
     private final TableAvailability availability;
@@ -55,7 +56,8 @@ public final class TableStore {
         this.sstables = sstables;
         this.availability = new TableAvailability(table.id(), new QuarantineMark(context.disk(), sstables.directory()));
         this.reads = new PartitionReads(this, table);
-        this.flush = new Flush(this, context);
+        this.indexes = new SecondaryIndexes(this, context, sstables);
+this.flush = new Flush(this, context);
         this.compactions = new Compactions(this, context);
         this.tracker = new Tracker(table, context, sstables, readers);
     }
@@ -74,9 +76,7 @@ public final class TableStore {
             store = new TableStore(context, table, SSTables.none(context.disk(), directory), List.of());
             store.availability.quarantine(corrupt);
         }
-        for (var column : table.indexed()) {
-            store.indexes.add(SecondaryIndex.open(context, store, column, directory));
-        }
+        store.indexes.open(table.indexed());
         return store;
     }
 
@@ -106,6 +106,15 @@ public final class TableStore {
     /** Changes the table options for all later writes, compactions and reads. */
     public void alter(TableOptions options) {
         table = table.with(options);
+    }
+
+    /**
+     * Creates and drops secondary indexes, so that the table has exactly the given ones. Existing SSTables are indexed
+     * in the background. Must run on the flush queue.
+     */
+    public void defineIndexes(List<TableIndex> wanted) throws IOException {
+        indexes.define(wanted);
+        table = table.indexing(wanted);
     }
 
     /** Replaces the observer of this table. */
@@ -168,24 +177,13 @@ public final class TableStore {
      */
     public void apply(Partition update, CommitLogPosition position) throws IOException {
         availability.check();
-        for (var index : indexes) {
-            index.apply(update, position);
-        }
-        context.memory().allocated(tracker.accepting(position).put(update));
+        var memtable = tracker.accepting(position);
+indexes.add(update, memtable);
+        context.memory().allocated(memtable.put(update));
         reads.rowCache().invalidate(update.key());
     }
 
-    /** Applies an update that is not in the commit log, and so becomes durable only when it is flushed. */
-    void applyUnlogged(Partition update) throws IOException {
-        availability.check();
-        var group = context.writes().start();
-        try {
-            context.memory().allocated(view().current().put(update));
-            reads.rowCache().invalidate(update.key());
-        } finally {
-            group.close();
-        }
-    }
+    
 
     /** Reads the requested rows of a partition, including tombstones. */
     public Partition read(PartitionQuery query, Tracing trace) throws IOException {
@@ -194,9 +192,10 @@ public final class TableStore {
     }
 
     /** Reads one page of a token range, limited by the number of rows. */
-    public RangePage read(RangeQuery query) throws IOException {
+    public RangePage read(RangeQuery query, Tracing trace) throws IOException {
         availability.check();
-        return availability.guarded(() -> RangeReads.read(this, query));
+        var candidates = query.candidates();
+        return availability.guarded(() -> candidates.isPresent() ? IndexedReads.read(this, query, candidates.get(), trace) : RangeReads.read(this, query));
     }
 
     /** Reads one page of a token range, limited by the number of partitions. */
@@ -205,16 +204,7 @@ public final class TableStore {
         return availability.guarded(() -> RangeReads.read(this, scan));
     }
 
-    /** Returns up to {@code limit} rows whose indexed column has the value. */
-    public List<Partition> indexed(Bytes column, Bytes value, int limit) throws IOException {
-        availability.check();
-        for (var index : indexes) {
-            if (index.column().equals(column)) {
-                return availability.guarded(() -> index.read(value, limit));
-            }
-        }
-        throw new IllegalArgumentException(table.id() + " has no index on " + column.toUtf8());
-    }
+    
 
     /** Flushes the current memtable asynchronously, and completes with the number of bytes written. */
     public void flush(FlushReason reason, Io.Outcome<? super Long> then) {
@@ -239,13 +229,9 @@ public final class TableStore {
         return view().memtables().stream().mapToLong(Memtable::bytes).sum();
     }
 
-    /** Returns the size in bytes of the current memtables of this table and its indexes. */
+    /** Returns the size in bytes of the current memtable, including its index entries. */
     public long unflushedBytes() {
-        long bytes = view().current().bytes();
-        for (var index : indexes) {
-            bytes += index.store().unflushedBytes();
-        }
-        return bytes;
+        return view().current().bytes();
     }
 
     /** Returns true if a sealed memtable is waiting to be flushed. */
@@ -253,7 +239,7 @@ public final class TableStore {
         return view().memtables().size() > 1;
     }
 
-    List<SecondaryIndex> indexes() {
+    SecondaryIndexes indexes() {
         return indexes;
     }
 
@@ -277,31 +263,35 @@ public final class TableStore {
     }
 
     /**
-     * Replaces SSTables, and the flushed memtable if there is one. The change is durable, and atomic for readers. Takes
+     * Replaces SSTables, and the flushed memtable if there is one. The added SSTables are indexed first. The change is durable, and atomic for readers. Takes
      * ownership of the added SSTables, even if it fails.
      */
     void replace(Collection<SSTableReader> removed, Collection<SSTableReader> added, @Nullable Memtable flushed)
             throws IOException {
         try {
-            tracker.replace(removed, added, flushed);
+            indexes.attach(added);
+tracker.replace(removed, added, flushed);
         } catch (IOException failed) {
+added.forEach(indexes::detach);
             added.forEach(sstables::abandon);
             throw failed;
         }
         removed.forEach(this::discard);
+indexes.buildMissing(); // An index may have been created since the SSTables were indexed.
     }
 
     /** Releases an SSTable that is no longer live. Its files are deleted when the last reader finishes. */
     private void discard(SSTableReader sstable) {
         reads.invalidateKeyCache(sstable.id());
-        sstable.markObsolete();
+        indexes.detach(sstable);
+sstable.markObsolete();
         sstable.release();
     }
 
     /** Rejects all new requests. Requests in progress run to completion. */
     public void beginDropping() {
         availability.drop();
-        indexes.forEach(index -> index.store().beginDropping());
+        
     }
 
     /**
@@ -311,10 +301,7 @@ public final class TableStore {
      * @return the bytes that are freed, now or when readers finish
      */
     public long drop() throws IOException {
-        long bytes = 0;
-        for (var index : indexes) {
-            bytes += index.store().drop();
-        }
+        long bytes = indexes.diskBytes();
         var upTo = context.log().appended();
         context.log().sync(upTo);
         var removed = tracker.empty(upTo);
@@ -339,9 +326,7 @@ public final class TableStore {
     public void ingest(List<SSTableReader> received) throws IOException {
         try {
             availability.check();
-            for (var index : indexes) {
-                index.build(received);
-            }
+            
         } catch (IOException failed) {
             received.forEach(sstables::abandon);
             throw failed;
@@ -419,10 +404,7 @@ public final class TableStore {
         for (var sstable : view().sstables()) {
             bytes += sstable.onDiskBytes();
         }
-        for (var index : indexes) {
-            bytes += index.store().diskBytes();
-        }
-        return bytes;
+        return bytes + indexes.diskBytes();
     }
 
     void checkOpen() throws IOException {
@@ -435,7 +417,7 @@ public final class TableStore {
     public void close() {
         closed = true;
         compactions.close();
-        indexes.forEach(index -> index.store().close());
+        indexes.close();
         view().sstables().forEach(SSTableReader::release);
     }
 }

@@ -1,5 +1,9 @@
 package io.ringsim.cql.ddl;
 
+import io.ringsim.cql.schema.IndexedColumn;
+import io.ringsim.cql.type.CqlType;
+import io.ringsim.data.TableIndex.Source;
+import io.ringsim.data.TableIndex;
 import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
@@ -38,6 +42,38 @@ final class IndexChanges {
     /** Returns the name of the indexed column. */
     static String columnOf(IndexDefinition index) {
         return CqlName.unquoted(index.options().getOrDefault("target", "").replaceFirst("^\\w+\\((.*)\\)$", "$1"));
+    }
+
+    /** Returns the definitions of a table's indexes for the storage engine. */
+    static List<TableIndex> stored(List<IndexDefinition> indexes, List<Column> columns) {
+        return indexes.stream()
+                .flatMap(index -> columns.stream()
+                        .filter(column -> column.name().equals(columnOf(index)))
+                        .map(column -> stored(index, column)))
+                .toList();
+    }
+
+    private static TableIndex stored(IndexDefinition index, Column column) {
+        var target = IndexedColumn.Target.of(index.options().getOrDefault("target", ""));
+        var parts = column.type().parts().stream().map(CqlType::order).toList();
+        var types = switch (target) {
+            case WHOLE -> List.of(column.type().order());
+            case KEYS -> parts.subList(0, 1);
+            case VALUES -> parts.subList(parts.size() - 1, parts.size());
+            case ENTRIES -> parts;
+        };
+        var inCell = switch (target) {
+            case WHOLE -> Source.VALUE;
+            case KEYS -> Source.PATH;
+            case VALUES -> column.type() instanceof SetType ? Source.PATH : Source.VALUE;
+            case ENTRIES -> Source.ENTRY;
+        };
+        var source = switch (column.kind()) {
+            case PARTITION_KEY -> Source.PARTITION_KEY;
+            case CLUSTERING -> Source.CLUSTERING;
+            case STATIC, REGULAR -> inCell;
+        };
+        return new TableIndex(index.name(), source, column.id(), column.isPrimaryKey() ? column.position() : 0, types);
     }
 
     SchemaChange create(Statement.CreateIndex create) {
@@ -159,7 +195,8 @@ final class IndexChanges {
 
     private SchemaChange changed(TableDefinition table, List<IndexDefinition> indexes) {
         var id = table.metadata().id();
-        var next = new TableDefinition(table.id(), table.metadata(), table.columns(), indexes, table.properties());
+        var metadata = table.metadata().indexing(stored(indexes, SchemaCatalog.columnsOf(schema, table)));
+var next = new TableDefinition(table.id(), metadata, table.columns(), indexes, table.properties());
         return SchemaChange.of(schema.with(next), "UPDATED", TableChanges.TARGET, id.keyspace(), id.table());
     }
 

@@ -40,6 +40,8 @@ final class QueryPager {
     private int remaining;
     private Optional<Cursor> cursor;
     private int inPartition;
+/** The row limit of the last indexed read, or 0 before the first. */
+private int indexedChunk;
 
     /** The position of the last row that was examined. */
     private record Cursor(Bytes key, Optional<Bytes> clustering) {}
@@ -91,6 +93,7 @@ final class QueryPager {
                     .range()
                     .map(range -> RangeQuery.all(plan.table().id(), plan.table().partitioner(), chunk())
                             .within(range))
+.map(this::indexed)
                     .map(query ->
                             cursor.map(last -> query.from(rangePosition(last))).orElse(query))
                     .map(this::read)
@@ -112,6 +115,21 @@ final class QueryPager {
             }
         }
         return all;
+    }
+
+    /** Restricts a scan to the partitions that a secondary index finds, if one applies. The filters still apply. */
+    private RangeQuery indexed(RangeQuery scan) {
+        return plan.where().search().map(search -> scan.among(search.candidates(scope)).withLimit(nextIndexedChunk())).orElse(scan);
+    }
+
+    /**
+     * Returns the row limit for the next indexed read. Most candidates match, so the first read asks only for the rows
+     * that the page needs. Each further read asks for twice as many, up to {@link #CHUNK}.
+     */
+    private int nextIndexedChunk() {
+        int wanted = plan.selection().isAggregate() ? CHUNK : Math.min(request.pageSize(), remaining);
+        indexedChunk = Math.max(1, Math.min(CHUNK, indexedChunk == 0 ? wanted : 2 * indexedChunk));
+        return indexedChunk;
     }
 
     private RangeQuery.PagingPosition rangePosition(Cursor last) {
@@ -222,7 +240,7 @@ final class QueryPager {
         }
         return page.next().isEmpty() || isFull()
                 ? done(true)
-                : read(page.next().get().withLimit(chunk()));
+                : read(page.next().get().withLimit(indexedChunk > 0 ? nextIndexedChunk() : chunk()));
     }
 
     /**

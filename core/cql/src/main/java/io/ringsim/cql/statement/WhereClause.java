@@ -1,5 +1,6 @@
 package io.ringsim.cql.statement;
 
+import io.ringsim.cql.schema.IndexedColumn;
 import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
@@ -42,7 +43,8 @@ final class WhereClause {
     private final List<Consumer<EvaluationScope>> checks = new ArrayList<>();
     private final List<Column> tupleStartColumns = new ArrayList<>();
     private final List<Restriction> tuples = new ArrayList<>();
-    private Optional<Restriction> token = Optional.empty();
+    private Optional<IndexSearch> search = Optional.empty();
+private Optional<Restriction> token = Optional.empty();
 
     WhereClause(CqlTable table, TermCompiler terms, List<Relation> relations, WhereRules rules) {
         this.rules = rules;
@@ -68,6 +70,20 @@ final class WhereClause {
         return filters;
     }
 
+    /** Returns the first relation that a secondary index can answer. That relation is also a restriction or a filter. */
+    Optional<IndexSearch> search() {
+        return search;
+    }
+
+    private void offerSearch(Column column, IndexedColumn.Target part, Expression... values) {
+        search = search.or(() -> IndexSearch.of(table, column, part, values));
+    }
+
+    private Restriction equal(Column column, Expression value) {
+        offerSearch(column, IndexedColumn.Target.WHOLE, value);
+        return Restriction.equal(column, value);
+    }
+
     private void add(Relation relation) {
         if (relation instanceof Relation.ColumnComparison compares) {
             compares(compares);
@@ -79,8 +95,7 @@ final class WhereClause {
             recordRelation(column, isSingle ? RelationShape.Test.EQUAL : RelationShape.Test.IN);
             restrict(
                     isSingle
-                            ? Restriction.equal(
-                                    column, terms.of(in.values().terms().get(0), Receiver.of(column)))
+                            ? equal(column, terms.of(in.values().terms().get(0), Receiver.of(column)))
                             : in(column, in.values()));
         } else if (relation instanceof Relation.TokenComparison tokenRelation) {
             compares(tokenRelation);
@@ -153,9 +168,9 @@ final class WhereClause {
                         + (type == SimpleType.DURATION ? "duration columns" : type.describeWithDurations()));
     }
 
-    private static Restriction compare(Column column, Comparison comparison, Expression value) {
+    private Restriction compare(Column column, Comparison comparison, Expression value) {
         return comparison == Comparison.EQUAL
-                ? Restriction.equal(column, value)
+                ? equal(column, value)
                 : Restriction.range(column, comparison, value);
     }
 
@@ -189,6 +204,7 @@ final class WhereClause {
         recordRelation(column, RelationShape.Test.of(relation.comparison()));
         checks.add(scope -> Restriction.required(column, contains.element().compute(scope)));
         filters.add(contains);
+offerSearch(column, contains.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES, contains.element());
     }
 
     private void entry(Column column, Relation.ColumnComparison relation) {
@@ -205,6 +221,7 @@ final class WhereClause {
         var key = terms.of(relation.part().key().orElseThrow(), new Receiver("key(" + column.name() + ")", map.key()));
         var value = terms.of(relation.value(), new Receiver("value(" + column.name() + ")", map.value()));
         recordRelation(column, RelationShape.Test.ENTRY);
+offerSearch(column, IndexedColumn.Target.ENTRIES, key, value);
         checks.add(scope -> {
             checkGiven(key.compute(scope), "map key", column);
             checkGiven(value.compute(scope), "map value", column);

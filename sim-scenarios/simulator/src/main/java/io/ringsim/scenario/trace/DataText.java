@@ -1,5 +1,6 @@
 package io.ringsim.scenario.trace;
 
+import io.ringsim.data.Candidates;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
@@ -105,7 +106,14 @@ final class DataText {
     String query(RangeQuery query) {
         return query.table() + " range " + query.range() + ": " + selection(query.slices(), query.columns())
                 + query.after().map(after -> ", after " + position(after)).orElse("")
-                + limit("per partition limit", query.perPartition()) + limit("limit", query.limit());
+                + query.candidates().map(DataText::candidates).orElse("")
++ limit("per partition limit", query.perPartition()) + limit("limit", query.limit());
+    }
+
+    private static String candidates(Candidates candidates) {
+        return candidates instanceof Candidates.Listed listed
+                ? ", " + listed.keys().size() + " listed keys"
+                : ", using index " + ((Candidates.Indexed) candidates).index().name();
     }
 
     /**

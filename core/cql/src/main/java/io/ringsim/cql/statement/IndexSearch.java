@@ -1,0 +1,34 @@
+package io.ringsim.cql.statement;
+
+import io.ringsim.cql.schema.Column;
+import io.ringsim.cql.schema.CqlTable;
+import io.ringsim.cql.schema.IndexedColumn;
+import io.ringsim.cql.term.EvaluationScope;
+import io.ringsim.cql.term.Expression;
+import io.ringsim.data.Candidates;
+import io.ringsim.data.TableIndex;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A relation that a secondary index can answer.
+ *
+ * @param values the value to find; for a map entry, the key and the value
+ */
+record IndexSearch(TableIndex index, List<Expression> values) {
+    /** Returns the search for a relation on a part of a column, or empty if that part has no index. */
+    static Optional<IndexSearch> of(CqlTable table, Column column, IndexedColumn.Target part, Expression... values) {
+        return table.indexes().stream()
+                .filter(index -> index.column().equals(column.name()) && index.target() == part)
+                .flatMap(index -> table.metadata().indexed().stream()
+                        .filter(stored -> stored.name().equals(index.name())))
+                .findFirst()
+                .map(stored -> new IndexSearch(stored, List.of(values)));
+    }
+
+    /** Returns the lookup for one request, whose values have been checked. */
+    Candidates candidates(EvaluationScope request) {
+        var given = values.stream().map(value -> value.compute(request).bytes()).toList();
+        return new Candidates.Indexed(index, index.term(given));
+    }
+}

@@ -1,0 +1,111 @@
+package io.ringsim.storage.table;
+
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.data.Row;
+import io.ringsim.data.TableIndex;
+import io.ringsim.data.TableMetadata;
+import io.ringsim.data.UnfilteredRows;
+import io.ringsim.storage.sstable.SSTableId;
+import io.ringsim.storage.sstable.SSTableOrigin;
+import io.ringsim.storage.sstable.SSTableReader;
+import io.ringsim.storage.sstable.SSTableWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Writes the index SSTable of one base SSTable. Entries are sorted in memory. If there are too many, sorted runs are
+ * written to temporary SSTables and merged.
+ */
+final class IndexBuild {
+    /** The estimated heap size at which the sorted entries are written to a run. */
+    private static final long RUN_BYTES = 16 << 20;
+
+    private static final int ENTRY_OVERHEAD = 250;
+
+    private final TableContext context;
+    private final String directory;
+    private final TableMetadata table;
+    private final Supplier<SSTableId> temporaryIds;
+    private final List<SSTableReader> runs = new ArrayList<>();
+    private final SortedMap<Key, List<Row>> entries = new TreeMap<>();
+    private long bytes;
+
+    /** Prepares a build. The temporary ids must differ from the id of every base SSTable. */
+    IndexBuild(TableContext context, String directory, TableMetadata table, Supplier<SSTableId> temporaryIds) {
+        this.context = context;
+        this.directory = directory;
+        this.table = table;
+        this.temporaryIds = temporaryIds;
+    }
+
+    /** Returns the durable index SSTable, which has the id of the base SSTable. */
+    SSTableReader run(TableIndex index, SSTableReader base) throws IOException {
+        try {
+            for (var partitions = base.scan(List.of()); partitions.hasNext(); ) {
+                add(index, partitions.next());
+            }
+            entries.put(IndexFormat.PLACEHOLDER, List.of(IndexFormat.row(IndexFormat.PLACEHOLDER)));
+            var sources = new ArrayList<Iterator<UnfilteredRows>>(List.of(sorted()));
+            long terms = entries.size();
+            for (var run : runs) {
+                sources.add(run.scan(List.of()));
+                terms += run.stats().partitions();
+            }
+            return write(base.id(), terms, new MergedPartitions(table, sources));
+        } catch (UncheckedIOException wrapped) {
+            throw wrapped.getCause();
+        } finally {
+            runs.forEach(SecondaryIndex::delete);
+        }
+    }
+
+    private void add(TableIndex index, UnfilteredRows partition) throws IOException {
+        var entry = IndexFormat.row(partition.key());
+        LongConsumer add = term -> {
+            var rows = entries.computeIfAbsent(IndexFormat.key(term), any -> new ArrayList<>(1));
+            if (rows.isEmpty() || !rows.get(rows.size() - 1).equals(entry)) {
+                rows.add(entry); // Base partitions arrive in token order, so the rows stay sorted.
+                bytes += ENTRY_OVERHEAD + entry.clustering().size();
+            }
+        };
+        index.termsOf(partition.key(), partition.staticRow(), add);
+        spillIfFull();
+        while (partition.hasNext()) {
+            if (partition.next() instanceof Row row) {
+                index.termsOf(partition.key(), row, add);
+                spillIfFull();
+            }
+        }
+    }
+
+    private void spillIfFull() throws IOException {
+        if (bytes >= RUN_BYTES) {
+            runs.add(write(temporaryIds.get(), entries.size(), sorted()));
+            entries.clear();
+            bytes = 0;
+        }
+    }
+
+    private Iterator<UnfilteredRows> sorted() {
+        return entries.entrySet().stream()
+                .map(term -> Partition.of(term.getKey(), term.getValue()).read(table))
+                .iterator();
+    }
+
+    private SSTableReader write(SSTableId id, long terms, Iterator<UnfilteredRows> partitions) throws IOException {
+        try (var writer = SSTableWriter.create(context.disk(), directory, id, table, terms, context.writing())) {
+            while (partitions.hasNext()) {
+                writer.append(partitions.next());
+            }
+            return writer.finish(SSTableOrigin.NONE);
+        }
+    }
+}

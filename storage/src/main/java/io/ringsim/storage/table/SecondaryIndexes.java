@@ -1,0 +1,213 @@
+package io.ringsim.storage.table;
+
+import io.ringsim.data.Candidates;
+import io.ringsim.data.Key;
+import io.ringsim.data.Partition;
+import io.ringsim.data.TableIndex;
+import io.ringsim.storage.memtable.Memtable;
+import io.ringsim.storage.sstable.SSTableReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The secondary indexes of one table, like Cassandra's {@code SecondaryIndexManager}. Thread-safe.
+ *
+ * <p>A new SSTable is indexed before it becomes live. Live SSTables that lack an index, because the index is new or a
+ * file was lost, are indexed one by one on the compaction queue.
+ */
+final class SecondaryIndexes {
+    private static final Logger LOG = LoggerFactory.getLogger(SecondaryIndexes.class);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+    private final TableStore store;
+    private final TableContext context;
+    private final SSTables sstables;
+    private final AtomicBoolean building = new AtomicBoolean();
+    private volatile List<SecondaryIndex> indexes = List.of();
+
+    SecondaryIndexes(TableStore store, TableContext context, SSTables sstables) {
+        this.store = store;
+        this.context = context;
+        this.sstables = sstables;
+    }
+
+    /** Opens the table's indexes at startup, and deletes the files that dropped indexes left behind. */
+    void open(List<TableIndex> wanted) throws IOException {
+        var disk = context.disk();
+        var opened = new ArrayList<SecondaryIndex>();
+        for (var definition : wanted) {
+            var index = SecondaryIndex.open(definition, context, store.table().id(), sstables);
+            index.cover(List.of());
+            opened.add(index);
+            indexes = List.copyOf(opened);
+        }
+        for (var name : disk.list(sstables.directory())) {
+            if (name.endsWith(SecondaryIndex.DIRECTORY_SUFFIX + "/")) {
+                var directory = sstables.directory() + "/" + name.substring(0, name.length() - 1);
+                if (opened.stream().noneMatch(index -> index.directory().equals(directory))) {
+                    for (var file : disk.list(directory)) {
+                        disk.delete(directory + "/" + file);
+                    }
+                    deleteIfEmpty(directory);
+                }
+            }
+        }
+        buildMissing();
+    }
+
+    private void deleteIfEmpty(String directory) throws IOException {
+        var disk = context.disk();
+        if (disk.exists(directory) && disk.list(directory).isEmpty()) {
+            disk.syncDirectory(directory);
+            disk.delete(directory);
+        }
+    }
+
+    /** Creates and drops indexes. Must run on the flush queue, so that no memtable is flushed meanwhile. */
+    void define(List<TableIndex> wanted) throws IOException {
+        for (var index : indexes) {
+            if (!wanted.contains(index.definition())) {
+                indexes = indexes.stream().filter(other -> !other.equals(index)).toList();
+                index.drop();
+                deleteIfEmpty(index.directory());
+            }
+        }
+        for (var definition : wanted) {
+            if (find(definition).isEmpty()) {
+                var index = SecondaryIndex.open(definition, context, store.table().id(), sstables);
+                var more = new ArrayList<>(indexes);
+                more.add(index);
+                indexes = List.copyOf(more);
+                context.writes().issue().await(); // Earlier writes may not have seen the new index.
+                index.cover(store.view().memtables());
+                buildMissing();
+            }
+        }
+    }
+
+    private Optional<SecondaryIndex> find(TableIndex definition) {
+        return indexes.stream()
+                .filter(index -> index.definition().equals(definition))
+                .findFirst();
+    }
+
+    /** Indexes an update. Call this before the update is put into the memtable. */
+    void add(Partition update, Memtable memtable) {
+        var current = indexes;
+        for (int i = 0; i < current.size(); i++) {
+            current.get(i).add(update, memtable);
+        }
+    }
+
+    /** Indexes SSTables that are about to become live. */
+    void attach(Collection<SSTableReader> added) throws IOException {
+        for (var index : indexes) {
+            for (var sstable : added) {
+                attach(index, sstable);
+            }
+        }
+    }
+
+    private void attach(SecondaryIndex index, SSTableReader sstable) throws IOException {
+        index.attach(sstable);
+        if (!indexes.contains(index)) { // The index was dropped during the build.
+            index.drop();
+        }
+    }
+
+    /** Deletes the index files of an SSTable that is not live. */
+    void detach(SSTableReader sstable) {
+        indexes.forEach(index -> index.detach(sstable.id()));
+    }
+
+    /** Starts to index the live SSTables that an index does not cover. Does nothing if there are none. */
+    void buildMissing() {
+        if (nextMissing().isPresent() && building.compareAndSet(false, true)) {
+            context.io().run(Io.TaskQueue.COMPACTION, this::buildNext, Io.Outcome.of(any -> resume(), this::retry));
+        }
+    }
+
+    private void resume() {
+        building.set(false);
+        buildMissing();
+    }
+
+    private void retry(IOException reason) {
+        LOG.warn(
+                "could not build an index of {}, will retry; indexed queries scan the table until then: {}",
+                store.table().id(),
+                reason.getMessage());
+        context.io()
+                .runAfter(
+                        RETRY_DELAY, Io.TaskQueue.COMPACTION, () -> true, Io.Outcome.of(any -> resume(), this::retry));
+    }
+
+    private record Missing(SecondaryIndex index, SSTableReader sstable) {}
+
+    private Optional<Missing> nextMissing() {
+        for (var index : indexes) {
+            for (var sstable : store.view().sstables()) {
+                if (!index.covers(sstable) && store.quarantined().isEmpty()) {
+                    return Optional.of(new Missing(index, sstable));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean buildNext() throws IOException {
+        var missing = nextMissing();
+        if (missing.isEmpty() || !missing.get().sstable().tryAcquire()) {
+            return false;
+        }
+        var index = missing.get().index();
+        var sstable = missing.get().sstable();
+        try {
+            return store.availability().guarded(() -> {
+                attach(index, sstable);
+                return true;
+            });
+        } finally {
+            if (!store.view().sstables().contains(sstable)) { // The SSTable was replaced during the build.
+                index.detach(sstable.id());
+            }
+            sstable.release();
+        }
+    }
+
+    /**
+     * Returns up to {@code limit} keys that the index lists under the term, in token order. Returns empty if this node
+     * does not have the complete index.
+     */
+    Optional<List<Key>> find(Candidates.Indexed lookup, RangeReads.Start from, int limit) throws IOException {
+        var index = find(lookup.index());
+        while (index.isPresent()) {
+            var view = store.view();
+            var keys = index.get().find(view, lookup.term(), from, limit);
+            if (keys.isPresent()) {
+                return keys;
+            } else if (view.equals(store.view())) { // Otherwise a compaction may have replaced an SSTable.
+                break;
+            }
+        }
+        buildMissing();
+        return Optional.empty();
+    }
+
+    long diskBytes() {
+        return indexes.stream().mapToLong(SecondaryIndex::diskBytes).sum();
+    }
+
+    void close() {
+        var open = indexes;
+        indexes = List.of();
+        open.forEach(SecondaryIndex::close);
+    }
+}
