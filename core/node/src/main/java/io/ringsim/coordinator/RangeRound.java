@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * position at which it stopped. Rows beyond the earliest such position may be shadowed by tombstones that were not
  * returned, so the page ends there and the next page starts there.
  *
-  * @param query the client's query; replicas are asked without its per-partition limit, because one replica's tombstones
+ * @param query the client's query; replicas are asked without its per-partition limit, because one replica's tombstones
  *     can bring more rows of another replica into the result
  */
 record RangeRound(RangeQuery query, TableMetadata table, SortedMap<NodeId, RangePage> byReplica, Optional<Recheck> recheck) implements ReadRound {

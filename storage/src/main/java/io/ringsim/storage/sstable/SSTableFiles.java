@@ -27,8 +27,13 @@ public final class SSTableFiles {
 
     /** Returns the IDs of the complete SSTables in a directory, sorted. */
     public static List<SSTableId> list(Disk disk, String directory) throws IOException {
+        return complete(disk.list(directory));
+    }
+
+    /** Returns the IDs of the complete SSTables in a directory listing, sorted. */
+    public static List<SSTableId> complete(List<String> names) {
         var complete = new ArrayList<SSTableId>();
-        for (var name : disk.list(directory)) {
+        for (var name : names) {
             SSTableId.parse(name)
                     .filter(file ->
                             file.component() == Component.TOC && file.version().equals(Header.VERSION))

@@ -30,9 +30,11 @@ final class SSTables {
     /** The SSTables that are not live, but that the manifest on disk may list because its replacement failed. */
     private final List<SSTableId> maybeListed = new ArrayList<>();
 
-    private Manifest manifest;
+    private final List<String> indexDirectories;
+private Manifest manifest;
 
-    private SSTables(Disk disk, String directory, Manifest manifest, long nextGeneration) {
+    private SSTables(Disk disk, String directory, Manifest manifest, long nextGeneration, List<String> names) {
+this.indexDirectories = names.stream().filter(name -> name.endsWith(SecondaryIndex.DIRECTORY_SUFFIX + "/")).map(name -> directory + "/" + name.substring(0, name.length() - 1)).toList();
         this.disk = disk;
         this.directory = directory;
         this.manifest = manifest;
@@ -41,7 +43,8 @@ final class SSTables {
 
     /** Reads the manifest, or creates it in a new directory, and deletes the SSTable files that it does not list. */
     static SSTables open(Disk disk, String directory) throws IOException {
-        var complete = SSTableFiles.list(disk, directory);
+        var names = disk.list(directory);
+var complete = SSTableFiles.complete(names);
         var found = Manifest.read(disk, directory);
         if (found.isEmpty() && !complete.isEmpty()) {
             throw missing(directory, "manifest", "although the directory contains SSTables");
@@ -70,12 +73,12 @@ final class SSTables {
                 SSTableFiles.delete(disk, directory, id, List.of(Component.values()));
             }
         }
-        return new SSTables(disk, directory, manifest, highest);
+        return new SSTables(disk, directory, manifest, highest, names);
     }
 
     /** Returns an empty set, for a table whose directory is corrupt. */
     static SSTables none(Disk disk, String directory) {
-        return new SSTables(disk, directory, Manifest.EMPTY, 1);
+        return new SSTables(disk, directory, Manifest.EMPTY, 1, List.of());
     }
 
     private static CorruptFile missing(String directory, String name, String context) {
@@ -102,7 +105,12 @@ final class SSTables {
         return new SSTableId(nextGeneration.getAndIncrement());
     }
 
-    String directory() {
+    /** Returns the directories of secondary indexes that existed when the table was opened. */
+List<String> indexDirectories() {
+return indexDirectories;
+}
+
+String directory() {
         return directory;
     }
 

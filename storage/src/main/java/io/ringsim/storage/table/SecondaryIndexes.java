@@ -48,17 +48,10 @@ final class SecondaryIndexes {
             opened.add(index);
             indexes = List.copyOf(opened);
         }
-        for (var name : disk.list(sstables.directory())) {
-            if (name.endsWith(SecondaryIndex.DIRECTORY_SUFFIX + "/")) {
-                var directory = sstables.directory() + "/" + name.substring(0, name.length() - 1);
-                if (opened.stream().noneMatch(index -> index.directory().equals(directory))) {
-                    for (var file : disk.list(directory)) {
-                        disk.delete(directory + "/" + file);
-                    }
-                    deleteIfEmpty(directory);
-                }
-            }
-        }
+        for (var directory : sstables.indexDirectories()) {
+ if (opened.stream().noneMatch(index -> index.directory().equals(directory))) {
+ for (var file : disk.list(directory)) { disk.delete(directory + "/" + file); }
+ deleteIfEmpty(directory); } }
         buildMissing();
     }
 

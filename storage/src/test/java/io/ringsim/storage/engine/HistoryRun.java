@@ -1,5 +1,6 @@
 package io.ringsim.storage.engine;
 
+import io.ringsim.data.Candidates;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -278,7 +279,7 @@ final class HistoryRun {
                 assertThat(model.possible(table.id(), key, Slice.ALL, now()))
                         .contains(found.getOrDefault(key, List.of()));
             }
-            assertThat(pages(table, 2 * pageSize)).isEqualTo(withRows(found));
+            assertThat(pages(table, RangeQuery.all(table.id(), Partitioner.MURMUR3, 2 * pageSize))).isEqualTo(withRows(found));
             if (!table.indexed().isEmpty()) {
                 lookUp(table, found);
             }
@@ -292,9 +293,9 @@ final class HistoryRun {
     }
 
     /** Returns the live rows of a table, read in pages of the given size. */
-    private SortedMap<Key, List<ModelStore.Seen>> pages(TableMetadata table, int limit) throws IOException {
+    private SortedMap<Key, List<ModelStore.Seen>> pages(TableMetadata table, RangeQuery first) throws IOException {
         var found = new TreeMap<Key, List<ModelStore.Seen>>();
-        var next = Optional.of(RangeQuery.all(table.id(), Partitioner.MURMUR3, limit));
+        var next = Optional.of(first);
         while (next.isPresent()) {
             var query = next.get();
             var page = engine.read(query);
@@ -310,21 +311,19 @@ final class HistoryRun {
         return found;
     }
 
-    /** Checks that the index returns exactly the visible rows for each value of the indexed column. */
+    /** Checks that an indexed read returns each partition that has the value, with the same rows as a scan. */
     private void lookUp(TableMetadata table, SortedMap<Key, List<ModelStore.Seen>> found) throws IOException {
-        var column = table.indexed().get(0);
-        for (int i = 0; i < 4; i++) {
-            var value = Bytes.utf8("v" + i);
-            var indexed = new ArrayList<String>();
-            for (var partition : engine.table(table.id()).indexed(column, value, Integer.MAX_VALUE)) {
-                partition.rows().forEach(row -> indexed.add(partition.key() + " " + row.clustering()));
-            }
-            var seen = new ArrayList<String>();
-            found.forEach((key, rows) -> rows.stream()
-                    .filter(row -> row.cells().getOrDefault(column, Bytes.EMPTY).equals(value))
-                    .forEach(row -> seen.add(key + " " + row.clustering())));
-            assertThat(indexed).as("rows with %s", value).containsExactlyInAnyOrderElementsOf(seen);
-        }
+        var index = table.indexed().get(0);
+ for (int i = 0; i < 4; i++) {
+ var value = Bytes.utf8("v" + i);
+ var lookup = new Candidates.Indexed(index, index.term(List.of(value)));
+ var indexed = pages(table, RangeQuery.all(table.id(), Partitioner.MURMUR3, 1 + i).among(lookup));
+ var scanned = new TreeMap<>(found);
+ for (var partitions : List.of(indexed, scanned)) {
+ partitions.values().removeIf(rows -> rows.stream().noneMatch(row -> value.equals(row.cells().get(index.column()))));
+ }
+ assertThat(indexed).as("partitions with %s", value).isEqualTo(scanned);
+ }
     }
 
     private static EngineSettings settings(int seed) {

@@ -1,5 +1,7 @@
 package io.ringsim.storage.engine;
 
+import io.ringsim.data.ComparatorType;
+import io.ringsim.data.TableIndex;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.ringsim.data.Bytes;
@@ -63,7 +65,7 @@ class StorageModelTest {
                 TableMetadata.standard(new TableId("shop", "orders")).with(options),
                 TableMetadata.standard(new TableId("shop", "lines"))
                         .with(options)
-                        .indexing(Bytes.utf8("c0")));
+                        .indexing(List.of(new TableIndex("by_c", TableIndex.Source.VALUE, Bytes.utf8("c0"), 0, List.of(ComparatorType.BYTES)))));
     }
 
     private static List<HistoryStep> shrink(int seed, List<TableMetadata> schema, List<HistoryStep> failing) {

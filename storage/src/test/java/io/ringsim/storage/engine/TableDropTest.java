@@ -33,13 +33,15 @@ class TableDropTest extends TableWorld {
         assertThat(all(engine.table(ITEMS.id()))).hasSize(1);
         assertThat(disk.list("data/shop/orders")).contains("rs-1-big-Data.db");
         selection.close();
-        assertThat(disk.list("data/shop/orders")).containsExactly(indexDirectory(), "manifest");
-        assertThat(disk.list("data/shop/orders/" + COLUMN.toHex() + "_idx")).containsExactly("manifest");
-    }
+        assertOnlyTheManifestRemains();
+ }
 
-    private static String indexDirectory() {
-        return COLUMN.toHex() + "_idx/";
-    }
+ private void assertOnlyTheManifestRemains() throws IOException {
+ assertThat(files()).containsExactly("manifest");
+ for (var name : disk.list("data/shop/orders")) {
+ if (name.endsWith("/")) {
+ assertThat(disk.list("data/shop/orders/" + name.substring(0, name.length() - 1))).isEmpty();
+ } } }
 
     @Test
     void mutationsOfADroppedTableAreNotReplayed() throws IOException {
@@ -87,7 +89,7 @@ class TableDropTest extends TableWorld {
         });
         world.settle();
 
-        assertThat(disk.list("data/shop/orders")).containsExactly(indexDirectory(), "manifest");
+        assertOnlyTheManifestRemains();
         assertThat(failed).allMatch(reason -> reason.equals("table shop.orders was dropped or truncated"));
     }
 }

@@ -180,6 +180,23 @@ class TableLifecycleTest extends TableWorld {
     }
 
     @Test
+ void aNewIndexCoversExistingDataAndADroppedIndexLeavesNoFiles() throws IOException {
+ write(0, 300, 1);
+ flush();
+ write(300, 305, 2);
+ flush();
+ write(305, 310, 2);
+ settled(then -> engine.tables().define(() -> true, List.of(), List.of(ORDERS.indexing(List.of())), then));
+ assertThat(disk.list("data/shop/orders")).noneMatch(name -> name.endsWith("/"));
+ assertThat(indexed("v2")).as("a scan").hasSize(310);
+
+ settled(then -> engine.tables().define(() -> true, List.of(), List.of(ORDERS), then));
+
+ assertThat(indexed("v1")).hasSize(300);
+ assertThat(indexed("v2")).hasSize(10);
+ }
+
+ @Test
     void receivedSSTablesBecomeVisibleTogetherWithTheirIndex() throws IOException {
         var received = new ArrayList<io.ringsim.storage.sstable.SSTableReader>();
         for (int part = 0; part < 2; part++) {
@@ -189,12 +206,12 @@ class TableLifecycleTest extends TableWorld {
             }
         }
         assertThat(all(orders)).isEmpty();
-        assertThat(orders.indexed(COLUMN, Bytes.utf8("v7"), 10)).isEmpty();
+        assertThat(indexed("v7")).isEmpty();
 
         orders.ingest(received);
 
         assertThat(all(orders)).hasSize(2);
-        assertThat(orders.indexed(COLUMN, Bytes.utf8("v7"), 10)).hasSize(2);
+        assertThat(indexed("v7")).hasSize(2);
         disk = disk.crash(Randomness.of(3));
         world.forget();
         assertThat(all(open(disk).table(ORDERS.id()))).hasSize(2);

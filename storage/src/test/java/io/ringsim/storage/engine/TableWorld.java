@@ -1,5 +1,9 @@
 package io.ringsim.storage.engine;
 
+import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Candidates;
+import io.ringsim.data.ComparatorType;
+import io.ringsim.data.TableIndex;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.data.Bytes;
@@ -35,8 +39,9 @@ import org.junit.jupiter.api.BeforeEach;
 /** A test fixture with one indexed and one plain table on a simulated disk. The test controls when tasks run. */
 abstract class TableWorld {
     static final Bytes COLUMN = Bytes.utf8("c");
-    static final TableMetadata ORDERS =
-            TableMetadata.standard(new TableId("shop", "orders")).indexing(COLUMN);
+    static final TableIndex INDEX = new TableIndex("by_c", TableIndex.Source.VALUE, COLUMN, 0, List.of(ComparatorType.BYTES));
+static final TableMetadata ORDERS =
+            TableMetadata.standard(new TableId("shop", "orders")).indexing(List.of(INDEX));
     static final TableMetadata ITEMS = TableMetadata.standard(new TableId("shop", "items"));
     static final Token MINIMUM = Partitioner.MURMUR3.minimum();
     static final TokenRange RING = new TokenRange(MINIMUM, MINIMUM);
@@ -129,7 +134,12 @@ abstract class TableWorld {
         return orders.read(PartitionQuery.all(ORDERS.id(), key(number)), Tracing.NONE);
     }
 
-    List<String> files() throws IOException {
+    List<Partition> indexed(String value) throws IOException {
+ var lookup = new Candidates.Indexed(INDEX, INDEX.term(List.of(Bytes.utf8(value))));
+ return engine.read(RangeQuery.all(ORDERS.id(), Partitioner.MURMUR3, 1_000).among(lookup)).partitions();
+ }
+
+ List<String> files() throws IOException {
         return disk.list("data/shop/orders").stream()
                 .filter(name -> !name.endsWith("/"))
                 .toList();

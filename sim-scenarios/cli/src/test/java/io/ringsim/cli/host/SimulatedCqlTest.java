@@ -35,6 +35,35 @@ class SimulatedCqlTest {
     }
 
     @Test
+    void aStaleReplicasIndexDoesNotBringBackAnOverwrittenRow() {
+        var ran = CommandResult.piped("""
+                CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
+                USE shop;
+                CREATE TABLE orders (who text PRIMARY KEY, what text);
+                CREATE INDEX ON orders (what);
+                CONSISTENCY ALL
+                INSERT INTO orders (who, what) VALUES ('alice', 'tea');
+                CONSISTENCY QUORUM
+                ASK n3
+                PARTITION n4
+                INSERT INTO orders (who, what) VALUES ('alice', 'milk');
+                CRASH n3
+                HEAL
+                ASK n4
+                ADVANCE 1m
+                CONSISTENCY ONE
+                SELECT who AS stale FROM orders WHERE what = 'tea';
+                CONSISTENCY QUORUM
+                SELECT who AS reconciled FROM orders WHERE what = 'tea';
+                """, "cql", "--simulated", "bootstrap");
+
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out().split("reconciled", -1)).satisfiesExactly(
+                        stale -> assertThat(stale).contains("alice"),
+                        reconciled -> assertThat(reconciled).doesNotContain("alice"));
+    }
+
+    @Test
     void commandsAndStatementsMayShareALine() {
         var ran = CommandResult.piped(
                 "CONSISTENCY ALL; USE ringsim; EXPAND ON\nEXIT; nonsense;\n", "cql", "--simulated", "bootstrap");
