@@ -78,7 +78,8 @@ record Incarnations(Schema schema, boolean resolvesNames) {
                 query.slices(),
                 query.columns(),
                 query.perPartition(),
-                query.limit(), query.candidates());
+                query.limit(),
+                query.candidates());
     }
 
     /** Returns a mutation without its updates to obsolete incarnations, or empty if no update remains. */

@@ -1,10 +1,9 @@
 package io.ringsim.coordinator;
 
-import java.util.stream.Stream;
-import io.ringsim.data.Candidates;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.coordinator.StorageMessage.Page;
 import io.ringsim.coordinator.StorageMessage.ReadRange;
+import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One round of a read of a subrange that has a single set of replicas. A replica that reaches the limit reports the
@@ -32,7 +32,9 @@ import java.util.TreeSet;
  * @param query the client's query; replicas are asked without its per-partition limit, because one replica's tombstones
  *     can bring more rows of another replica into the result
  */
-record RangeRound(RangeQuery query, TableMetadata table, SortedMap<NodeId, RangePage> byReplica, Optional<Recheck> recheck) implements ReadRound {
+record RangeRound(
+        RangeQuery query, TableMetadata table, SortedMap<NodeId, RangePage> byReplica, Optional<Recheck> recheck)
+        implements ReadRound {
     /** The second round of an indexed read: the keys that any replica returned, up to the end of the first round. */
     record Recheck(Candidates.Listed keys, Optional<RangeQuery.PagingPosition> end) {}
 
@@ -47,7 +49,7 @@ record RangeRound(RangeQuery query, TableMetadata table, SortedMap<NodeId, Range
     @Override
     public StorageMessage.Request request(long id) {
         var asked = recheck.map(second -> query.among(second.keys())).orElse(query);
-return new ReadRange(id, asked.wholePartitions());
+        return new ReadRange(id, asked.wholePartitions());
     }
 
     @Override
@@ -75,7 +77,9 @@ return new ReadRange(id, asked.wholePartitions());
             return Optional.empty();
         }
         var end = end();
-        var returned = byReplica.values().stream().map(page -> upTo(end, page).keySet()).toList();
+        var returned = byReplica.values().stream()
+                .map(page -> upTo(end, page).keySet())
+                .toList();
         var keys = new TreeSet<Key>();
         returned.forEach(keys::addAll);
         if (returned.stream().allMatch(theirs -> theirs.size() == keys.size())) {
@@ -141,7 +145,9 @@ return new ReadRange(id, asked.wholePartitions());
 
     /** Returns the earliest position at which a replica stopped. */
     private Optional<RangeQuery.PagingPosition> end() {
-        return Stream.concat(byReplica.values().stream().flatMap(page -> page.end().stream()), recheck.flatMap(Recheck::end).stream())
+        return Stream.concat(
+                        byReplica.values().stream().flatMap(page -> page.end().stream()),
+                        recheck.flatMap(Recheck::end).stream())
                 .reduce((a, b) -> b.isBefore(a, table.comparator()) ? b : a);
     }
 

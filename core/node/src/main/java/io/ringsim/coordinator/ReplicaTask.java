@@ -33,7 +33,11 @@ final class ReplicaTask {
     }
 
     static Behavior<LocalStore.ReadOutcome> read(Replicas local, NodeId coordinator, ReadRange read) {
-        return read(local, coordinator, read.id(), replyTo -> new LocalStore.ReadRange(read.query(), replyTo, local.tracing()));
+        return read(
+                local,
+                coordinator,
+                read.id(),
+                replyTo -> new LocalStore.ReadRange(read.query(), replyTo, local.tracing()));
     }
 
     private static Behavior<LocalStore.ReadOutcome> read(

@@ -106,8 +106,8 @@ record Replicas(NodeId self, Network network, ActorRef<LocalStore.Command> store
             store.tell(new LocalStore.ReadRange(
                     read.query(),
                     context.messageAdapter(
-                            LocalStore.ReadOutcome.class,
-                            outcome -> new Answered(self, answer(request.id(), outcome))), tracing()));
+                            LocalStore.ReadOutcome.class, outcome -> new Answered(self, answer(request.id(), outcome))),
+                    tracing()));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.data.Candidates;
 import io.ringsim.client.TraceStep;
 import io.ringsim.data.Bytes;
+import io.ringsim.data.Candidates;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
@@ -76,13 +76,17 @@ final class WireSizes {
     }
 
     static long of(RangeQuery query) {
-        return ofQuery(query.table(), query.slices(), query.columns()) + 2L * TOKEN + query.candidates().map(WireSizes::ofCandidates).orElse(0L);
+        return ofQuery(query.table(), query.slices(), query.columns())
+                + 2L * TOKEN
+                + query.candidates().map(WireSizes::ofCandidates).orElse(0L);
     }
 
     private static long ofCandidates(Candidates candidates) {
         return candidates instanceof Candidates.Listed listed
                 ? listed.keys().stream().mapToLong(key -> of(key.bytes())).sum()
-                : (long) LENGTH + ((Candidates.Indexed) candidates).index().name().length() + Long.BYTES;
+                : (long) LENGTH
+                        + ((Candidates.Indexed) candidates).index().name().length()
+                        + Long.BYTES;
     }
 
     private static long ofQuery(TableId table, List<Slice> slices, List<Bytes> columns) {

@@ -87,7 +87,8 @@ public interface LocalStore {
     record Rows(Partition partition) implements ReadOutcome {}
 
     /** Reads rows of a range of partitions. The reply is a {@link Page}. */
-    record ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo, Tracing tracing) implements Command, RowAccess {
+    record ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo, Tracing tracing)
+            implements Command, RowAccess {
         public ReadRange(RangeQuery query, ActorRef<? super ReadOutcome> replyTo) {
             this(query, replyTo, Tracing.NONE);
         }

@@ -26,7 +26,8 @@ public record RangeQuery(
         List<Slice> slices,
         List<Bytes> columns,
         int perPartition,
-        int limit, Optional<Candidates> candidates) {
+        int limit,
+        Optional<Candidates> candidates) {
     /**
      * The position at which a page ended.
      *
@@ -92,7 +93,14 @@ public record RangeQuery(
      * @param perPartition the maximum number of live rows per partition; at least 1
      * @param limit the maximum number of live rows in the page; at least 1
      */
-    public RangeQuery(TableId table, TokenRange range, Optional<PagingPosition> after, List<Slice> slices, List<Bytes> columns, int perPartition, int limit) {
+    public RangeQuery(
+            TableId table,
+            TokenRange range,
+            Optional<PagingPosition> after,
+            List<Slice> slices,
+            List<Bytes> columns,
+            int perPartition,
+            int limit) {
         this(table, range, after, slices, columns, perPartition, limit, Optional.empty());
     }
 

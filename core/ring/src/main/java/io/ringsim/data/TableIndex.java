@@ -81,8 +81,8 @@ public record TableIndex(String name, Source source, Bytes column, int position,
         for (var cell : row.cells(column)) {
             // A dropped column of the same name may have left cells of another shape.
             if (!cell.isTombstone() && (source == Source.VALUE || cell.isElement())) {
-                terms.accept(term(
-                        source == Source.VALUE ? List.of(cell.value()) : List.of(cell.element(), cell.value())));
+                terms.accept(
+                        term(source == Source.VALUE ? List.of(cell.value()) : List.of(cell.element(), cell.value())));
             }
         }
     }

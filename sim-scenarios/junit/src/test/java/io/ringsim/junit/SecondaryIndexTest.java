@@ -30,7 +30,6 @@ class SecondaryIndexTest {
             for (int i = 0; i < 36; i++) {
                 session.execute(("INSERT INTO %s (a, b, c, s, v, t, l, m, f) VALUES (%d, %d, %d, %d, %7$d.0, {%6$d},"
                                 + " [%6$d], {%6$d: %5$d}, [%6$d])")
-                        
                         .formatted(table, i % 4, i % 3, i / 12, i % 2, i % 5, i % 7));
             }
         }
@@ -53,7 +52,8 @@ class SecondaryIndexTest {
             var scanned = rows(session, "SELECT * FROM plain WHERE " + where + " ALLOW FILTERING", 100);
             var query = "SELECT * FROM indexed WHERE " + where;
             assertThat(rows(session, query, 2)).as(where).isNotEmpty().isEqualTo(scanned);
-            assertThat(trace(session, SimpleStatement.newInstance(query))).anyMatch(step -> step.contains("using index"));
+            assertThat(trace(session, SimpleStatement.newInstance(query)))
+                    .anyMatch(step -> step.contains("using index"));
         }
     }
 

@@ -186,7 +186,7 @@ public final class Tables {
             var known = stores.get(table.id());
             if (known != null) {
                 known.alter(table.options());
-known.defineIndexes(table.indexed());
+                known.defineIndexes(table.indexed());
             } else {
                 stores.put(table.id(), TableStore.create(context, table, directoryOf(table.id())));
             }

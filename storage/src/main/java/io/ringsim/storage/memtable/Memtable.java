@@ -1,15 +1,15 @@
 package io.ringsim.storage.memtable;
 
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.util.List;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.storage.commitlog.CommitLogPosition;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public final class Memtable {
     private static final int PARTITION_OVERHEAD = 350;
 
     private static final long ROW_OVERHEAD = 200;
-private static final long INDEX_ENTRY_OVERHEAD = 64;
+    private static final long INDEX_ENTRY_OVERHEAD = 64;
 
     private final TableMetadata table;
     private final Partitions partitions;
@@ -39,7 +39,8 @@ private static final long INDEX_ENTRY_OVERHEAD = 64;
 
     /** An entry of a secondary index. */
     private record IndexedKey(long term, Key key) {
-        static final Comparator<IndexedKey> ORDER = Comparator.comparingLong(IndexedKey::term).thenComparing(IndexedKey::key);
+        static final Comparator<IndexedKey> ORDER =
+                Comparator.comparingLong(IndexedKey::term).thenComparing(IndexedKey::key);
     }
 
     /**

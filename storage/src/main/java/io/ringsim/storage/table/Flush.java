@@ -8,7 +8,6 @@ import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.sstable.SSTableOrigin;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -72,13 +71,10 @@ final class Flush {
      */
     private record Sealed(List<Memtable> memtables, CommitLogPosition logged, OpOrder.Barrier barrier) {}
 
-    
-
-    
     private Sealed seal() {
         store.tracker().switchMemtable();
         var all = store.view().memtables();
-var sealed = all.subList(0, all.size() - 1);
+        var sealed = all.subList(0, all.size() - 1);
         var logged = context.log().appended();
         return new Sealed(sealed, logged, context.writes().issue());
     }

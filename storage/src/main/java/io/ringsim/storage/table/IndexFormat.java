@@ -61,7 +61,10 @@ final class IndexFormat {
             return Bytes.ofLong(hashed.value() ^ Long.MIN_VALUE).toArray();
         } else if (token instanceof Token.BigIntegerToken hashed) {
             byte[] number = token.isMinimum() ? new byte[0] : hashed.value().toByteArray();
-            return ByteBuffer.allocate(1 + number.length).put((byte) number.length).put(number).array();
+            return ByteBuffer.allocate(1 + number.length)
+                    .put((byte) number.length)
+                    .put(number)
+                    .array();
         } else if (token instanceof Token.BytesToken bytes) {
             return Bytes.hex(bytes.hex()).toArray();
         }

@@ -44,8 +44,7 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
     }
 
     /** Reads a page of the candidates. Scans the range instead if this node does not have the complete index. */
-    static RangePage read(TableStore store, RangeQuery query, Candidates candidates, Tracing trace)
-            throws IOException {
+    static RangePage read(TableStore store, RangeQuery query, Candidates candidates, Tracing trace) throws IOException {
         if (trace.isEnabled()) {
             trace.step("Executing read on " + store.table().id()
                     + (candidates instanceof Candidates.Indexed lookup

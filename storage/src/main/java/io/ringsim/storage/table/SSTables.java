@@ -31,10 +31,13 @@ final class SSTables {
     private final List<SSTableId> maybeListed = new ArrayList<>();
 
     private final List<String> indexDirectories;
-private Manifest manifest;
+    private Manifest manifest;
 
     private SSTables(Disk disk, String directory, Manifest manifest, long nextGeneration, List<String> names) {
-this.indexDirectories = names.stream().filter(name -> name.endsWith(SecondaryIndex.DIRECTORY_SUFFIX + "/")).map(name -> directory + "/" + name.substring(0, name.length() - 1)).toList();
+        this.indexDirectories = names.stream()
+                .filter(name -> name.endsWith(SecondaryIndex.DIRECTORY_SUFFIX + "/"))
+                .map(name -> directory + "/" + name.substring(0, name.length() - 1))
+                .toList();
         this.disk = disk;
         this.directory = directory;
         this.manifest = manifest;
@@ -44,7 +47,7 @@ this.indexDirectories = names.stream().filter(name -> name.endsWith(SecondaryInd
     /** Reads the manifest, or creates it in a new directory, and deletes the SSTable files that it does not list. */
     static SSTables open(Disk disk, String directory) throws IOException {
         var names = disk.list(directory);
-var complete = SSTableFiles.complete(names);
+        var complete = SSTableFiles.complete(names);
         var found = Manifest.read(disk, directory);
         if (found.isEmpty() && !complete.isEmpty()) {
             throw missing(directory, "manifest", "although the directory contains SSTables");
@@ -106,11 +109,11 @@ var complete = SSTableFiles.complete(names);
     }
 
     /** Returns the directories of secondary indexes that existed when the table was opened. */
-List<String> indexDirectories() {
-return indexDirectories;
-}
+    List<String> indexDirectories() {
+        return indexDirectories;
+    }
 
-String directory() {
+    String directory() {
         return directory;
     }
 

@@ -55,7 +55,9 @@ final class SecondaryIndex {
         this.fingerprint = definition.fingerprint();
         this.context = context;
         this.base = base;
-        var name = definition.name().substring(0, Math.min(NAME_LENGTH, definition.name().length()));
+        var name = definition
+                .name()
+                .substring(0, Math.min(NAME_LENGTH, definition.name().length()));
         this.table = TableMetadata.standard(new TableId(id.keyspace(), id.table() + "." + name));
         this.directory = base.directory() + "/" + name + "-" + Long.toHexString(fingerprint) + DIRECTORY_SUFFIX;
     }

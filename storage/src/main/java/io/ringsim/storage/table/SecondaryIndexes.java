@@ -49,9 +49,13 @@ final class SecondaryIndexes {
             indexes = List.copyOf(opened);
         }
         for (var directory : sstables.indexDirectories()) {
- if (opened.stream().noneMatch(index -> index.directory().equals(directory))) {
- for (var file : disk.list(directory)) { disk.delete(directory + "/" + file); }
- deleteIfEmpty(directory); } }
+            if (opened.stream().noneMatch(index -> index.directory().equals(directory))) {
+                for (var file : disk.list(directory)) {
+                    disk.delete(directory + "/" + file);
+                }
+                deleteIfEmpty(directory);
+            }
+        }
         buildMissing();
     }
 
@@ -74,7 +78,8 @@ final class SecondaryIndexes {
         }
         for (var definition : wanted) {
             if (find(definition).isEmpty()) {
-                var index = SecondaryIndex.open(definition, context, store.table().id(), sstables);
+                var index =
+                        SecondaryIndex.open(definition, context, store.table().id(), sstables);
                 var more = new ArrayList<>(indexes);
                 more.add(index);
                 indexes = List.copyOf(more);

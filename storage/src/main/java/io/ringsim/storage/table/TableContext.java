@@ -24,7 +24,6 @@ public record TableContext(
         CompactionSettings compaction,
         DiskWorkMetrics work,
         SSTableWriter.Options writing) {
-    
 
     /** Returns the current time, in seconds since the epoch. */
     long nowSeconds() {

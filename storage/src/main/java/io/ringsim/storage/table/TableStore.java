@@ -1,7 +1,5 @@
 package io.ringsim.storage.table;
 
-import io.ringsim.data.TableIndex;
-import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.data.Partition;
@@ -9,6 +7,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Purge;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.TableIndex;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import io.ringsim.ring.Partitioner;
@@ -22,7 +21,6 @@ import io.ringsim.storage.sstable.ContentReceiver;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.sstable.SSTableWriter;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +55,7 @@ public final class TableStore {
         this.availability = new TableAvailability(table.id(), new QuarantineMark(context.disk(), sstables.directory()));
         this.reads = new PartitionReads(this, table);
         this.indexes = new SecondaryIndexes(this, context, sstables);
-this.flush = new Flush(this, context);
+        this.flush = new Flush(this, context);
         this.compactions = new Compactions(this, context);
         this.tracker = new Tracker(table, context, sstables, readers);
     }
@@ -178,12 +176,10 @@ this.flush = new Flush(this, context);
     public void apply(Partition update, CommitLogPosition position) throws IOException {
         availability.check();
         var memtable = tracker.accepting(position);
-indexes.add(update, memtable);
+        indexes.add(update, memtable);
         context.memory().allocated(memtable.put(update));
         reads.rowCache().invalidate(update.key());
     }
-
-    
 
     /** Reads the requested rows of a partition, including tombstones. */
     public Partition read(PartitionQuery query, Tracing trace) throws IOException {
@@ -195,7 +191,9 @@ indexes.add(update, memtable);
     public RangePage read(RangeQuery query, Tracing trace) throws IOException {
         availability.check();
         var candidates = query.candidates();
-        return availability.guarded(() -> candidates.isPresent() ? IndexedReads.read(this, query, candidates.get(), trace) : RangeReads.read(this, query));
+        return availability.guarded(() -> candidates.isPresent()
+                ? IndexedReads.read(this, query, candidates.get(), trace)
+                : RangeReads.read(this, query));
     }
 
     /** Reads one page of a token range, limited by the number of partitions. */
@@ -203,8 +201,6 @@ indexes.add(update, memtable);
         availability.check();
         return availability.guarded(() -> RangeReads.read(this, scan));
     }
-
-    
 
     /** Flushes the current memtable asynchronously, and completes with the number of bytes written. */
     public void flush(FlushReason reason, Io.Outcome<? super Long> then) {
@@ -270,28 +266,27 @@ indexes.add(update, memtable);
             throws IOException {
         try {
             indexes.attach(added);
-tracker.replace(removed, added, flushed);
+            tracker.replace(removed, added, flushed);
         } catch (IOException failed) {
-added.forEach(indexes::detach);
+            added.forEach(indexes::detach);
             added.forEach(sstables::abandon);
             throw failed;
         }
         removed.forEach(this::discard);
-indexes.buildMissing(); // An index may have been created since the SSTables were indexed.
+        indexes.buildMissing(); // An index may have been created since the SSTables were indexed.
     }
 
     /** Releases an SSTable that is no longer live. Its files are deleted when the last reader finishes. */
     private void discard(SSTableReader sstable) {
         reads.invalidateKeyCache(sstable.id());
         indexes.detach(sstable);
-sstable.markObsolete();
+        sstable.markObsolete();
         sstable.release();
     }
 
     /** Rejects all new requests. Requests in progress run to completion. */
     public void beginDropping() {
         availability.drop();
-        
     }
 
     /**
@@ -326,7 +321,7 @@ sstable.markObsolete();
     public void ingest(List<SSTableReader> received) throws IOException {
         try {
             availability.check();
-            
+
         } catch (IOException failed) {
             received.forEach(sstables::abandon);
             throw failed;

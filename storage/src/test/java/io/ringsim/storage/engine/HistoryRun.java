@@ -1,10 +1,10 @@
 package io.ringsim.storage.engine;
 
-import io.ringsim.data.Candidates;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.data.Bytes;
+import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -279,7 +279,8 @@ final class HistoryRun {
                 assertThat(model.possible(table.id(), key, Slice.ALL, now()))
                         .contains(found.getOrDefault(key, List.of()));
             }
-            assertThat(pages(table, RangeQuery.all(table.id(), Partitioner.MURMUR3, 2 * pageSize))).isEqualTo(withRows(found));
+            assertThat(pages(table, RangeQuery.all(table.id(), Partitioner.MURMUR3, 2 * pageSize)))
+                    .isEqualTo(withRows(found));
             if (!table.indexed().isEmpty()) {
                 lookUp(table, found);
             }
@@ -314,16 +315,21 @@ final class HistoryRun {
     /** Checks that an indexed read returns each partition that has the value, with the same rows as a scan. */
     private void lookUp(TableMetadata table, SortedMap<Key, List<ModelStore.Seen>> found) throws IOException {
         var index = table.indexed().get(0);
- for (int i = 0; i < 4; i++) {
- var value = Bytes.utf8("v" + i);
- var lookup = new Candidates.Indexed(index, index.term(List.of(value)));
- var indexed = pages(table, RangeQuery.all(table.id(), Partitioner.MURMUR3, 1 + i).among(lookup));
- var scanned = new TreeMap<>(found);
- for (var partitions : List.of(indexed, scanned)) {
- partitions.values().removeIf(rows -> rows.stream().noneMatch(row -> value.equals(row.cells().get(index.column()))));
- }
- assertThat(indexed).as("partitions with %s", value).isEqualTo(scanned);
- }
+        for (int i = 0; i < 4; i++) {
+            var value = Bytes.utf8("v" + i);
+            var lookup = new Candidates.Indexed(index, index.term(List.of(value)));
+            var indexed = pages(
+                    table,
+                    RangeQuery.all(table.id(), Partitioner.MURMUR3, 1 + i).among(lookup));
+            var scanned = new TreeMap<>(found);
+            for (var partitions : List.of(indexed, scanned)) {
+                partitions
+                        .values()
+                        .removeIf(rows -> rows.stream()
+                                .noneMatch(row -> value.equals(row.cells().get(index.column()))));
+            }
+            assertThat(indexed).as("partitions with %s", value).isEqualTo(scanned);
+        }
     }
 
     private static EngineSettings settings(int seed) {

@@ -1,11 +1,11 @@
 package io.ringsim.storage.engine;
 
-import io.ringsim.data.ComparatorType;
-import io.ringsim.data.TableIndex;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.ringsim.data.Bytes;
+import io.ringsim.data.ComparatorType;
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableIndex;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import io.ringsim.runtime.Randomness;
@@ -65,7 +65,8 @@ class StorageModelTest {
                 TableMetadata.standard(new TableId("shop", "orders")).with(options),
                 TableMetadata.standard(new TableId("shop", "lines"))
                         .with(options)
-                        .indexing(List.of(new TableIndex("by_c", TableIndex.Source.VALUE, Bytes.utf8("c0"), 0, List.of(ComparatorType.BYTES)))));
+                        .indexing(List.of(new TableIndex(
+                                "by_c", TableIndex.Source.VALUE, Bytes.utf8("c0"), 0, List.of(ComparatorType.BYTES)))));
     }
 
     private static List<HistoryStep> shrink(int seed, List<TableMetadata> schema, List<HistoryStep> failing) {

@@ -34,14 +34,17 @@ class TableDropTest extends TableWorld {
         assertThat(disk.list("data/shop/orders")).contains("rs-1-big-Data.db");
         selection.close();
         assertOnlyTheManifestRemains();
- }
+    }
 
- private void assertOnlyTheManifestRemains() throws IOException {
- assertThat(files()).containsExactly("manifest");
- for (var name : disk.list("data/shop/orders")) {
- if (name.endsWith("/")) {
- assertThat(disk.list("data/shop/orders/" + name.substring(0, name.length() - 1))).isEmpty();
- } } }
+    private void assertOnlyTheManifestRemains() throws IOException {
+        assertThat(files()).containsExactly("manifest");
+        for (var name : disk.list("data/shop/orders")) {
+            if (name.endsWith("/")) {
+                assertThat(disk.list("data/shop/orders/" + name.substring(0, name.length() - 1)))
+                        .isEmpty();
+            }
+        }
+    }
 
     @Test
     void mutationsOfADroppedTableAreNotReplayed() throws IOException {

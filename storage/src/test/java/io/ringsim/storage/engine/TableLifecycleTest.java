@@ -180,23 +180,23 @@ class TableLifecycleTest extends TableWorld {
     }
 
     @Test
- void aNewIndexCoversExistingDataAndADroppedIndexLeavesNoFiles() throws IOException {
- write(0, 300, 1);
- flush();
- write(300, 305, 2);
- flush();
- write(305, 310, 2);
- settled(then -> engine.tables().define(() -> true, List.of(), List.of(ORDERS.indexing(List.of())), then));
- assertThat(disk.list("data/shop/orders")).noneMatch(name -> name.endsWith("/"));
- assertThat(indexed("v2")).as("a scan").hasSize(310);
+    void aNewIndexCoversExistingDataAndADroppedIndexLeavesNoFiles() throws IOException {
+        write(0, 300, 1);
+        flush();
+        write(300, 305, 2);
+        flush();
+        write(305, 310, 2);
+        settled(then -> engine.tables().define(() -> true, List.of(), List.of(ORDERS.indexing(List.of())), then));
+        assertThat(disk.list("data/shop/orders")).noneMatch(name -> name.endsWith("/"));
+        assertThat(indexed("v2")).as("a scan").hasSize(310);
 
- settled(then -> engine.tables().define(() -> true, List.of(), List.of(ORDERS), then));
+        settled(then -> engine.tables().define(() -> true, List.of(), List.of(ORDERS), then));
 
- assertThat(indexed("v1")).hasSize(300);
- assertThat(indexed("v2")).hasSize(10);
- }
+        assertThat(indexed("v1")).hasSize(300);
+        assertThat(indexed("v2")).hasSize(10);
+    }
 
- @Test
+    @Test
     void receivedSSTablesBecomeVisibleTogetherWithTheirIndex() throws IOException {
         var received = new ArrayList<io.ringsim.storage.sstable.SSTableReader>();
         for (int part = 0; part < 2; part++) {

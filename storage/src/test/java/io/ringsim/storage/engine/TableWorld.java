@@ -1,21 +1,21 @@
 package io.ringsim.storage.engine;
 
-import io.ringsim.data.RangeQuery;
-import io.ringsim.data.Candidates;
-import io.ringsim.data.ComparatorType;
-import io.ringsim.data.TableIndex;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.data.Bytes;
+import io.ringsim.data.Candidates;
 import io.ringsim.data.Cell;
+import io.ringsim.data.ComparatorType;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
 import io.ringsim.data.Liveness;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableIndex;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
@@ -39,8 +39,9 @@ import org.junit.jupiter.api.BeforeEach;
 /** A test fixture with one indexed and one plain table on a simulated disk. The test controls when tasks run. */
 abstract class TableWorld {
     static final Bytes COLUMN = Bytes.utf8("c");
-    static final TableIndex INDEX = new TableIndex("by_c", TableIndex.Source.VALUE, COLUMN, 0, List.of(ComparatorType.BYTES));
-static final TableMetadata ORDERS =
+    static final TableIndex INDEX =
+            new TableIndex("by_c", TableIndex.Source.VALUE, COLUMN, 0, List.of(ComparatorType.BYTES));
+    static final TableMetadata ORDERS =
             TableMetadata.standard(new TableId("shop", "orders")).indexing(List.of(INDEX));
     static final TableMetadata ITEMS = TableMetadata.standard(new TableId("shop", "items"));
     static final Token MINIMUM = Partitioner.MURMUR3.minimum();
@@ -135,11 +136,13 @@ static final TableMetadata ORDERS =
     }
 
     List<Partition> indexed(String value) throws IOException {
- var lookup = new Candidates.Indexed(INDEX, INDEX.term(List.of(Bytes.utf8(value))));
- return engine.read(RangeQuery.all(ORDERS.id(), Partitioner.MURMUR3, 1_000).among(lookup)).partitions();
- }
+        var lookup = new Candidates.Indexed(INDEX, INDEX.term(List.of(Bytes.utf8(value))));
+        return engine.read(
+                        RangeQuery.all(ORDERS.id(), Partitioner.MURMUR3, 1_000).among(lookup))
+                .partitions();
+    }
 
- List<String> files() throws IOException {
+    List<String> files() throws IOException {
         return disk.list("data/shop/orders").stream()
                 .filter(name -> !name.endsWith("/"))
                 .toList();

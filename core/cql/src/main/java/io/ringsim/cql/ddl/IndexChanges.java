@@ -1,23 +1,23 @@
 package io.ringsim.cql.ddl;
 
-import io.ringsim.cql.schema.IndexedColumn;
-import io.ringsim.cql.type.CqlType;
-import io.ringsim.data.TableIndex.Source;
-import io.ringsim.data.TableIndex;
 import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
+import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.type.CqlName;
+import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.TableId;
+import io.ringsim.data.TableIndex;
+import io.ringsim.data.TableIndex.Source;
 import io.ringsim.schema.IndexDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
@@ -196,7 +196,7 @@ final class IndexChanges {
     private SchemaChange changed(TableDefinition table, List<IndexDefinition> indexes) {
         var id = table.metadata().id();
         var metadata = table.metadata().indexing(stored(indexes, SchemaCatalog.columnsOf(schema, table)));
-var next = new TableDefinition(table.id(), metadata, table.columns(), indexes, table.properties());
+        var next = new TableDefinition(table.id(), metadata, table.columns(), indexes, table.properties());
         return SchemaChange.of(schema.with(next), "UPDATED", TableChanges.TARGET, id.keyspace(), id.table());
     }
 

@@ -76,8 +76,9 @@ final class TableChanges {
 
     private static TableDefinition define(
             TableId id, List<Column> columns, List<IndexDefinition> indexes, SortedMap<String, String> properties) {
-        var metadata =
-                TableMetadata.standard(id, TableColumns.orderOf(columns)).with(TableProperties.options(properties)).indexing(IndexChanges.stored(indexes, columns));
+        var metadata = TableMetadata.standard(id, TableColumns.orderOf(columns))
+                .with(TableProperties.options(properties))
+                .indexing(IndexChanges.stored(indexes, columns));
         return TableDefinition.of(
                 metadata, columns.stream().map(TableChanges::define).toList(), indexes, properties);
     }

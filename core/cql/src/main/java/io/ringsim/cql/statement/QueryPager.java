@@ -40,8 +40,8 @@ final class QueryPager {
     private int remaining;
     private Optional<Cursor> cursor;
     private int inPartition;
-/** The row limit of the last indexed read, or 0 before the first. */
-private int indexedChunk;
+    /** The row limit of the last indexed read, or 0 before the first. */
+    private int indexedChunk;
 
     /** The position of the last row that was examined. */
     private record Cursor(Bytes key, Optional<Bytes> clustering) {}
@@ -93,7 +93,7 @@ private int indexedChunk;
                     .range()
                     .map(range -> RangeQuery.all(plan.table().id(), plan.table().partitioner(), chunk())
                             .within(range))
-.map(this::indexed)
+                    .map(this::indexed)
                     .map(query ->
                             cursor.map(last -> query.from(rangePosition(last))).orElse(query))
                     .map(this::read)
@@ -119,7 +119,10 @@ private int indexedChunk;
 
     /** Restricts a scan to the partitions that a secondary index finds, if one applies. The filters still apply. */
     private RangeQuery indexed(RangeQuery scan) {
-        return plan.where().search().map(search -> scan.among(search.candidates(scope)).withLimit(nextIndexedChunk())).orElse(scan);
+        return plan.where()
+                .search()
+                .map(search -> scan.among(search.candidates(scope)).withLimit(nextIndexedChunk()))
+                .orElse(scan);
     }
 
     /**

@@ -1,12 +1,12 @@
 package io.ringsim.cql.statement;
 
-import io.ringsim.cql.schema.IndexedColumn;
 import static io.ringsim.cql.response.CqlError.check;
 import static io.ringsim.cql.response.CqlError.invalid;
 
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
+import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.Relation;
 import io.ringsim.cql.syntax.Relation.Comparison;
 import io.ringsim.cql.syntax.Term;
@@ -44,7 +44,7 @@ final class WhereClause {
     private final List<Column> tupleStartColumns = new ArrayList<>();
     private final List<Restriction> tuples = new ArrayList<>();
     private Optional<IndexSearch> search = Optional.empty();
-private Optional<Restriction> token = Optional.empty();
+    private Optional<Restriction> token = Optional.empty();
 
     WhereClause(CqlTable table, TermCompiler terms, List<Relation> relations, WhereRules rules) {
         this.rules = rules;
@@ -169,9 +169,7 @@ private Optional<Restriction> token = Optional.empty();
     }
 
     private Restriction compare(Column column, Comparison comparison, Expression value) {
-        return comparison == Comparison.EQUAL
-                ? equal(column, value)
-                : Restriction.range(column, comparison, value);
+        return comparison == Comparison.EQUAL ? equal(column, value) : Restriction.range(column, comparison, value);
     }
 
     private Restriction in(Column column, Relation.Values values) {
@@ -204,7 +202,10 @@ private Optional<Restriction> token = Optional.empty();
         recordRelation(column, RelationShape.Test.of(relation.comparison()));
         checks.add(scope -> Restriction.required(column, contains.element().compute(scope)));
         filters.add(contains);
-offerSearch(column, contains.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES, contains.element());
+        offerSearch(
+                column,
+                contains.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES,
+                contains.element());
     }
 
     private void entry(Column column, Relation.ColumnComparison relation) {
@@ -221,7 +222,7 @@ offerSearch(column, contains.isContainsKey() ? IndexedColumn.Target.KEYS : Index
         var key = terms.of(relation.part().key().orElseThrow(), new Receiver("key(" + column.name() + ")", map.key()));
         var value = terms.of(relation.value(), new Receiver("value(" + column.name() + ")", map.value()));
         recordRelation(column, RelationShape.Test.ENTRY);
-offerSearch(column, IndexedColumn.Target.ENTRIES, key, value);
+        offerSearch(column, IndexedColumn.Target.ENTRIES, key, value);
         checks.add(scope -> {
             checkGiven(key.compute(scope), "map key", column);
             checkGiven(value.compute(scope), "map value", column);

@@ -75,25 +75,26 @@ public final class CqlBench implements Bench {
                 results.addAll(rounds("insert-" + inFlight + suffix, () -> load.insert(rows, inFlight)));
                 results.addAll(rounds("select-" + inFlight + suffix, () -> load.read(rows, inFlight)));
             }
- progress.accept("indexed lookups");
- results.add(indexed("select-indexed-small" + suffix, load.indexedTable(ROWS / 10)));
- results.add(indexed("select-indexed-large" + suffix, load.indexedTable(ROWS * 3)));
+            progress.accept("indexed lookups");
+            results.add(indexed("select-indexed-small" + suffix, load.indexedTable(ROWS / 10)));
+            results.add(indexed("select-indexed-large" + suffix, load.indexedTable(ROWS * 3)));
         }
         return results;
     }
 
     /** Compares the median latency of a lookup by index with that of a lookup by primary key. */
- private static BenchResult indexed(String name, CqlLoad.Lookups lookups) {
- var byIndex = new ArrayList<Double>();
- var byKey = new ArrayList<Double>();
- for (int round = 0; round < ROUNDS; round++) {
- byIndex.add(CqlLoad.run(ROWS / 10, 1, lookups.byIndex()).quantileMillis(0.5));
- byKey.add(CqlLoad.run(ROWS / 10, 1, lookups.byKey()).quantileMillis(0.5));
- }
- return new BenchResult(name, "ms", new Percentiles<>(byIndex), new Percentiles<>(byKey), "lookup by primary key", false);
- }
+    private static BenchResult indexed(String name, CqlLoad.Lookups lookups) {
+        var byIndex = new ArrayList<Double>();
+        var byKey = new ArrayList<Double>();
+        for (int round = 0; round < ROUNDS; round++) {
+            byIndex.add(CqlLoad.run(ROWS / 10, 1, lookups.byIndex()).quantileMillis(0.5));
+            byKey.add(CqlLoad.run(ROWS / 10, 1, lookups.byKey()).quantileMillis(0.5));
+        }
+        return new BenchResult(
+                name, "ms", new Percentiles<>(byIndex), new Percentiles<>(byKey), "lookup by primary key", false);
+    }
 
- private static List<BenchResult> rounds(String name, Supplier<CqlLoad.Measured> round) {
+    private static List<BenchResult> rounds(String name, Supplier<CqlLoad.Measured> round) {
         var all = Stream.generate(round).limit(ROUNDS).toList();
         Function<Function<CqlLoad.Measured, Double>, Percentiles<Double>> percentiles =
                 metric -> new Percentiles<>(all.stream().map(metric).toList());

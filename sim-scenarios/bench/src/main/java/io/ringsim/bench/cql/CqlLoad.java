@@ -82,22 +82,23 @@ final class CqlLoad implements AutoCloseable {
     }
 
     /** The requests that find one row of an indexed table by its number. */
- record Lookups(LongFunction<CompletionStage<?>> byKey, LongFunction<CompletionStage<?>> byIndex) {}
+    record Lookups(LongFunction<CompletionStage<?>> byKey, LongFunction<CompletionStage<?>> byIndex) {}
 
- /** Creates and fills a table whose indexed column has a different value in each row. */
- Lookups indexedTable(int rows) {
- var table = "ringsim_bench.indexed_" + rows;
- session.execute("CREATE TABLE " + table + " (k bigint PRIMARY KEY, i bigint, v blob)");
- session.execute("CREATE INDEX ON " + table + " (i)");
- var fill = session.prepare("INSERT INTO " + table + " (k, i, v) VALUES (?, ?, ?)");
- var value = ByteBuffer.allocate(BYTES).asReadOnlyBuffer();
- run(rows, 128, key -> session.executeAsync(fill.bind(key, key, value)));
- var byKey = session.prepare("SELECT v FROM " + table + " WHERE k = ?");
- var byIndex = session.prepare("SELECT v FROM " + table + " WHERE i = ?");
- return new Lookups(key -> session.executeAsync(byKey.bind(key)), key -> session.executeAsync(byIndex.bind(key)));
- }
+    /** Creates and fills a table whose indexed column has a different value in each row. */
+    Lookups indexedTable(int rows) {
+        var table = "ringsim_bench.indexed_" + rows;
+        session.execute("CREATE TABLE " + table + " (k bigint PRIMARY KEY, i bigint, v blob)");
+        session.execute("CREATE INDEX ON " + table + " (i)");
+        var fill = session.prepare("INSERT INTO " + table + " (k, i, v) VALUES (?, ?, ?)");
+        var value = ByteBuffer.allocate(BYTES).asReadOnlyBuffer();
+        run(rows, 128, key -> session.executeAsync(fill.bind(key, key, value)));
+        var byKey = session.prepare("SELECT v FROM " + table + " WHERE k = ?");
+        var byIndex = session.prepare("SELECT v FROM " + table + " WHERE i = ?");
+        return new Lookups(
+                key -> session.executeAsync(byKey.bind(key)), key -> session.executeAsync(byIndex.bind(key)));
+    }
 
- /** Sends a request for each key from 0 to {@code rows}, exclusive. */
+    /** Sends a request for each key from 0 to {@code rows}, exclusive. */
     static Measured run(int rows, int inFlight, LongFunction<CompletionStage<?>> request) {
         var nanos = new long[rows];
         var permits = new Semaphore(inFlight);

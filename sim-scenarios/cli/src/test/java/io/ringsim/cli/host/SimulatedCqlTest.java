@@ -58,7 +58,8 @@ class SimulatedCqlTest {
                 """, "cql", "--simulated", "bootstrap");
 
         assertThat(ran.err()).isEmpty();
-        assertThat(ran.out().split("reconciled", -1)).satisfiesExactly(
+        assertThat(ran.out().split("reconciled", -1))
+                .satisfiesExactly(
                         stale -> assertThat(stale).contains("alice"),
                         reconciled -> assertThat(reconciled).doesNotContain("alice"));
     }

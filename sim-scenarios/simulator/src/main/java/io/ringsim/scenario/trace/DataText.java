@@ -1,7 +1,7 @@
 package io.ringsim.scenario.trace;
 
-import io.ringsim.data.Candidates;
 import io.ringsim.data.Bytes;
+import io.ringsim.data.Candidates;
 import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
@@ -107,7 +107,7 @@ final class DataText {
         return query.table() + " range " + query.range() + ": " + selection(query.slices(), query.columns())
                 + query.after().map(after -> ", after " + position(after)).orElse("")
                 + query.candidates().map(DataText::candidates).orElse("")
-+ limit("per partition limit", query.perPartition()) + limit("limit", query.limit());
+                + limit("per partition limit", query.perPartition()) + limit("limit", query.limit());
     }
 
     private static String candidates(Candidates candidates) {
