@@ -3,7 +3,6 @@ package io.ringsim.storage.engine;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.TokenRange;
-import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.TableContext;
@@ -35,6 +34,8 @@ public final class Tables {
     /** The dropped incarnations whose directories still exist. Only tasks of the flush queue use this list. */
     private final List<TableId> undeleted = new ArrayList<>();
 
+    private volatile Consumer<TableStore> onCreated = store -> {};
+
     private Tables(TableContext context) {
         this.context = context;
     }
@@ -56,6 +57,12 @@ public final class Tables {
     /** Returns an unmodifiable view of all tables, sorted by keyspace and name. */
     public Collection<TableStore> all() {
         return Collections.unmodifiableCollection(stores.values());
+    }
+
+    /** Passes each table to the action: the existing tables at once, and later tables before their first write. */
+    public void observe(Consumer<TableStore> action) {
+        onCreated = action;
+        stores.values().forEach(action);
     }
 
     public Optional<TableStore> find(TableId id) {
@@ -124,15 +131,7 @@ public final class Tables {
     public void drop(TableId id, Io.Outcome<? super Long> then) {
         var table = get(id);
         table.beginDropping();
-        OpOrder.Barrier pendingWrites = context.writes().issue();
-        context.io()
-                .run(
-                        Io.TaskQueue.FLUSH,
-                        () -> {
-                            pendingWrites.await();
-                            return table.drop();
-                        },
-                        then);
+        context.io().runAfter(context.writes().issue(), table::drop, then);
     }
 
     /**
@@ -188,7 +187,9 @@ public final class Tables {
                 known.alter(table.options());
                 known.defineIndexes(table.indexed());
             } else {
-                stores.put(table.id(), TableStore.create(context, table, directoryOf(table.id())));
+                var store = TableStore.create(context, table, directoryOf(table.id()));
+                onCreated.accept(store);
+                stores.put(table.id(), store);
             }
         }
     }

@@ -34,10 +34,12 @@ final class Flush {
             then.succeeded(0L); // Another thread is already starting a flush for the same reason.
             return;
         }
+        store.observer().flushStarted(reason);
         var sealed = seal();
         due.set(false);
+        store.observer().barrierIssued(sealed.barrier());
         startLogSync(sealed);
-        context.io().run(Io.TaskQueue.FLUSH, () -> write(sealed), then);
+        context.io().runAfter(sealed.barrier(), () -> write(sealed), then);
     }
 
     /**
@@ -58,7 +60,9 @@ final class Flush {
     }
 
     void flushNow() throws IOException {
-        write(seal());
+        var sealed = seal();
+        sealed.barrier().await();
+        write(sealed);
     }
 
     /**
@@ -72,7 +76,7 @@ final class Flush {
     private record Sealed(List<Memtable> memtables, CommitLogPosition logged, OpOrder.Barrier barrier) {}
 
     private Sealed seal() {
-        store.tracker().switchMemtable();
+        store.observer().switched(store.tracker().switchMemtable());
         var all = store.view().memtables();
         var sealed = all.subList(0, all.size() - 1);
         var logged = context.log().appended();
@@ -80,7 +84,7 @@ final class Flush {
     }
 
     private long write(Sealed sealed) throws IOException {
-        sealed.barrier().await();
+        store.observer().barrierPassed();
         try {
             return writeAll(sealed);
         } catch (IOException failed) {
@@ -115,7 +119,7 @@ final class Flush {
                     ? List.<SSTableReader>of()
                     : List.of(writer.finish(new SSTableOrigin(bound(memtable.from()), bound(memtable.upTo()), 0, 0)));
             store.replace(List.of(), written, memtable);
-            store.observer().flushed();
+            store.observer().flushed(written);
             context.memory().released(memtable.bytes());
             store.markClean(memtable);
             context.work().flushed(bytes(written));

@@ -104,6 +104,7 @@ public final class TableStore {
     /** Changes the table options for all later writes, compactions and reads. */
     public void alter(TableOptions options) {
         table = table.with(options);
+        reads.resizeCaches(options);
     }
 
     /**
@@ -177,7 +178,7 @@ public final class TableStore {
         availability.check();
         var memtable = tracker.accepting(position);
         indexes.add(update, memtable);
-        context.memory().allocated(memtable.put(update));
+        context.memory().allocated(memtable.put(update, observer));
         reads.rowCache().invalidate(update.key());
     }
 
