@@ -25,9 +25,6 @@ public record TableContext(
         DiskWorkMetrics work,
         SSTableWriter.Options writing,
         ResourceLimits limits) {
-    TableContext with(Partitioner other) {
-        return new TableContext(disk, io, clock, other, writes, log, memory, compaction, work, writing, limits);
-    }
 
     /** Returns the current time, in seconds since the epoch. */
     long nowSeconds() {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.data.Bytes;
+import io.ringsim.data.Candidates;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -278,7 +279,8 @@ final class HistoryRun {
                 assertThat(model.possible(table.id(), key, Slice.ALL, now()))
                         .contains(found.getOrDefault(key, List.of()));
             }
-            assertThat(pages(table, 2 * pageSize)).isEqualTo(withRows(found));
+            assertThat(pages(table, RangeQuery.all(table.id(), Partitioner.MURMUR3, 2 * pageSize)))
+                    .isEqualTo(withRows(found));
             if (!table.indexed().isEmpty()) {
                 lookUp(table, found);
             }
@@ -292,9 +294,9 @@ final class HistoryRun {
     }
 
     /** Returns the live rows of a table, read in pages of the given size. */
-    private SortedMap<Key, List<ModelStore.Seen>> pages(TableMetadata table, int limit) throws IOException {
+    private SortedMap<Key, List<ModelStore.Seen>> pages(TableMetadata table, RangeQuery first) throws IOException {
         var found = new TreeMap<Key, List<ModelStore.Seen>>();
-        var next = Optional.of(RangeQuery.all(table.id(), Partitioner.MURMUR3, limit));
+        var next = Optional.of(first);
         while (next.isPresent()) {
             var query = next.get();
             var page = engine.read(query);
@@ -310,20 +312,23 @@ final class HistoryRun {
         return found;
     }
 
-    /** Checks that the index returns exactly the visible rows for each value of the indexed column. */
+    /** Checks that an indexed read returns each partition that has the value, with the same rows as a scan. */
     private void lookUp(TableMetadata table, SortedMap<Key, List<ModelStore.Seen>> found) throws IOException {
-        var column = table.indexed().get(0);
+        var index = table.indexed().get(0);
         for (int i = 0; i < 4; i++) {
             var value = Bytes.utf8("v" + i);
-            var indexed = new ArrayList<String>();
-            for (var partition : engine.table(table.id()).indexed(column, value, Integer.MAX_VALUE)) {
-                partition.rows().forEach(row -> indexed.add(partition.key() + " " + row.clustering()));
+            var lookup = new Candidates.Indexed(index, index.term(List.of(value)));
+            var indexed = pages(
+                    table,
+                    RangeQuery.all(table.id(), Partitioner.MURMUR3, 1 + i).among(lookup));
+            var scanned = new TreeMap<>(found);
+            for (var partitions : List.of(indexed, scanned)) {
+                partitions
+                        .values()
+                        .removeIf(rows -> rows.stream()
+                                .noneMatch(row -> value.equals(row.cells().get(index.column()))));
             }
-            var seen = new ArrayList<String>();
-            found.forEach((key, rows) -> rows.stream()
-                    .filter(row -> row.cells().getOrDefault(column, Bytes.EMPTY).equals(value))
-                    .forEach(row -> seen.add(key + " " + row.clustering())));
-            assertThat(indexed).as("rows with %s", value).containsExactlyInAnyOrderElementsOf(seen);
+            assertThat(indexed).as("partitions with %s", value).isEqualTo(scanned);
         }
     }
 
