@@ -1,21 +1,39 @@
 package io.ringsim.console;
 
 import com.datastax.oss.driver.api.core.ProtocolVersion;
+import com.datastax.oss.driver.api.core.data.TupleValue;
+import com.datastax.oss.driver.api.core.data.UdtValue;
 import com.datastax.oss.driver.api.core.type.DataType;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import com.datastax.oss.driver.api.core.type.codec.registry.CodecRegistry;
+import io.ringsim.data.Bytes;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Formats CQL values for display: text without quotes, and other types as CQL literals. */
+/**
+ * Formats CQL values as cqlsh does without colours ({@code cqlshlib.formatting}). Unlike cqlsh, it does not round
+ * floating-point numbers.
+ */
 final class CellText {
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern(
-                    "yyyy-MM-dd HH:mm:ss.SSSxx", Locale.ROOT)
+                    "uuuu-MM-dd HH:mm:ss.SSSSSSxx", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSSSSS", Locale.ROOT);
+    private static final Pattern ZERO_GROUPS = Pattern.compile("\\b0(:0)+\\b");
 
     private CellText() {}
 
@@ -23,12 +41,86 @@ final class CellText {
         if (value == null) {
             return "null";
         }
-        var codec = CodecRegistry.DEFAULT.codecFor(type);
-        Object decoded = codec.decode(value.duplicate(), ProtocolVersion.V4);
-        if (decoded instanceof String text) {
-            return text.replace("\n", "\\n");
+        Object decoded = CodecRegistry.DEFAULT.codecFor(type).decode(value.duplicate(), ProtocolVersion.V4);
+        return decoded == null ? "" : bare(decoded); // the driver decodes an empty value as null
+    }
+
+    private static String bare(Object value) {
+        if (value instanceof String text) {
+            return escape(text);
+        } else if (value instanceof InetAddress address) {
+            return shorten(address.getHostAddress());
+        } else if (value instanceof Instant timestamp) {
+            return TIMESTAMP.format(timestamp);
+        } else if (value instanceof LocalTime time) {
+            return TIME.format(time);
+        } else if (value instanceof Boolean flag) {
+            return flag ? "True" : "False";
+        } else if (value instanceof ByteBuffer blob) {
+            return "0x" + Bytes.read(blob.duplicate(), blob.remaining()).toHex();
+        } else if (value instanceof Map<?, ?> map) {
+            return join(
+                    "{",
+                    map.entrySet().stream().map(entry -> nested(entry.getKey()) + ": " + nested(entry.getValue())),
+                    "}");
+        } else if (value instanceof UdtValue udt) {
+            var names = udt.getType().getFieldNames();
+            return join(
+                    "{",
+                    IntStream.range(0, udt.size())
+                            .mapToObj(i -> escape(names.get(i).asInternal()) + ": " + nested(udt.getObject(i))),
+                    "}");
+        } else if (value instanceof TupleValue tuple) {
+            return join("(", IntStream.range(0, tuple.size()).mapToObj(i -> nested(tuple.getObject(i))), ")");
+        } else if (value instanceof Iterable<?> elements) {
+            var texts = StreamSupport.stream(elements.spliterator(), false).map(CellText::nested);
+            return value instanceof Set ? join("{", texts, "}") : join("[", texts, "]");
         }
-        return decoded instanceof Instant timestamp ? TIMESTAMP.format(timestamp) : codec.format(decoded);
+        return value.toString();
+    }
+
+    /** Formats an element of a collection, tuple or user-defined type. */
+    private static String nested(@Nullable Object value) {
+        if (value == null) {
+            return "null";
+        }
+        boolean isQuoted = value instanceof String || value instanceof InetAddress || value instanceof Instant;
+        return isQuoted ? "'" + bare(value).replace("'", "''") + "'" : bare(value);
+    }
+
+    private static String join(String open, Stream<String> elements, String close) {
+        return elements.collect(Collectors.joining(", ", open, close));
+    }
+
+    /** Escapes backslashes and control characters, which would break the table or command the terminal. */
+    private static String escape(String text) {
+        var escaped = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            switch (c) {
+                case '\\' -> escaped.append("\\\\");
+                case '\n' -> escaped.append("\\n");
+                case '\r' -> escaped.append("\\r");
+                case '\t' -> escaped.append("\\t");
+                default ->
+                    escaped.append(
+                            Character.isISOControl(c)
+                                    ? "\\x" + HexFormat.of().toHexDigits((byte) c)
+                                    : String.valueOf(c));
+            }
+        }
+        return escaped.toString();
+    }
+
+    /** Replaces the longest run of zero groups in an IPv6 address with {@code ::} (RFC 5952). */
+    private static String shorten(String address) {
+        return ZERO_GROUPS
+                .matcher(address)
+                .results()
+                .reduce((first, next) -> next.group().length() > first.group().length() ? next : first)
+                .map(zeros -> address.substring(0, Math.max(0, zeros.start() - 1)) + "::"
+                        + address.substring(Math.min(address.length(), zeros.end() + 1)))
+                .orElse(address);
     }
 
     static boolean isNumber(DataType type) {
