@@ -8,6 +8,7 @@ import io.ringsim.host.UsersFile;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -93,10 +94,19 @@ public final class UpCommand implements Callable<Integer> {
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;
         } catch (IOException failure) {
-            shell.printErr("ringsim up: " + failure.getMessage()
-                    + "; choose another --port, or stop the process that uses the port");
+            shell.printErr("ringsim up: " + failure.getMessage() + "; " + remedy(failure));
             return ExitCode.ENVIRONMENT;
         }
+    }
+
+    private String remedy(IOException failure) {
+        if (failure instanceof BindException) {
+            return "choose another --port, or stop the process that uses the port";
+        }
+        return directory == null
+                ? "fix the first error in the log above, and start the ring again"
+                : "check that " + directory + " is a writable directory with intact files and free space, or choose"
+                        + " another --directory";
     }
 
     private void printContactPoints(EmbeddedRing ring) {

@@ -7,6 +7,7 @@ import io.ringsim.cli.Commands;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
+import io.ringsim.host.DataFormat;
 import io.ringsim.scenario.run.RingRunner;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,10 +18,15 @@ import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code ringsim up} together with {@code ringsim cql} as its client. */
 class UpCommandTest {
@@ -38,7 +44,10 @@ class UpCommandTest {
                 InputStream.nullInputStream(),
                 Terminal.NONE,
                 RingRunner::new);
-        up = new Thread(() -> Commands.execute(shell, "up", "--nodes", "1", "--port", "0"));
+        up = new Thread(() -> {
+            int code = Commands.execute(shell, "up", "--nodes", "1", "--port", "0");
+            shell.out().println("ringsim up exited with " + code); // ends the wait below if the ring cannot start
+        });
         up.start();
         var line =
                 ADDRESS.matcher(new BufferedReader(new InputStreamReader(output, StandardCharsets.UTF_8)).readLine());
@@ -122,5 +131,26 @@ class UpCommandTest {
             assertThat(ran.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
             assertThat(ran.err()).contains(port, "choose another --port");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "."})
+    void aFileInPlaceOfADirectoryIsNotBlamedOnThePort(String data, @TempDir Path folder) throws IOException {
+        DataFormat.claim(folder);
+        Files.createFile(folder.resolve("n1"));
+
+        var ran = CommandResult.with(
+                "up",
+                "--nodes",
+                "1",
+                "--port",
+                "0",
+                "--directory",
+                folder.resolve(data).toString());
+
+        assertThat(ran.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
+        assertThat(ran.err())
+                .contains("n1: file already exists", "choose another --directory")
+                .doesNotContain("--port");
     }
 }

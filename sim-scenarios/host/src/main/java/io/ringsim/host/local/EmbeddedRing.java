@@ -40,6 +40,7 @@ import io.ringsim.runtime.RealWorld;
 import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.engine.EngineSettings;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -173,7 +174,8 @@ public final class EmbeddedRing implements AutoCloseable {
      * @param firstPort the port of node 1, which the ports of the other nodes follow; 0 for any free ports
      * @param directory holds a subdirectory for each node; if empty, data is kept in memory
      * @param passwords the users who may log in, or {@link Passwords#NONE} to turn authentication off
-     * @throws IOException if a node cannot start or listen
+     * @throws BindException if a node cannot bind its port
+     * @throws IOException if a node cannot start for another reason
      */
     public static EmbeddedRing start(RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords)
             throws IOException {
@@ -218,7 +220,9 @@ public final class EmbeddedRing implements AutoCloseable {
         found.node().ifPresent(actor -> running.put(node, actor));
         found.address().ifPresent(address -> addresses.put(node, address));
         if (!(outcome instanceof Operation.Completed)) {
-            throw new IOException(outcome.reason());
+            // An outcome has no cause, but Akka's description of a failed bind names the exception.
+            boolean isBindFailure = outcome.reason().contains(BindException.class.getName());
+            throw isBindFailure ? new BindException(outcome.reason()) : new IOException(outcome.reason());
         }
     }
 
