@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -235,8 +236,8 @@ public final class RunLog implements RingListener {
     }
 
     /**
-     * Returns the operations for the run's result. Each stream session is attributed to the operation during which it
-     * ended.
+     * Returns the operations for the run's result. Each stream session is attributed to the operation that started
+     * it.
      *
      * @param isExpected tests whether the scenario expects an operation's outcome
      */
@@ -255,8 +256,26 @@ public final class RunLog implements RingListener {
                     operation.outcome().map(Outcome::reason).orElseGet(operation::step),
                     operation.started(),
                     end,
-                    sessions.of(operation.node(), operation.started(), end)));
+                    sessions.of(operation.node()).stream()
+                            .filter(session ->
+                                    startedBy(session).filter(operation::equals).isPresent())
+                            .map(SessionLog.EndedSession::run)
+                            .toList()));
         }
         return runs;
+    }
+
+    /** Returns the first operation of the session's type and node that was running when the session began. */
+    private Optional<RunningOperation> startedBy(SessionLog.EndedSession session) {
+        var request = session.request();
+        var began = session.run().started();
+        return requested.stream()
+                .map(RequestedOperation::operation)
+                .filter(operation -> operation.is(request.getClass())
+                        && operation.node().equals(request.node())
+                        && operation.isBegun()
+                        && operation.started().compareTo(began) <= 0
+                        && operation.ended().orElse(began).compareTo(began) >= 0)
+                .findFirst();
     }
 }

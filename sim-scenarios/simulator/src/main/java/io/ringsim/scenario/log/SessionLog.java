@@ -63,9 +63,12 @@ public final class SessionLog implements NetworkObserver {
     private final Map<Key, OpenSession> open = new LinkedHashMap<>();
     private final SortedMap<String, int[]> filesLogged = new TreeMap<>();
     /** The ended sessions, keyed by the node that their operation applies to. */
-    private final SortedMap<NodeId, List<RunResult.SessionRun>> ended = new TreeMap<>();
+    private final SortedMap<NodeId, List<EndedSession>> ended = new TreeMap<>();
 
     private final List<Silence> silences = new ArrayList<>();
+
+    /** An ended session, and the request that started it. */
+    record EndedSession(Request request, RunResult.SessionRun run) {}
 
     /** Identifies the sessions of one plan with one peer. */
     private record Key(String plan, NodeId peer) {}
@@ -121,18 +124,20 @@ public final class SessionLog implements NetworkObserver {
 
     private void add(Request request, Duration began, RunEvent.SessionEnded end) {
         ended.computeIfAbsent(request.node(), any -> new ArrayList<>())
-                .add(new RunResult.SessionRun(
-                        end.node(),
-                        end.peer(),
-                        end.state().name(),
-                        end.failure(),
-                        began,
-                        end.at(),
-                        end.filesSent(),
-                        end.filesReceived(),
-                        end.bytesSent(),
-                        end.bytesReceived(),
-                        end.retries()));
+                .add(new EndedSession(
+                        request,
+                        new RunResult.SessionRun(
+                                end.node(),
+                                end.peer(),
+                                end.state().name(),
+                                end.failure(),
+                                began,
+                                end.at(),
+                                end.filesSent(),
+                                end.filesReceived(),
+                                end.bytesSent(),
+                                end.bytesReceived(),
+                                end.retries())));
         events.accept(end);
     }
 
@@ -171,17 +176,17 @@ public final class SessionLog implements NetworkObserver {
         });
     }
 
-    /** Returns the sessions of the node's operations that ended in the given interval. */
-    List<RunResult.SessionRun> of(NodeId node, Duration from, Duration to) {
-        return ended.getOrDefault(node, List.of()).stream()
-                .filter(session ->
-                        session.ended().compareTo(from) >= 0 && session.ended().compareTo(to) <= 0)
-                .toList();
+    /** Returns the ended sessions of the operations that apply to the node. */
+    List<EndedSession> of(NodeId node) {
+        return ended.getOrDefault(node, List.of());
     }
 
     /** Returns all ended sessions. */
     public List<RunResult.SessionRun> ended() {
-        return ended.values().stream().flatMap(List::stream).toList();
+        return ended.values().stream()
+                .flatMap(List::stream)
+                .map(EndedSession::run)
+                .toList();
     }
 
     /** Returns the intervals during which a session waited for its peer. */

@@ -114,4 +114,27 @@ class RecordTest {
                 .isNotEmpty()
                 .allSatisfy(session -> assertThat(session.bytesReceived()).isPositive());
     }
+
+    @Test
+    void aSessionBelongsOnlyToTheOperationThatStartedIt() {
+        var result = run(Source.of("restart.yaml", """
+                ringsim: 1
+                profile: "0.6"
+                ring: { datacenters: { dc1: { nodes: 2, tokens: even } } }
+                keyspaces:
+                  shop:
+                    replication: { class: SimpleStrategy, replication_factor: 1 }
+                    tables: { orders: { data_per_node: 1MiB, sstables: 1 } }
+                model: { ring_delay: 5s }
+                timeline:
+                  - { at: 1s, do: bootstrap, node: n3 }
+                  - { after: previous, do: restart, node: n3, down: 1s }
+                """));
+
+        var restart = result.operations().get(1);
+        assertThat(result.operations().get(0).sessions())
+                .extracting(RunResult.SessionRun::ended)
+                .containsExactly(restart.started());
+        assertThat(restart.sessions()).isEmpty();
+    }
 }
