@@ -1,5 +1,6 @@
-# Every way in which a Cassandra 0.6 node starts. The seeds n1 and n2 found the ring. n2 crashes, and replays its commit
-# log. n3 bootstraps, and gets its token from the most loaded node. n4 joins without a bootstrap, at a given token.
+# Every way in which a Cassandra 0.6 node starts. The seeds n1 and n2 found the ring with random tokens. n2 crashes,
+# replays its commit log, and keeps its stored token. n3 bootstraps, and gets its token from the most loaded node.
+# n4 joins without a bootstrap, at a configured token.
 ringsim: 1
 name: startup
 description: Two seeds found a ring, one of them restarts, and two nodes join.

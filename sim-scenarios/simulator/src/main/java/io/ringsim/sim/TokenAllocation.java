@@ -54,8 +54,8 @@ public final class TokenAllocation {
 
     /** Adds a member with new tokens, and returns them in ascending order. */
     public List<Token> allocate(NodeId node, Location location, int count) {
-        var tokens = allocator.allocate(new Candidate(
-                node, location, count, partitioner, keyspaces, randomness.fork("tokens " + node), members, taken));
+        var tokens = allocator.allocate(
+                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), members, taken));
         var usable = tokens.stream()
                 .filter(token -> isOfPartitioner(token) && !taken.contains(token))
                 .distinct()
@@ -68,6 +68,16 @@ public final class TokenAllocation {
                             + " of " + partitioner.name() + " that no other node has");
         }
         return add(node, location, usable);
+    }
+
+    /** Returns whether the tokens are the ones that {@link #RANDOM} generates for the node from this seed. */
+    public boolean areRandom(NodeId node, List<Token> tokens) {
+        return randomTokens(partitioner, randomOf(node), tokens.size(), taken::contains)
+                .equals(tokens);
+    }
+
+    private RandomGenerator randomOf(NodeId node) {
+        return randomness.fork("tokens " + node);
     }
 
     private boolean isOfPartitioner(Token token) {

@@ -39,6 +39,7 @@ import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.sim.TokenAllocation;
 import io.ringsim.sim.UnreadableDisk;
 import io.ringsim.storage.StoreNotOpened;
 import io.ringsim.workload.Clients;
@@ -53,6 +54,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -128,9 +130,9 @@ final class RingRun implements AutoCloseable {
         this.start = ScenarioRing.of(scenario, seed);
         this.ring = SimulatedRing.start(
                 start.design(), start.settings(), SimulationSettings.defaults().seed(seed), subsystems, empty -> {
-            setTokenOrigins(empty, scenario);
-            listener.beforeStart(empty);
-        });
+                    setTokenOrigins(empty, scenario, seed);
+                    listener.beforeStart(empty);
+                });
         this.log = new RunLog(listener, ring);
         this.stepClient = new StepClient(ring, agenda, listener);
         this.health = new RingHealth(scenario);
@@ -162,16 +164,22 @@ final class RingRun implements AutoCloseable {
         ring.network().observe(log.sessions());
     }
 
-    private static void setTokenOrigins(SimulatedRing ring, Scenario scenario) {
+    /** A lock file lists generated tokens like configured ones, so random tokens are recognized by generating them again. */
+    private static void setTokenOrigins(SimulatedRing ring, Scenario scenario, long seed) {
         var generated = scenario.model().plugins().tokenAllocator().isPresent()
                 ? Launch.TokenOrigin.ALLOCATED
                 : Launch.TokenOrigin.RANDOM;
-        scenario.ring().nodes().stream()
-                .filter(member -> member.tokens().isEmpty())
-                .forEach(member -> ring.setTokenOrigin(member.node(), generated));
-        scenario.bootstraps().stream()
-                .filter(joining -> joining.tokens().isEmpty())
-                .forEach(joining -> ring.setTokenOrigin(joining.node(), generated));
+        var allocation =
+                new TokenAllocation(TokenAllocation.RANDOM, scenario.ring().partitioner(), List.of(), seed);
+        BiConsumer<NodeId, List<Token>> setOrigin = (node, tokens) -> {
+            if (tokens.isEmpty()) {
+                ring.setTokenOrigin(node, generated);
+            } else if (allocation.areRandom(node, tokens)) {
+                ring.setTokenOrigin(node, Launch.TokenOrigin.RANDOM);
+            }
+        };
+        scenario.ring().nodes().forEach(member -> setOrigin.accept(member.node(), member.tokens()));
+        scenario.bootstraps().forEach(joining -> setOrigin.accept(joining.node(), joining.tokens()));
     }
 
     SimulatedRing ring() {
