@@ -85,6 +85,10 @@ public record DecodedGossip(List<Digest> digests, List<Digest> requests, List<St
 
     private static State state(Generation incarnation, int since, int code, WireFormat format) {
         var state = incarnation.at(code);
+        int version = incarnation.versionOf(code);
+        if (state.version() <= incarnation.versionOf(since)) { // the usual case: only the heartbeat is newer
+            return new State(incarnation.node, incarnation.generation, version, List.of());
+        }
         var values = new ArrayList<Value>();
         state.states().forEach((key, value) -> {
             if (value.version() > incarnation.versionOf(since)
@@ -94,7 +98,6 @@ public record DecodedGossip(List<Digest> digests, List<Digest> requests, List<St
             }
         });
         // If the latest version belongs to a state that the format lacks, the heartbeat has to carry that version.
-        int version = incarnation.versionOf(code);
         boolean isCarried = values.stream().anyMatch(value -> value.version() == version);
         return new State(
                 incarnation.node, incarnation.generation, isCarried ? state.heartbeatAt(version) : version, values);

@@ -4,11 +4,12 @@ import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Assigns an index to each node of a ring, and stores the state history of each of its generations. The history is
@@ -28,7 +29,7 @@ final class Directory {
      */
     private static final int SYNTHETIC_GENERATIONS = 8;
 
-    private final SortedMap<NodeId, Integer> numbers = new TreeMap<>();
+    private final Map<NodeId, Integer> numbers = new HashMap<>();
     private final List<NodeId> nodes = new ArrayList<>();
     private final List<List<Generation>> generations = new ArrayList<>();
 
@@ -144,9 +145,14 @@ final class Directory {
 
     /** Returns the generation that a serialized message names. */
     Optional<Generation> find(int number, int generation, int duplicate) {
-        return generations.get(number).stream()
-                .filter(any -> any.generation == generation && any.duplicate == duplicate)
-                .findFirst();
+        var all = generations.get(number);
+        for (int index = all.size() - 1; index >= 0; index--) {
+            var candidate = all.get(index);
+            if (candidate.generation == generation && candidate.duplicate == duplicate) {
+                return Optional.of(candidate);
+            }
+        }
+        return Optional.empty();
     }
 
     private Generation last(int number) {

@@ -2,10 +2,6 @@ package io.ringsim.gossip.cassandra;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.ring.NodeId;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -33,31 +29,27 @@ final class GossipBody {
     /** Returns the body of a Syn, Ack or Ack2, and adds the header details that reading it requires. */
     Bytes write(GossipMessage message, Map<String, Bytes> details) {
         var content = DecodedGossip.of(message, directory, WireFormat.V0_6).orElseThrow();
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(bytes)) {
-            if (message instanceof GossipMessage.Syn syn) {
-                out.writeUTF(syn.clusterName());
-                writeDigests(out, content.digests());
-                if (!syn.partitioner().isEmpty()) {
-                    out.writeUTF(syn.partitioner());
-                }
-                addDuplicates(syn.digests().codes, details);
-            } else if (message instanceof GossipMessage.Ack ack) {
-                writeDigests(out, content.requests());
-                out.writeBoolean(true);
-                writeStates(out, content.states());
-                addDuplicates(ack.delta().entries().codes, details);
-            } else {
-                writeStates(out, content.states());
-                addDuplicates(((GossipMessage.Ack2) message).delta().entries().codes, details);
+        var out = new PacketOutput(Math.toIntExact(message.wireBytes()));
+        if (message instanceof GossipMessage.Syn syn) {
+            out.writeUtf(syn.clusterName());
+            writeDigests(out, content.digests());
+            if (!syn.partitioner().isEmpty()) {
+                out.writeUtf(syn.partitioner());
             }
-        } catch (IOException tooLong) {
-            throw new IllegalArgumentException("a string in a gossip message is longer than 65,535 bytes", tooLong);
+            addDuplicates(syn.digests().codes, details);
+        } else if (message instanceof GossipMessage.Ack ack) {
+            writeDigests(out, content.requests());
+            out.writeByte(1);
+            writeStates(out, content.states());
+            addDuplicates(ack.delta().entries().codes, details);
+        } else {
+            writeStates(out, content.states());
+            addDuplicates(((GossipMessage.Ack2) message).delta().entries().codes, details);
         }
-        return Bytes.wrap(bytes.toByteArray());
+        return Bytes.wrap(out.toArray());
     }
 
-    private void writeDigests(DataOutputStream out, List<DecodedGossip.Digest> digests) throws IOException {
+    private void writeDigests(PacketOutput out, List<DecodedGossip.Digest> digests) {
         out.writeInt(digests.size());
         for (var digest : digests) {
             writeAddress(out, digest.endpoint());
@@ -66,7 +58,7 @@ final class GossipBody {
         }
     }
 
-    private void writeStates(DataOutputStream out, List<DecodedGossip.State> states) throws IOException {
+    private void writeStates(PacketOutput out, List<DecodedGossip.State> states) {
         out.writeInt(states.size());
         for (var state : states) {
             writeAddress(out, state.endpoint());
@@ -74,17 +66,17 @@ final class GossipBody {
             out.writeInt(state.heartbeat());
             out.writeInt(state.applicationStates().size());
             for (var value : state.applicationStates()) {
-                out.writeUTF(value.key());
-                out.writeUTF(value.value());
+                out.writeUtf(value.key());
+                out.writeUtf(value.value());
                 out.writeInt(value.version());
             }
         }
     }
 
-    private void writeAddress(DataOutputStream out, NodeId node) throws IOException {
+    private void writeAddress(PacketOutput out, NodeId node) {
         var address = addresses.of(node);
         out.writeByte(address.size());
-        out.write(address.toArray());
+        out.write(address);
     }
 
     private void addDuplicates(int[] entries, Map<String, Bytes> details) {
@@ -103,18 +95,18 @@ final class GossipBody {
      * @throws IOException if the body is malformed, or has a state that its endpoint never announced
      */
     GossipMessage read(PacketVerb verb, MessagePacket packet) throws IOException {
-        var in = new DataInputStream(new ByteArrayInputStream(packet.body().toArray()));
+        var in = new PacketInput(packet.body());
         var codes = new int[directory.capacity()];
         long size = (long) WireFormat.V0_6.envelope() + packet.body().size();
         GossipMessage message;
         if (verb == PacketVerb.GOSSIP_DIGEST_SYN) {
-            String cluster = in.readUTF();
+            String cluster = in.readUtf();
             readDigests(in, packet, codes, false);
-            message = new GossipMessage.Syn(cluster, in.available() > 0 ? in.readUTF() : "", new Digests(codes), size);
+            message = new GossipMessage.Syn(cluster, in.available() > 0 ? in.readUtf() : "", new Digests(codes), size);
         } else {
             boolean isAck = verb == PacketVerb.GOSSIP_DIGEST_ACK;
             int requests = isAck ? readDigests(in, packet, codes, true) : 0;
-            int states = !isAck || in.readBoolean() ? readStates(in, packet, codes) : 0;
+            int states = !isAck || in.readUnsignedByte() != 0 ? readStates(in, packet, codes) : 0;
             long framing = isAck ? WireFormat.V0_6.ack(Delta.EMPTY) : WireFormat.V0_6.ack2(Delta.EMPTY);
             var delta = new Delta(new Delta.Entries(codes, new int[0]), states, requests, size - framing);
             message = isAck ? new GossipMessage.Ack(delta, size) : new GossipMessage.Ack2(delta, size);
@@ -123,8 +115,7 @@ final class GossipBody {
         return message;
     }
 
-    private int readDigests(DataInputStream in, MessagePacket packet, int[] codes, boolean areRequests)
-            throws IOException {
+    private int readDigests(PacketInput in, MessagePacket packet, int[] codes, boolean areRequests) throws IOException {
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
             int node = readNode(in);
@@ -136,7 +127,7 @@ final class GossipBody {
         return count;
     }
 
-    private int readStates(DataInputStream in, MessagePacket packet, int[] codes) throws IOException {
+    private int readStates(PacketInput in, MessagePacket packet, int[] codes) throws IOException {
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
             int node = readNode(in);
@@ -144,12 +135,15 @@ final class GossipBody {
             int version = in.readInt();
             var carried = new TreeMap<String, VersionedValue>();
             for (int left = in.readInt(); left > 0; left--) {
-                String key = in.readUTF();
-                var value = new VersionedValue(in.readUTF(), in.readInt());
+                String key = in.readUtf();
+                var value = new VersionedValue(in.readUtf(), in.readInt());
                 carried.put(key, value);
                 version = Math.max(version, value.version());
             }
             codes[node] = generation.base + version;
+            if (carried.isEmpty()) {
+                continue;
+            }
             generation.at(codes[node]).states().forEach((key, value) -> carried.remove(key.oldKey, value));
             if (!carried.isEmpty()) {
                 throw new IOException(generation.node + " never announced " + carried);
@@ -158,8 +152,8 @@ final class GossipBody {
         return count;
     }
 
-    private int readNode(DataInputStream in) throws IOException {
-        return directory.number(addresses.node(Bytes.wrap(in.readNBytes(in.readUnsignedByte()))));
+    private int readNode(PacketInput in) throws IOException {
+        return directory.number(addresses.node(in.read(in.readUnsignedByte())));
     }
 
     private Generation generation(int node, int generation, MessagePacket packet) throws IOException {

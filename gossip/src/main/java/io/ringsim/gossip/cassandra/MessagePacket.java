@@ -1,10 +1,6 @@
 package io.ringsim.gossip.cassandra;
 
 import io.ringsim.data.Bytes;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -32,6 +28,8 @@ record MessagePacket(
     static final int MAGIC = 0xCA552DFA;
     static final int BEFORE_MESSAGE = 3 * Integer.BYTES;
 
+    private static final int USUAL_ENVELOPE_MAX = 128;
+
     MessagePacket {
         if (!isAddress(from.size())) {
             throw new IllegalArgumentException("an IP address must have 4 or 16 bytes, but has " + from.size());
@@ -53,33 +51,29 @@ record MessagePacket(
 
     /** Serializes the whole packet. */
     byte[] encode() {
-        var message = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(message)) {
-            out.writeUTF(id);
-            out.writeByte(from.size());
-            out.write(from.toArray());
-            out.writeUTF(type);
-            out.writeInt(verb);
-            out.writeInt(details.size());
-            for (var detail : details.entrySet()) {
-                out.writeUTF(detail.getKey());
-                write(out, detail.getValue());
-            }
-            write(out, body);
-        } catch (IOException tooLong) {
-            throw new IllegalArgumentException("a header string is longer than 65,535 bytes", tooLong);
+        var out = new PacketOutput(USUAL_ENVELOPE_MAX + body.size());
+        out.writeInt(MAGIC);
+        out.writeInt(header.encode());
+        out.writeInt(0); // the length, which is set below
+        out.writeUtf(id);
+        out.writeByte(from.size());
+        out.write(from);
+        out.writeUtf(type);
+        out.writeInt(verb);
+        out.writeInt(details.size());
+        for (var detail : details.entrySet()) {
+            out.writeUtf(detail.getKey());
+            write(out, detail.getValue());
         }
-        return ByteBuffer.allocate(BEFORE_MESSAGE + message.size())
-                .putInt(MAGIC)
-                .putInt(header.encode())
-                .putInt(message.size())
-                .put(message.toByteArray())
-                .array();
+        write(out, body);
+        byte[] packet = out.toArray();
+        ByteBuffer.wrap(packet).putInt(BEFORE_MESSAGE - Integer.BYTES, packet.length - BEFORE_MESSAGE);
+        return packet;
     }
 
-    private static void write(DataOutputStream out, Bytes bytes) throws IOException {
+    private static void write(PacketOutput out, Bytes bytes) {
         out.writeInt(bytes.size());
-        out.write(bytes.toArray());
+        out.write(bytes);
     }
 
     /**
@@ -88,33 +82,34 @@ record MessagePacket(
      * @throws IOException if the packet is malformed, compressed, or not in the binary format
      */
     static MessagePacket decode(byte[] packet) throws IOException {
-        var in = new DataInputStream(new ByteArrayInputStream(packet));
+        var in = new PacketInput(Bytes.wrap(packet));
         check(in.readInt() == MAGIC, "the magic number is wrong");
         var header = PacketHeader.decode(in.readInt());
-        check(header.serializer() == 0 && !header.compressed(), "unexpected header " + header);
+        if (header.serializer() != 0 || header.compressed()) {
+            throw invalid("unexpected header " + header);
+        }
         check(in.readInt() == packet.length - BEFORE_MESSAGE, "the length field does not match the packet");
-        String id = in.readUTF();
-        var from = read(in, in.readUnsignedByte());
+        String id = in.readUtf();
+        var from = in.read(in.readUnsignedByte());
         check(isAddress(from.size()), "the sender is not an IP address");
-        String type = in.readUTF();
+        String type = in.readUtf();
         int verb = in.readInt();
         var details = new TreeMap<String, Bytes>();
         for (int left = in.readInt(); left != 0; left--) {
-            details.put(in.readUTF(), read(in, in.readInt()));
+            details.put(in.readUtf(), in.read(in.readInt()));
         }
-        var body = read(in, in.readInt());
+        var body = in.read(in.readInt());
         check(in.available() == 0, "there are trailing bytes after the body");
         return new MessagePacket(header, id, from, type, verb, details, body);
     }
 
-    private static Bytes read(DataInputStream in, int length) throws IOException {
-        check(length >= 0 && length <= in.available(), "a field of " + length + " bytes does not fit");
-        return Bytes.wrap(in.readNBytes(length));
-    }
-
     static void check(boolean holds, String problem) throws IOException {
         if (!holds) {
-            throw new IOException("invalid Cassandra 0.6 message: " + problem);
+            throw invalid(problem);
         }
+    }
+
+    static IOException invalid(String problem) {
+        return new IOException("invalid Cassandra 0.6 message: " + problem);
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.data.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -60,5 +62,23 @@ class MessagePacketTest {
         packet[place] = -1;
 
         assertThatThrownBy(() -> MessagePacket.decode(packet)).isInstanceOf(IOException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "plain", "a\0b", "\u00e9\u07ff\u0800\u96c6\ud83d\ude00"})
+    void stringsAndIntegersHaveTheFormatOfDataOutputStream(String text) throws IOException {
+        var expected = new ByteArrayOutputStream();
+        var reference = new DataOutputStream(expected);
+        reference.writeUTF(text.repeat(100));
+        reference.writeInt(0x80FF017F);
+        var out = new PacketOutput(0);
+        out.writeUtf(text.repeat(100));
+        out.writeInt(0x80FF017F);
+
+        assertThat(out.toArray()).isEqualTo(expected.toByteArray());
+        var in = new PacketInput(Bytes.wrap(out.toArray()));
+        assertThat(in.readUtf()).isEqualTo(text.repeat(100));
+        assertThat(in.readInt()).isEqualTo(0x80FF017F);
+        assertThatThrownBy(() -> out.writeUtf("x".repeat(65_536))).isInstanceOf(IllegalArgumentException.class);
     }
 }
