@@ -156,7 +156,7 @@ final class OpenStore {
             return Behaviors.same();
         }
         read(
-                () -> engine.read(read.query(), read.tracing()),
+                () -> engine.read(read.query(), read.tracing().on(Tracing.Stage.READ)),
                 DiskOutcomes.replyingTo(read.replyTo(), LocalStore.Page::new, LocalStore.Refused::new));
         return Behaviors.same();
     }

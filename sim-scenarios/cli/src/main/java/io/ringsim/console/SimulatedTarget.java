@@ -31,6 +31,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.sim.ClientRequest;
 import io.ringsim.sim.RingDesign;
+import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.nio.ByteBuffer;
@@ -53,11 +54,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Target} backed by a simulated ring. Virtual time advances only while a statement executes, and on the
- * ADVANCE command.
+ * A {@link Target} backed by a simulated ring. Virtual time advances only while a statement or a command
+ * executes.
  */
 public final class SimulatedTarget implements Target {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration OPERATION_TIMEOUT = Duration.ofHours(1);
     /** The virtual time to wait for late replica responses before a trace is printed. */
     private static final Duration LATE_RESPONSE_WAIT = Duration.ofSeconds(1);
 
@@ -74,6 +76,7 @@ public final class SimulatedTarget implements Target {
             "CRASH n2, RESTART n2        crashes a node; restarts it",
             "PARTITION n1 n2, HEAL       partitions these nodes from all others; heals the partition",
             "FLUSH, FLUSH n2             flushes the memtables of all running nodes; of these nodes",
+            "BOOTSTRAP n6 [DC RACK]      adds a node, and waits until it has joined",
             "ASK n2                      uses this node as the coordinator",
             "NODES                       shows which nodes the coordinator sees as up or down",
             "REPLICAS KEY                shows the replicas of a key in the current keyspace");
@@ -270,6 +273,7 @@ public final class SimulatedTarget implements Target {
                     yield Optional.of("All partitions are healed");
                 }
                 case "FLUSH" -> Optional.of(flush(rest));
+                case "BOOTSTRAP" -> Optional.of(bootstrap(rest));
                 case "ASK" -> {
                     coordinator = nodes(rest).get(0).id();
                     yield Optional.of(coordinator + " is now the coordinator");
@@ -302,14 +306,32 @@ public final class SimulatedTarget implements Target {
             if (!node.isRunning()) {
                 throw new CommandException(node.id() + " is not running; RESTART it first");
             }
-            var flush = node.operate(new FlushMemtables(node.id()));
-            ring.runUntil(flush::isDone, TIMEOUT);
-            if (!flush.isCompleted()) {
-                throw new CommandException(node.id() + " did not flush: "
-                        + flush.outcome().map(Operation.Outcome::reason).orElse("timeout"));
-            }
+            await(node.operate(new FlushMemtables(node.id())), node.id() + " did not flush");
         }
         return nodes.stream().map(node -> node.id().value()).collect(Collectors.joining(" ", "Flushed ", ""));
+    }
+
+    private String bootstrap(List<String> arguments) throws CommandException {
+        SimulatedNode node;
+        try {
+            node = switch (arguments.size()) {
+                case 1 -> ring.add(arguments.get(0));
+                case 3 -> ring.add(arguments.get(0), arguments.get(1), arguments.get(2));
+                default -> throw new CommandException("use BOOTSTRAP NAME, or BOOTSTRAP NAME DATACENTER RACK");
+            };
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException(String.valueOf(invalid.getMessage()));
+        }
+        await(node.bootstrap(), node.id() + " did not join");
+        return node.id() + " has joined; virtual time is " + now();
+    }
+
+    private void await(RunningOperation operation, String failure) throws CommandException {
+        ring.runUntil(operation::isDone, OPERATION_TIMEOUT);
+        if (!operation.isCompleted()) {
+            throw new CommandException(failure + ": "
+                    + operation.outcome().map(Operation.Outcome::reason).orElse("it is still running; use ADVANCE"));
+        }
     }
 
     private Optional<String> each(

@@ -20,7 +20,7 @@ public final class ObservedNode {
     private final SortedMap<NodeId, Endpoint> endpoints = new TreeMap<>();
     private final HostStreams streams = new HostStreams();
 
-    /** Records an event that the node received from its membership. */
+    /** Records the endpoint states of a membership event. The node's own state says which peers are up. */
     public void onMembershipEvent(Membership.Event event) {
         if (event instanceof Membership.EndpointsChanged changed) {
             changed.endpoints().forEach(endpoint -> endpoints.put(endpoint.node(), endpoint));

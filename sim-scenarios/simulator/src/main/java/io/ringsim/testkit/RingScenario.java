@@ -173,6 +173,8 @@ public final class RingScenario implements Extension {
 
     /**
      * Sets any key of a scenario file, as {@code ringsim run --set} does. A later value replaces an earlier one.
+     * A path through a keyspace, table, workload or datacenter that does not exist fails the test; set the whole entry
+     * instead.
      *
      * @param key the path of the key, such as {@code model.ring_delay}, {@code keyspaces.shop} or {@code faults}
      * @param value the value in YAML flow style, such as {@code 10s}

@@ -165,6 +165,7 @@ class ArchitectureTest {
         bench.membership: Membership$EndpointRemoved Membership$DiscoveryCompleted
         bench.streaming: RangeStreamer$Prepared RangeStreamer$SessionEnded
         host: Node$StreamedForPeer Operation$PersistState Operation$Streaming
+        host: Membership$DiscoveryCompleted Membership$PeersUp Membership$PeersDown
         host.local: Membership$EndpointRemoved Membership$DiscoveryCompleted
         gossip.cassandra: GossipMessage$Echo GossipMessage$EchoReply
         gossip.simulated: ClusterMessage$Heartbeat ClusterMessage$HeartbeatReply

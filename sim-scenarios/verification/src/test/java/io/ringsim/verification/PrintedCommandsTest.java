@@ -76,7 +76,7 @@ class PrintedCommandsTest {
      */
     private static final String CHECKOUT = """
         set -eu
-        trap 'if [ -n "${!:-}" ]; then kill "$!"; wait "$!" || [ $? = 143 ]; fi' EXIT
+        trap 'if [ -n "${!:-}" ] && kill "$!" 2> /dev/null; then wait "$!" || [ $? = 143 ]; fi' EXIT
         captured=sim-scenarios/planner/src/test/resources/cassandra-5.0.5
         mkdir -p "$captured" docs examples
         cp '%1$s/'"$captured"/*.txt "$captured"

@@ -66,6 +66,14 @@ class SimulatedCqlTest {
     }
 
     @Test
+    void bootstrapAddsANodeOnceAndNeedsAName() {
+        var ran = CommandResult.piped("BOOTSTRAP\nBOOTSTRAP n1\nBOOTSTRAP extra\nNODES\n", "cql", "--simulated", "bootstrap");
+
+        assertThat(ran.err()).contains("use BOOTSTRAP NAME", "node n1 already exists");
+        assertThat(ran.out()).contains("extra has joined", "extra up");
+    }
+
+    @Test
     void commandsAndStatementsMayShareALine() {
         var ran = CommandResult.piped(
                 "CONSISTENCY ALL; USE ringsim; EXPAND ON\nEXIT; nonsense;\n", "cql", "--simulated", "bootstrap");
