@@ -123,8 +123,8 @@ public final class Storage {
 
     /** Returns the behavior of a node's store, which reports its start-up steps. */
     public static Behavior<LocalStore.Command> create(Setup setup, StartupLog log) {
-        return Behaviors.setup(
-                context -> Behaviors.withStash(STASH_CAPACITY, stash -> new Storage(context, setup, log).opening(stash)));
+        return Behaviors.setup(context ->
+                Behaviors.withStash(STASH_CAPACITY, stash -> new Storage(context, setup, log).opening(stash)));
     }
 
     /** Opens the engine, and stashes all commands until it is open. */

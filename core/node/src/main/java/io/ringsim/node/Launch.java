@@ -55,6 +55,14 @@ public record Launch(
     /** Returns a start that is not logged. */
     static Launch unlogged() {
         return new Launch(
-                StartupLog.discarding(), Optional.empty(), List.of(), TokenOrigin.RANDOM, false, true, "", "", () -> "");
+                StartupLog.discarding(),
+                Optional.empty(),
+                List.of(),
+                TokenOrigin.RANDOM,
+                false,
+                true,
+                "",
+                "",
+                () -> "");
     }
 }

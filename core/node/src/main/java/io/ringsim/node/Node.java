@@ -242,8 +242,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         return Behaviors.receive(Command.class)
                 .onMessage(
                         RecordLoaded.class,
-                        loaded -> stash.unstashAll(Behaviors.withTimers(timers ->
-                                new Node(context, timers, settings, subsystems, startup, store, watcher, loaded.record()))))
+                        loaded -> stash.unstashAll(Behaviors.withTimers(timers -> new Node(
+                                context, timers, settings, subsystems, startup, store, watcher, loaded.record()))))
                 .onAnyMessage(early -> {
                     stash.stash(early);
                     return Behaviors.same();

@@ -46,7 +46,9 @@ final class StartupSteps {
                 Step.STORAGE_METADATA,
                 tokensAtStart(stored) + ", generation " + current.generation()
                         + (isFirst ? " (first start)" : " (was " + stored.generation() + ")")
-                        + launch.cluster().map(name -> ", cluster '" + name + "'").orElse(""));
+                        + launch.cluster()
+                                .map(name -> ", cluster '" + name + "'")
+                                .orElse(""));
         if (stored.isMember()) {
             decision = "no bootstrap: " + (isFirst ? founderRule() : "the node has joined before");
         }
@@ -139,8 +141,8 @@ final class StartupSteps {
             log.ended(Step.JOIN, "NORMAL with " + text(record.tokens()));
         } else if (mode.hasLeft()) {
             var reason = "skipped: the node is " + mode;
-            for (var step : List.of(
-                    Step.LOAD_BROADCAST, Step.GOSSIP, Step.BOOTSTRAP_DECISION, Step.JOIN, Step.CLIENT_SERVER)) {
+            for (var step :
+                    List.of(Step.LOAD_BROADCAST, Step.GOSSIP, Step.BOOTSTRAP_DECISION, Step.JOIN, Step.CLIENT_SERVER)) {
                 log.ended(step, reason);
             }
         }

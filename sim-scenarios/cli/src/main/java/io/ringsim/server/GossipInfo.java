@@ -25,7 +25,8 @@ final class GossipInfo {
             text.append("/" + state.node() + "\n  generation:" + state.generation() + "\n");
             text.append("  heartbeat:" + state.heartbeat() + "\n");
             state.states()
-                    .forEach(value -> text.append("  " + value.name() + ":" + value.version() + ":" + value.value() + "\n"));
+                    .forEach(value ->
+                            text.append("  " + value.name() + ":" + value.version() + ":" + value.value() + "\n"));
         }
         for (var endpoint : clusterLayerStates(ring)) {
             text.append("/" + endpoint.node() + "\n  generation:" + endpoint.generation() + "\n");

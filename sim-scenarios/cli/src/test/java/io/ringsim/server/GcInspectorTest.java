@@ -15,8 +15,10 @@ class GcInspectorTest {
 
     @Test
     void theLengthOfAPauseDecidesItsLevel() {
-        assertThat(defaults.levelOf("G1 Young Generation", Duration.ofMillis(199))).isEmpty();
-        assertThat(defaults.levelOf("G1 Young Generation", Duration.ofMillis(200))).contains(Level.INFO);
+        assertThat(defaults.levelOf("G1 Young Generation", Duration.ofMillis(199)))
+                .isEmpty();
+        assertThat(defaults.levelOf("G1 Young Generation", Duration.ofMillis(200)))
+                .contains(Level.INFO);
         assertThat(defaults.levelOf("ZGC Pauses", Duration.ofSeconds(1))).contains(Level.WARN);
     }
 

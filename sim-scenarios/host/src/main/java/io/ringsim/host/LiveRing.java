@@ -25,7 +25,8 @@ import org.apiguardian.api.API;
  * @param gossip the states that the gossiper of a simulated node knows; otherwise empty
  */
 @API(status = API.Status.INTERNAL)
-public record LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.State> from, List<GossipState> gossip) {
+public record LiveRing(
+        Partitioner partitioner, RingHost.State host, Optional<Node.State> from, List<GossipState> gossip) {
     public LiveRing {
         gossip = List.copyOf(gossip);
     }

@@ -81,7 +81,7 @@ public record Model(
                     engine.commitLog().segmentSize(),
                     engine.compaction().strategy().minThreshold(),
                     TableOptions.defaults().gcGrace(),
- engine.commitLog().appendDelay());
+                    engine.commitLog().appendDelay());
         }
 
         public boolean isRandom() {

@@ -122,19 +122,21 @@ final class RowsNodeDisk implements NodeDisk {
         var mounted = disk;
         running = true;
         mounted.shareWith(sized.disk()::used);
-        var rows = Storage.create(new Storage.Setup(
-                mounted,
-                sized.disk().queue().timeOf(mounted, shared.clock(), shared.readCost()),
-                shared.partitioner(),
-                shared.schema(),
-                shared.settings(),
-                SSTableWriter.Options.DEFAULT,
-                opened -> {
-                    if (mounted == disk) {
-                        engine = Optional.of(opened);
-                        onOpened.accept(opened);
-                    }
-                }), log);
+        var rows = Storage.create(
+                new Storage.Setup(
+                        mounted,
+                        sized.disk().queue().timeOf(mounted, shared.clock(), shared.readCost()),
+                        shared.partitioner(),
+                        shared.schema(),
+                        shared.settings(),
+                        SSTableWriter.Options.DEFAULT,
+                        opened -> {
+                            if (mounted == disk) {
+                                engine = Optional.of(opened);
+                                onOpened.accept(opened);
+                            }
+                        }),
+                log);
         return shared.hasSizedTables() ? sized.storeWith(rows, this::hasRows) : rows;
     }
 

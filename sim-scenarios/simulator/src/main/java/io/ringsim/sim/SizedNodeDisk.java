@@ -40,11 +40,12 @@ final class SizedNodeDisk implements NodeDisk {
         return Behaviors.setup(context -> {
             var store = SizedStorage.create(disk, settings);
             var tables = disk.store().tables().values();
-            long sstables = tables.stream().mapToLong(table -> table.sstables().size()).sum();
+            long sstables =
+                    tables.stream().mapToLong(table -> table.sstables().size()).sum();
             log.ended(
                     StartupLog.Step.TABLES,
-                    Amounts.count(tables.size(), "size-only table") + " with data, " + Amounts.count(sstables, "SSTable")
-                            + ", " + Amounts.bytes(bytes()));
+                    Amounts.count(tables.size(), "size-only table") + " with data, "
+                            + Amounts.count(sstables, "SSTable") + ", " + Amounts.bytes(bytes()));
             log.ended(StartupLog.Step.COMMIT_LOG_REPLAY, "skipped: size-only tables have no commit log");
             return store;
         });

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the table and the translation of the internals tour. {@link PrintedCommandsTest} runs its commands. */
 class TourTest {
     private static final String TOUR = "docs/internals/";
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| ([SCWD]\\d+) \\| \\[.*]\\(([^#)]+).*\\) \\| `(.*)` \\|$");
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| ([SCWD]\\d+) \\| \\[.*]\\(([^#)]+).*\\) \\| `(.*)` \\|$");
 
     static List<String> pages() {
         return Repository.files()
@@ -39,7 +40,8 @@ class TourTest {
             var page = TOUR + row.group(2);
             var blocks = Guide.read(page).blocks();
             var compared = IntStream.range(1, blocks.size())
-                    .filter(i -> blocks.get(i - 1).isCommands() && blocks.get(i).kind().equals("text"))
+                    .filter(i -> blocks.get(i - 1).isCommands()
+                            && blocks.get(i).kind().equals("text"))
                     .mapToObj(i -> blocks.get(i - 1).text());
 
             assertThat(pages()).contains(page);
@@ -67,6 +69,8 @@ class TourTest {
     }
 
     private static List<String> points(String letter, int count) {
-        return IntStream.rangeClosed(1, count).mapToObj(number -> letter + number).toList();
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> letter + number)
+                .toList();
     }
 }

@@ -107,7 +107,8 @@ public record CommitLogSettings(
      * @throws IllegalArgumentException if the segment is too small for a mutation of half its size
      */
     public CommitLogSettings withSegmentSize(int bytes) {
-        return new CommitLogSettings(bytes, totalSpace, bytes / 2, bufferSize, onCorruption, growAhead, spareSegments, appendDelay);
+        return new CommitLogSettings(
+                bytes, totalSpace, bytes / 2, bufferSize, onCorruption, growAhead, spareSegments, appendDelay);
     }
 
     /**

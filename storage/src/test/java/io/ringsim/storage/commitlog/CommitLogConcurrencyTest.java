@@ -38,7 +38,14 @@ class CommitLogConcurrencyTest {
     @CsvSource({"2, 64000, 4000", "4, 64000, 4000", "4, 20000, 500", "3, 400000, 100000"})
     void keepsEveryWriteOfEveryThreadInItsOrder(int threads, int segmentSize, int bufferSize) throws Exception {
         var settings = new CommitLogSettings(
-                segmentSize, 1L << 30, segmentSize / 4, bufferSize, ReplayPolicy.STOP, segmentSize / 8, 2, Duration.ZERO);
+                segmentSize,
+                1L << 30,
+                segmentSize / 4,
+                bufferSize,
+                ReplayPolicy.STOP,
+                segmentSize / 8,
+                2,
+                Duration.ZERO);
         var appended = new ArrayList<Replayed>();
 
         try (var log = CommitLog.open(

@@ -61,7 +61,8 @@ class CommitLogCrashTest {
                 random.nextInt(100, 2000),
                 ReplayPolicy.STOP,
                 random.pick(List.of(0, 0, 600)),
-                random.nextInt(3), Duration.ZERO);
+                random.nextInt(3),
+                Duration.ZERO);
         var disk = SimulatedDisk.empty();
 
         for (int life = 0; life < 4; life++) {

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -326,7 +327,7 @@ final class HistoryRun {
                 partitions
                         .values()
                         .removeIf(rows -> rows.stream()
-                                .noneMatch(row -> value.equals(row.cells().get(index.column()))));
+                                .noneMatch(row -> Objects.equals(value, row.cells().get(index.column()))));
             }
             assertThat(indexed).as("partitions with %s", value).isEqualTo(scanned);
         }

@@ -108,7 +108,8 @@ public abstract class LiveCommand implements Callable<Integer> {
 
     @Command(
             name = "gossipinfo",
-            description = "Shows the gossip state of all nodes as seen by a running host, or by a node of a stored run.",
+            description =
+                    "Shows the gossip state of all nodes as seen by a running host, or by a node of a stored run.",
             footer = {
                 "",
                 REPLAY + " Under the Cassandra profiles, each application state is printed as NAME:VERSION:VALUE.",

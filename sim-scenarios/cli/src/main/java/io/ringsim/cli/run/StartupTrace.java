@@ -97,8 +97,7 @@ final class StartupTrace implements RunListener, RingListener {
     public void onStartupStep(StartupLog.Entry entry) {
         var start = Optional.ofNullable(latest.get(entry.node()));
         if (start.isEmpty() || entry.step() == StartupLog.Step.CONFIGURATION) {
-            start = Optional.of(
-                    new Start(entry.node(), start.map(Start::number).orElse(0) + 1, new ArrayList<>()));
+            start = Optional.of(new Start(entry.node(), start.map(Start::number).orElse(0) + 1, new ArrayList<>()));
             starts.add(start.get());
             latest.put(entry.node(), start.get());
         }
@@ -107,7 +106,8 @@ final class StartupTrace implements RunListener, RingListener {
 
     private void print(Shell shell, List<Start> selected, Duration until, Format format) {
         var all = selected.stream()
-                .sorted(Comparator.comparing((Start start) -> start.steps().get(0).ended())
+                .sorted(Comparator.comparing(
+                                (Start start) -> start.steps().get(0).ended())
                         .thenComparing(Start::node))
                 .flatMap(start -> start.steps().stream()
                         .map(entry -> new Row(

@@ -67,7 +67,8 @@ class SimulatedCqlTest {
 
     @Test
     void bootstrapAddsANodeOnceAndNeedsAName() {
-        var ran = CommandResult.piped("BOOTSTRAP\nBOOTSTRAP n1\nBOOTSTRAP extra\nNODES\n", "cql", "--simulated", "bootstrap");
+        var ran = CommandResult.piped(
+                "BOOTSTRAP\nBOOTSTRAP n1\nBOOTSTRAP extra\nNODES\n", "cql", "--simulated", "bootstrap");
 
         assertThat(ran.err()).contains("use BOOTSTRAP NAME", "node n1 already exists");
         assertThat(ran.out()).contains("extra has joined", "extra up");

@@ -39,20 +39,24 @@ class StoredRunViewsTest {
     static void storeRuns() throws IOException {
         for (var profile : PROFILES) {
             var file = Files.writeString(out.resolve(profile + ".yaml"), SCENARIO.formatted(profile));
-            var ran = CommandResult.with("run", file.toString(), "--out", out.resolve(profile).toString());
+            var ran = CommandResult.with(
+                    "run", file.toString(), "--out", out.resolve(profile).toString());
             assertThat(ran.exitCode()).as(ran.out() + ran.err()).isZero();
         }
     }
 
     @Test
     void firstStartsRestartsAndJoinsReportAllStepsInOrder() {
-        var titles = Stream.of(StartupLog.Step.values()).map(StartupLog.Step::title).toList();
+        var titles =
+                Stream.of(StartupLog.Step.values()).map(StartupLog.Step::title).toList();
         for (var profile : PROFILES) {
             var shown = show(profile, "trace", "--startup", "-F", "json");
 
             assertThat(shown.json().findValuesAsText("step"))
                     .as(profile)
-                    .isEqualTo(Stream.of(titles, titles, titles, titles).flatMap(List::stream).toList());
+                    .isEqualTo(Stream.of(titles, titles, titles, titles)
+                            .flatMap(List::stream)
+                            .toList());
             assertThat(shown.out())
                     .contains("(configured)", "(stored), generation 1767225605 (was 1767225600)")
                     .contains("is a seed and founds the ring", "has joined before", "the node is not a seed");
@@ -62,7 +66,9 @@ class StoredRunViewsTest {
     @Test
     void statusFollowsABootstrap() {
         for (var profile : List.of("4.1", "ringsim")) {
-            assertThat(show(profile, "status", "--at", "1s").out()).contains("UN  n2").doesNotContain("n3");
+            assertThat(show(profile, "status", "--at", "1s").out())
+                    .contains("UN  n2")
+                    .doesNotContain("n3");
             assertThat(show(profile, "status", "--at", "65s").out()).contains("UJ  n3");
             assertThat(show(profile, "status", "--node", "n3").out()).contains("UN  n1", "UN  n2", "UN  n3");
         }
@@ -74,7 +80,9 @@ class StoredRunViewsTest {
                 .containsPattern("/n2\n  generation:1767225600\n  heartbeat:\\d+\n  STATUS:\\d+:NORMAL,");
         assertThat(show("4.1", "gossipinfo", "--at", "5s", "--node", "n2").out())
                 .contains("/n2\n  generation:1767225605");
-        assertThat(show("0.6", "gossipinfo").out()).contains("MOVE:", "LOAD-INFORMATION:").doesNotContain("RACK");
+        assertThat(show("0.6", "gossipinfo").out())
+                .contains("MOVE:", "LOAD-INFORMATION:")
+                .doesNotContain("RACK");
         assertThat(show("ringsim", "gossipinfo").out()).contains("  version:", "TOKENS:4611686018427387904");
     }
 
@@ -94,7 +102,8 @@ class StoredRunViewsTest {
         assertRejected("cannot be combined", "status", "--live", "127.0.0.1:1");
         assertRejected("does not apply to --startup", "trace", "--startup", "--last", "3");
         assertRejected("no node n9 starts", "trace", "n9", "--startup");
-        assertThat(CommandResult.with("status", "--live", "127.0.0.1:1", "--at", "1s").err())
+        assertThat(CommandResult.with("status", "--live", "127.0.0.1:1", "--at", "1s")
+                        .err())
                 .contains("applies only to a stored run");
     }
 
@@ -113,6 +122,7 @@ class StoredRunViewsTest {
 
     private static CommandResult run(String profile, String command, String... options) {
         var folder = out.resolve(profile).resolve("views/42").toString();
-        return CommandResult.with(Stream.concat(Stream.of(command, folder), Stream.of(options)).toArray(String[]::new));
+        return CommandResult.with(
+                Stream.concat(Stream.of(command, folder), Stream.of(options)).toArray(String[]::new));
     }
 }

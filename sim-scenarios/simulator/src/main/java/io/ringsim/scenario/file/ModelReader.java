@@ -213,7 +213,7 @@ final class ModelReader {
                             map.read("min_threshold", text -> number(text, 2, 32))
                                     .orElse(storage.compaction()),
                             map.read("gc_grace", Units::time).orElse(storage.gcGrace()),
- map.read("commitlog_append_delay", Units::time).orElse(storage.appendDelay()));
+                            map.read("commitlog_append_delay", Units::time).orElse(storage.appendDelay()));
                     map.finish();
                     return read;
                 })

@@ -31,6 +31,6 @@ final class StorageSettingsGenerator {
                 Math.max(SEGMENT_MIN, Integer.highestOneBit(value) << 6) << random.nextInt(DOUBLINGS),
                 2 + random.nextInt(COMPACTION_MAX - 1),
                 Model.Storage.DEFAULTS.gcGrace(),
- Model.Storage.DEFAULTS.appendDelay());
+                Model.Storage.DEFAULTS.appendDelay());
     }
 }

@@ -128,9 +128,9 @@ final class RingRun implements AutoCloseable {
         this.start = ScenarioRing.of(scenario, seed);
         this.ring = SimulatedRing.start(
                 start.design(), start.settings(), SimulationSettings.defaults().seed(seed), subsystems, empty -> {
-            setTokenOrigins(empty, scenario);
-            listener.beforeStart(empty);
-        });
+                    setTokenOrigins(empty, scenario);
+                    listener.beforeStart(empty);
+                });
         this.log = new RunLog(listener, ring);
         this.stepClient = new StepClient(ring, agenda, listener);
         this.health = new RingHealth(scenario);
