@@ -327,7 +327,8 @@ final class HistoryRun {
                 partitions
                         .values()
                         .removeIf(rows -> rows.stream()
-                                .noneMatch(row -> Objects.equals(value, row.cells().get(index.column()))));
+                                .noneMatch(
+                                        row -> Objects.equals(value, row.cells().get(index.column()))));
             }
             assertThat(indexed).as("partitions with %s", value).isEqualTo(scanned);
         }
