@@ -10,8 +10,10 @@ import org.apiguardian.api.API;
 /**
  * One start of a node: its log, and the facts for that log that only the host or the simulation knows.
  *
+ * @param log receives each step of the start
  * @param cluster the cluster name; empty if the simulated membership has none
  * @param tokens the tokens that the node takes unless it has stored ones; empty if it obtains them when it joins
+ * @param tokenOrigin the source of those tokens
  * @param isSeed whether the node, or its host, is in the seed list
  * @param autoBootstrap the setting {@code AutoBootstrap}
  * @param transport a description of how messages reach the node
@@ -31,10 +33,15 @@ public record Launch(
         Supplier<String> gcInspector) {
     /** The source of the tokens of a node that has none stored. */
     public enum TokenOrigin {
+        /** The operator set {@code InitialToken} or {@code initial_token}. */
         CONFIGURED("configured"),
+        /** The node picked them at random. */
         RANDOM("random"),
+        /** The token allocator computed them from the ring. */
         ALLOCATED("chosen by the token allocator"),
+        /** The caller that added the node to a running host supplied them. */
         ADDED("assigned when the node was added"),
+        /** They belonged to the dead node that this node replaces. */
         REPLACED("taken over from the replaced node");
 
         private final String text;
@@ -48,6 +55,7 @@ public record Launch(
         }
     }
 
+    /** Creates a start with an immutable copy of the tokens. */
     public Launch {
         tokens = List.copyOf(tokens);
     }
