@@ -788,6 +788,7 @@
                 <exclude>io/ringsim/data/RangeTombstoneMarker.java</exclude>
                 <exclude>io/ringsim/data/Unfiltered.java</exclude>
                 <exclude>io/ringsim/data/UnfilteredRows.java</exclude>
+                <exclude>io/ringsim/host/DataDirectories.java</exclude>
                 <exclude>io/ringsim/host/DataFormat.java</exclude>
                 <exclude>io/ringsim/host/HostDirectory.java</exclude>
                 <exclude>io/ringsim/host/HostDisks.java</exclude>
@@ -795,9 +796,11 @@
                 <exclude>io/ringsim/host/HostMetrics.java</exclude>
                 <exclude>io/ringsim/host/HostParts.java</exclude>
                 <exclude>io/ringsim/host/LiveRing.java</exclude>
+                <exclude>io/ringsim/host/ObservedNode.java</exclude>
                 <exclude>io/ringsim/host/Readiness.java</exclude>
                 <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
                 <exclude>io/ringsim/host/UsersFile.java</exclude>
+                <exclude>io/ringsim/node/Launch.java</exclude>
                 <exclude>io/ringsim/node/MembershipObserver.java</exclude>
                 <exclude>io/ringsim/node/NodeSettings.java</exclude>
                 <exclude>io/ringsim/node/Subsystems.java</exclude>
