@@ -60,6 +60,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedTarget implements Target {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration OPERATION_TIMEOUT = Duration.ofHours(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /** The virtual time to wait for late replica responses before a trace is printed. */
     private static final Duration LATE_RESPONSE_WAIT = Duration.ofSeconds(1);
 
@@ -75,7 +76,7 @@ public final class SimulatedTarget implements Target {
             "ADVANCE 10s                 advances virtual time",
             "CRASH n2, RESTART n2        crashes a node; restarts it",
             "PARTITION n1 n2, HEAL       partitions these nodes from all others; heals the partition",
-            "FLUSH, FLUSH n2             flushes the memtables of all running nodes; of these nodes",
+            "FLUSH, FLUSH n2             flushes the memtables of all running members; of these nodes",
             "BOOTSTRAP n6 [DC RACK]      adds a node, and waits until it has joined",
             "ASK n2                      uses this node as the coordinator",
             "NODES                       shows which nodes the coordinator sees as up or down",
@@ -300,7 +301,7 @@ public final class SimulatedTarget implements Target {
 
     private String flush(List<String> names) throws CommandException {
         var nodes = names.isEmpty()
-                ? ring.nodes().stream().filter(SimulatedNode::isRunning).toList()
+                ? ring.members().stream().map(ring::node).filter(SimulatedNode::isRunning).toList()
                 : nodes(names);
         for (var node : nodes) {
             if (!node.isRunning()) {
@@ -312,18 +313,41 @@ public final class SimulatedTarget implements Target {
     }
 
     private String bootstrap(List<String> arguments) throws CommandException {
-        SimulatedNode node;
+        if (arguments.size() != 1 && arguments.size() != 3) {
+            throw new CommandException("use BOOTSTRAP NAME, or BOOTSTRAP NAME DATACENTER RACK");
+        }
+        var node = newNode(arguments);
+        await(node.bootstrap(), node.id() + " did not join");
+        boolean isKnown = ring.runUntil(node::isUp, TIMEOUT);
+        for (var waited = Duration.ZERO; isKnown && !isNormalEverywhere(node); waited = waited.plus(POLL_INTERVAL)) {
+            isKnown = waited.compareTo(TIMEOUT) < 0;
+            ring.runFor(POLL_INTERVAL);
+        }
+        return node.id() + " has joined" + (isKnown ? "" : ", but some running nodes cannot see it")
+                + "; virtual time is " + now();
+    }
+
+    /** Adds a node, or returns the one whose earlier bootstrap did not complete. */
+    private SimulatedNode newNode(List<String> arguments) throws CommandException {
+        var name = arguments.get(0);
+        if (names().contains(name) && !ring.members().contains(name)) {
+            var node = ring.node(name);
+            if (!node.isRunning()) {
+                node.restart();
+            }
+            return node;
+        }
         try {
-            node = switch (arguments.size()) {
-                case 1 -> ring.add(arguments.get(0));
-                case 3 -> ring.add(arguments.get(0), arguments.get(1), arguments.get(2));
-                default -> throw new CommandException("use BOOTSTRAP NAME, or BOOTSTRAP NAME DATACENTER RACK");
-            };
+            return arguments.size() == 1 ? ring.add(name) : ring.add(name, arguments.get(1), arguments.get(2));
         } catch (IllegalArgumentException invalid) {
             throw new CommandException(String.valueOf(invalid.getMessage()));
         }
-        await(node.bootstrap(), node.id() + " did not join");
-        return node.id() + " has joined; virtual time is " + now();
+    }
+
+    private boolean isNormalEverywhere(SimulatedNode node) {
+        return ring.nodeStates().stream()
+                .filter(state -> ring.members().contains(state.node().value()))
+                .allMatch(state -> state.knowledge().view().ring().nodes().contains(node.id()));
     }
 
     private void await(RunningOperation operation, String failure) throws CommandException {

@@ -75,6 +75,23 @@ class SimulatedCqlTest {
     }
 
     @Test
+    void aFailedBootstrapCanBeRepeatedAndAnotherCanFollowAtOnce() {
+        var ran = CommandResult.piped("""
+                CRASH n1 n2 n3 n4 n5
+                ADVANCE 1m
+                BOOTSTRAP a
+                FLUSH
+                RESTART n1 n2 n3 n4 n5
+                ADVANCE 2m
+                BOOTSTRAP a
+                BOOTSTRAP b
+                """, "cql", "--simulated", "bootstrap");
+
+        assertThat(ran.err().lines()).singleElement().asString().contains("a did not join");
+        assertThat(ran.out()).contains("Flushed n6", "a has joined;", "b has joined;");
+    }
+
+    @Test
     void commandsAndStatementsMayShareALine() {
         var ran = CommandResult.piped(
                 "CONSISTENCY ALL; USE ringsim; EXPAND ON\nEXIT; nonsense;\n", "cql", "--simulated", "bootstrap");
