@@ -301,7 +301,10 @@ public final class SimulatedTarget implements Target {
 
     private String flush(List<String> names) throws CommandException {
         var nodes = names.isEmpty()
-                ? ring.members().stream().map(ring::node).filter(SimulatedNode::isRunning).toList()
+                ? ring.members().stream()
+                        .map(ring::node)
+                        .filter(SimulatedNode::isRunning)
+                        .toList()
                 : nodes(names);
         for (var node : nodes) {
             if (!node.isRunning()) {
