@@ -7,10 +7,21 @@ public final class CorruptFile extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final String path;
+    private final String finding;
 
     public CorruptFile(String path, long offset, String problem, String remedy) {
-        super(path + " at offset " + offset + ": " + problem + "; " + remedy);
+        this(path, path + " at offset " + offset + ": " + problem, remedy);
+    }
+
+    private CorruptFile(String path, String finding, String remedy) {
+        super(finding + "; " + remedy);
         this.path = path;
+        this.finding = finding;
+    }
+
+    /** Returns the message without the remedy. */
+    public String finding() {
+        return finding;
     }
 
     public String path() {

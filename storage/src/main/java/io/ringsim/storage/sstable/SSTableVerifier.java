@@ -6,6 +6,7 @@ import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
@@ -24,12 +25,7 @@ public final class SSTableVerifier {
      *
      * @param corrupt the exception with the file, the offset, the problem and the remedy
      */
-    public record Problem(CorruptFile corrupt) {
-
-        public String message() {
-            return String.valueOf(corrupt.getMessage());
-        }
-    }
+    public record Problem(CorruptFile corrupt) {}
 
     private final Disk disk;
     private final String directory;
@@ -75,7 +71,7 @@ public final class SSTableVerifier {
 
     private void verify() throws IOException {
         var statistics = new ArrayList<Statistics>(1);
-        if (!check(() -> statistics.add(Statistics.read(disk, path(Component.STATISTICS))))) {
+        if (!check(() -> statistics.add(readStatistics()))) {
             return;
         }
         var known = statistics.get(0);
@@ -88,6 +84,15 @@ public final class SSTableVerifier {
                     verify(files);
                 }
             });
+        }
+    }
+
+    private Statistics readStatistics() throws IOException {
+        var path = path(Component.STATISTICS);
+        try {
+            return Statistics.read(disk, path);
+        } catch (NoSuchFileException missing) {
+            throw Header.corrupt(path, 0, "the file is missing");
         }
     }
 

@@ -34,10 +34,7 @@ final class SSTables {
     private Manifest manifest;
 
     private SSTables(Disk disk, String directory, Manifest manifest, long nextGeneration, List<String> names) {
-        this.indexDirectories = names.stream()
-                .filter(name -> name.endsWith(SecondaryIndex.DIRECTORY_SUFFIX + "/"))
-                .map(name -> directory + "/" + name.substring(0, name.length() - 1))
-                .toList();
+        this.indexDirectories = IndexDirectories.in(directory, names);
         this.disk = disk;
         this.directory = directory;
         this.manifest = manifest;

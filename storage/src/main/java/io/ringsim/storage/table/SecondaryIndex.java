@@ -16,6 +16,7 @@ import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -34,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * compaction drops the value. An index SSTable depends only on its base SSTable, so a missing or corrupt one is rebuilt.
  */
 final class SecondaryIndex {
-    static final String DIRECTORY_SUFFIX = "_idx";
-
     private static final Logger LOG = LoggerFactory.getLogger(SecondaryIndex.class);
     private static final int NAME_LENGTH = 48;
 
@@ -59,7 +58,7 @@ final class SecondaryIndex {
                 .name()
                 .substring(0, Math.min(NAME_LENGTH, definition.name().length()));
         this.table = TableMetadata.standard(new TableId(id.keyspace(), id.table() + "." + name));
-        this.directory = base.directory() + "/" + name + "-" + Long.toHexString(fingerprint) + DIRECTORY_SUFFIX;
+        this.directory = IndexDirectories.of(base.directory(), name, fingerprint);
     }
 
     /** Opens the index SSTables of the live base SSTables, and deletes all other files in the index's directory. */
@@ -85,6 +84,8 @@ final class SecondaryIndex {
                 return;
             } catch (CorruptFile corrupt) {
                 logCorrupt(corrupt);
+            } catch (NoSuchFileException missing) {
+                LOG.warn("rebuilding a missing file of index {}: {}", table.id(), missing.getFile());
             }
         }
         deleteFiles(id);
@@ -95,7 +96,20 @@ final class SecondaryIndex {
     }
 
     private void logCorrupt(CorruptFile corrupt) {
-        LOG.warn("rebuilding a corrupt file of index {}: {}", table.id(), corrupt.getMessage());
+        LOG.warn("rebuilding a corrupt file of index {}: {}", table.id(), corrupt.finding());
+    }
+
+    /** Logs the live SSTables that have no index SSTable at startup, if there are any. */
+    void logMissing() {
+        var live = base.current().sstables();
+        long missing = live.stream().filter(id -> !attached.containsKey(id)).count();
+        if (missing > 0) {
+            LOG.warn(
+                    "rebuilding index {} for {} of {} SSTables; indexed queries scan the table until then",
+                    table.id(),
+                    missing,
+                    live.size());
+        }
     }
 
     TableIndex definition() {

@@ -45,6 +45,7 @@ final class SecondaryIndexes {
         for (var definition : wanted) {
             var index = SecondaryIndex.open(definition, context, store.table().id(), sstables);
             index.cover(List.of());
+            index.logMissing();
             opened.add(index);
             indexes = List.copyOf(opened);
         }

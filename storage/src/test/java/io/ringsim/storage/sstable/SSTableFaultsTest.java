@@ -136,7 +136,7 @@ class SSTableFaultsTest {
                 var problems = SSTableVerifier.verify(disk, "data", ID);
 
                 assertThat(problems).as(about).isNotEmpty();
-                assertThat(problems.get(0).message())
+                assertThat(problems.get(0).corrupt().getMessage())
                         .as(about)
                         .contains(problems.get(0).corrupt().path());
                 // Reads verify every byte except those of the digest.

@@ -3,6 +3,7 @@ package io.ringsim.cli.host;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.data.Amounts;
 import io.ringsim.host.DataFormat;
 import io.ringsim.input.BadInput;
 import io.ringsim.runtime.RealWorld;
@@ -15,6 +16,7 @@ import io.ringsim.storage.sstable.SSTableFiles;
 import io.ringsim.storage.sstable.SSTableId;
 import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.sstable.SSTableVerifier;
+import io.ringsim.storage.table.IndexDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,12 +78,16 @@ public final class DumpCommand implements Callable<Integer> {
         @Option(names = "-e", description = "Prints only the partition keys.")
         private boolean keysOnly;
 
-        @Option(names = "-d", description = "Prints one line of text per row instead of JSON.")
+        @Option(
+                names = "-d",
+                description =
+                        "Prints one line of text per row instead of JSON. Control characters are escaped, such as \\n.")
         private boolean rows;
 
         @Option(
                 names = "--verify",
-                description = "Verifies all checksums, the sort order, and the index against the data. Prints no data.")
+                description = "Verifies all checksums, the sort order, and the partition index against the data. For a"
+                        + " directory, includes the SSTables of its secondary indexes. Prints no data.")
         private boolean verify;
 
         private Layout layout() {
@@ -89,8 +95,12 @@ public final class DumpCommand implements Callable<Integer> {
         }
     }
 
-    /** The selected SSTables, which are all in one directory. */
-    private record Selection(RealDisk disk, String directory, List<SSTableId> ids) {}
+    /**
+     * The selected SSTables of one directory.
+     *
+     * @param indexes the selected SSTables of its secondary indexes
+     */
+    private record Selection(RealDisk disk, String directory, List<SSTableId> ids, List<Selection> indexes) {}
 
     DumpCommand(Shell shell) {
         this.shell = shell;
@@ -124,7 +134,7 @@ public final class DumpCommand implements Callable<Integer> {
 
     private int reportCorruption(CorruptFile corrupt) {
         shell.out().flush();
-        shell.printErr("ringsim dump: " + corrupt.getMessage());
+        shell.printErr("ringsim dump: " + IndexDirectories.describe(corrupt));
         return ExitCode.BAD_INPUT;
     }
 
@@ -144,27 +154,51 @@ public final class DumpCommand implements Callable<Integer> {
             var id = SSTableId.ofData(String.valueOf(wanted.getFileName()))
                     .orElseThrow(() ->
                             BadInput.in(path, "not a RingSim Data.db file", "specify a file such as rs-1-big-Data.db"));
-            return new Selection(disk, name, List.of(id));
+            return new Selection(disk, name, List.of(id), List.of());
         }
         var ids = SSTableFiles.list(disk, name);
-        if (ids.isEmpty()) {
+        var indexes = new ArrayList<Selection>();
+        if (layoutOptions.verify) {
+            for (var index : IndexDirectories.in(name, disk.list(name))) {
+                indexes.add(new Selection(disk, index, SSTableFiles.list(disk, index), List.of()));
+            }
+        }
+        var selection = new Selection(disk, name, ids, indexes);
+        // With several data directories, an index SSTable can be in another one than its base SSTable.
+        if (ids.isEmpty() && indexCount(selection) == 0) {
             throw BadInput.in(path, "the directory contains no complete SSTable", "specify the directory of a table");
         }
-        return new Selection(disk, name, ids);
+        return selection;
+    }
+
+    private static int indexCount(Selection selection) {
+        return selection.indexes().stream()
+                .mapToInt(index -> index.ids().size())
+                .sum();
     }
 
     private int verify(Selection selection) throws IOException {
+        int corruptCount = printProblems(selection);
+        int indexCount = indexCount(selection);
+        shell.out()
+                .println(Amounts.count(selection.ids().size(), "SSTable")
+                        + (indexCount == 0 ? "" : " and " + Amounts.count(indexCount, "index SSTable"))
+                        + " checked, " + (corruptCount == 0 ? "none" : corruptCount) + " with problems");
+        return corruptCount == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Verifies the SSTables, prints their problems, and returns the number of corrupt SSTables. */
+    private int printProblems(Selection selection) throws IOException {
         int corruptCount = 0;
         for (var id : selection.ids()) {
             var problems = SSTableVerifier.verify(selection.disk(), selection.directory(), id);
-            problems.forEach(problem -> shell.out().println(problem.message()));
+            problems.forEach(problem -> shell.out().println(IndexDirectories.describe(problem.corrupt())));
             corruptCount += problems.isEmpty() ? 0 : 1;
         }
-        int all = selection.ids().size();
-        shell.out()
-                .println(all + (all == 1 ? " SSTable" : " SSTables") + " checked, "
-                        + (corruptCount == 0 ? "none" : corruptCount) + " with problems");
-        return corruptCount == 0 ? ExitCode.OK : ExitCode.FAILED;
+        for (var index : selection.indexes()) {
+            corruptCount += printProblems(index);
+        }
+        return corruptCount;
     }
 
     private int print(Selection selection) throws IOException {

@@ -1,0 +1,42 @@
+package io.ringsim.storage.table;
+
+import io.ringsim.storage.disk.CorruptFile;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The subdirectories of a table's directory that hold the SSTables of its secondary indexes. */
+public final class IndexDirectories {
+    private static final String SUFFIX = "_idx";
+    private static final Pattern INDEX_FILE = Pattern.compile("(.*-\\p{XDigit}{1,16}" + SUFFIX + ")/[^/]+");
+
+    private IndexDirectories() {}
+
+    static String of(String table, String index, long fingerprint) {
+        return table + "/" + index + "-" + Long.toHexString(fingerprint) + SUFFIX;
+    }
+
+    /**
+     * Returns the paths of a table's index directories.
+     *
+     * @param table the path of the table's directory
+     * @param names the listing of that directory
+     */
+    public static List<String> in(String table, List<String> names) {
+        return names.stream()
+                .filter(name -> name.endsWith(SUFFIX + "/"))
+                .map(name -> table + "/" + name.substring(0, name.length() - 1))
+                .toList();
+    }
+
+    /**
+     * Returns the message for a corrupt SSTable file. An index needs no backup or repair, so its files have another
+     * remedy. That remedy includes a deletion, because a starting node does not read every byte of its indexes.
+     */
+    public static String describe(CorruptFile corrupt) {
+        var file = INDEX_FILE.matcher(corrupt.path());
+        return file.matches()
+                ? corrupt.finding() + "; stop the node, delete the index directory " + file.group(1)
+                        + ", and start the node, which rebuilds the index from the table"
+                : String.valueOf(corrupt.getMessage());
+    }
+}
