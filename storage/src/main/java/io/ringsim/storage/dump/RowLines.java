@@ -6,11 +6,17 @@ import io.ringsim.data.Deletion;
 import io.ringsim.data.RangeTombstoneMarker;
 import io.ringsim.data.Row;
 import io.ringsim.data.UnfilteredRows;
+import io.ringsim.storage.dump.DumpTypes.Printed;
 import java.io.IOException;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Prints one row per line, like {@code sstabledump -d}. */
 final class RowLines {
+    private static final Pattern ESCAPED = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+
     private final DumpTypes types;
     private final boolean rawTimes;
     private final Appendable out;
@@ -24,26 +30,45 @@ final class RowLines {
     void print(UnfilteredRows partition, long position) throws IOException {
         var start = "[" + DumpTypes.joined(types.key(partition.key().bytes())) + "]@" + position + " ";
         if (!partition.deletion().isLive()) {
-            out.append(start).append(deletion(partition.deletion())).append('\n');
+            println(start + deletion(partition.deletion()));
         }
         if (!partition.staticRow().isEmpty()) {
-            out.append(start).append(row("STATIC", partition.staticRow(), true));
+            println(start + row("STATIC", partition.staticRow(), true));
         }
         while (partition.hasNext()) {
             var item = partition.next();
-            out.append(start);
             if (item instanceof Row row) {
-                out.append(row(name(row.clustering()), row, false));
+                println(start + row(name(row.clustering()), row, false));
             } else if (item instanceof RangeTombstoneMarker marker) {
-                out.append(marker(marker));
+                println(start + marker(marker));
             }
         }
     }
 
+    /** Prints a line, and escapes the control characters and line separators in it as JSON does. */
+    private void println(String line) throws IOException {
+        var escaped = ESCAPED.matcher(line)
+                .replaceAll(
+                        found -> Matcher.quoteReplacement(escape(found.group().charAt(0))));
+        out.append(escaped).append('\n');
+    }
+
+    private static String escape(char c) {
+        return switch (c) {
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            default -> "\\u" + HexFormat.of().toHexDigits(c);
+        };
+    }
+
+    /** Doubles the backslashes of plain text, so that they differ from the escapes of {@link #println}. */
+    private static String text(Printed value) {
+        return value.isJson() ? value.text() : value.text().replace("\\", "\\\\");
+    }
+
     private String name(Bytes clustering) {
-        return types.clustering(clustering).stream()
-                .map(DumpTypes.Printed::text)
-                .collect(Collectors.joining(", "));
+        return types.clustering(clustering).stream().map(RowLines::text).collect(Collectors.joining(", "));
     }
 
     private String row(String name, Row row, boolean isStatic) {
@@ -61,13 +86,13 @@ final class RowLines {
         for (int i = 0; i < row.size(); i++) {
             text.append(i == 0 ? " " : ", ").append(cell(row.cell(i), isStatic));
         }
-        return text.append('\n').toString();
+        return text.toString();
     }
 
     private String cell(Cell cell, boolean isStatic) {
         var name = types.column(cell, isStatic);
-        name += cell.isElement() ? "[" + types.path(cell) + "]" : "";
-        var value = cell.isTombstone() ? "<tombstone>" : types.value(cell).text();
+        name += cell.isElement() ? "[" + text(Printed.string(types.path(cell))) + "]" : "";
+        var value = cell.isTombstone() ? "<tombstone>" : text(types.value(cell));
         var text = "[" + name + "=" + value + " ts=" + micros(cell.timestamp());
         if (cell.isExpiring()) {
             text += " ttl=" + cell.ttl();
@@ -83,7 +108,7 @@ final class RowLines {
         var before = marker.position().side() < 0;
         var text = "Marker " + (before ? "before " : "after ") + at;
         text += marker.closes() ? " closes " + deletion(marker.before()) : "";
-        return text + (marker.opens() ? " opens " + deletion(marker.after()) : "") + "\n";
+        return text + (marker.opens() ? " opens " + deletion(marker.after()) : "");
     }
 
     private String deletion(Deletion deletion) {
