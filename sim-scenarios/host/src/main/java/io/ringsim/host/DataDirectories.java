@@ -6,10 +6,13 @@ import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.RealDisk;
 import io.ringsim.storage.engine.MultiDirectoryDisk;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -17,7 +20,8 @@ import org.apiguardian.api.API;
 /**
  * The directories of a process, each with a subdirectory for every node. The first data directory is the
  * {@link HostDirectory}. Its file {@value #FILE} lists the others, because a start without one of them would lose the
- * writes in it.
+ * writes in it. In the other data directories, the file {@value #FIRST} of each node leads to the node's first directory,
+ * where tools find the schema.
  *
  * @param data the directories for SSTables, at least one
  * @param commitLog the directory for commit logs; if empty, the first data directory
@@ -25,6 +29,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
     private static final String FILE = "directories";
+    private static final String FIRST = "first-directory";
 
     public DataDirectories {
         data = List.copyOf(data);
@@ -70,6 +75,35 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
     }
 
     /**
+     * Returns a node's subdirectory in the first data directory, given its subdirectory in another one. Returns empty for
+     * any other directory.
+     *
+     * @throws IOException if the file that names the first directory cannot be read
+     */
+    public static Optional<Path> firstOf(Path nodeDirectory) throws IOException {
+        var file = nodeDirectory.resolve(FIRST);
+        if (!Files.isRegularFile(file)) {
+            return Optional.empty();
+        }
+        try {
+            var target = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return Optional.of(nodeDirectory.toRealPath().resolve(target).normalize());
+        } catch (InvalidPathException corrupt) {
+            return Optional.empty(); // The next start rewrites the file.
+        }
+    }
+
+    /** Writes a relative path if there is one, so that a copy of all directories does not refer to the original. */
+    private static synchronized void link(Path other, Path first) throws IOException {
+        var from = other.toRealPath();
+        var to = first.toRealPath();
+        if (!firstOf(from).equals(Optional.of(to))) {
+            var target = Objects.equals(from.getRoot(), to.getRoot()) ? from.relativize(to) : to;
+            new LinesFile(RealDisk.at(from), FIRST).write(List.of(target.toString()));
+        }
+    }
+
+    /**
      * Checks and records the directories, and returns the disks in them. The caller holds the {@link HostDirectory}.
      *
      * @throws IOException if {@link #check} fails, or a directory cannot be created
@@ -90,6 +124,9 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
                 var disks = new ArrayList<Disk>();
                 for (var directory : data) {
                     disks.add(RealDisk.at(directory.resolve(node.value())));
+                }
+                for (var directory : data.subList(1, data.size())) {
+                    link(directory.resolve(node.value()), data.get(0).resolve(node.value()));
                 }
                 Optional<Disk> log = commitLog.isPresent()
                         ? Optional.of(RealDisk.at(commitLog.get().resolve(node.value())))

@@ -3,6 +3,7 @@ package io.ringsim.cli.host;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.host.DataDirectories;
 import io.ringsim.schema.Schema;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.RealDisk;
@@ -12,10 +13,8 @@ import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The schema that a node has saved in its record, as the source of the types for a dump. Cassandra instead repeats the types in
@@ -26,11 +25,17 @@ import java.util.stream.Stream;
  */
 record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
 
-    /** Returns the nearest directory at or above the path that has a node record. */
-    static Optional<Path> nodeAbove(Path path) {
-        return Stream.iterate(path, Objects::nonNull, Path::getParent)
-                .filter(SavedSchema::isNode)
-                .findFirst();
+    /** Returns the directory with the record of the node that owns the path, which may be in any data directory. */
+    static Optional<Path> nodeAbove(Path path) throws IOException {
+        for (var above = path; above != null; above = above.getParent()) {
+            var node = isNode(above)
+                    ? Optional.of(above)
+                    : DataDirectories.firstOf(above).filter(SavedSchema::isNode);
+            if (node.isPresent()) {
+                return node;
+            }
+        }
+        return Optional.empty();
     }
 
     static boolean isNode(Path directory) {
@@ -44,7 +49,7 @@ record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
             return unknown(
                     table,
                     "no directory above the SSTable has a " + NodeRecordFile.NAME
-                            + "; name a node's directory with --schema");
+                            + "; use --schema to name the node's directory in its first data directory");
         }
         if (table.id().table().contains(".")) {
             return unknown(table, "it is the hidden table of a secondary index");

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
 import io.ringsim.cql.server.Passwords;
+import io.ringsim.host.DataDirectories;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
+import io.ringsim.ring.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,6 +46,9 @@ class TypedDumpTest {
                       VALUES (1000, 0x41, 1.5, NaN, '2016-03-02', '10.0.0.1', -7, 1h, (1, 'x'), [1.0, 2.0], '0x41');
                     CREATE TABLE visits (k int PRIMARY KEY, n counter);
                     UPDATE visits SET n = n + 5 WHERE k = 7;
+                    CREATE TABLE notes (k text, c text, v text, PRIMARY KEY (k, c));
+                    CREATE INDEX by_v ON notes (v);
+                    INSERT INTO notes (k, c, v) VALUES (blobAsText(0x610a62), blobAsText(0x0d1b), blobAsText(0x780a5c6e));
                     """, "cql", "127.0.0.1:" + ring.contactPoints().get(0).getPort());
             assertThat(ran.err()).isEmpty();
             assertThat(ring.drain()).isEmpty();
@@ -98,6 +105,62 @@ class TypedDumpTest {
     }
 
     @Test
+    void controlCharactersDoNotBreakTheLineOfARow() throws IOException {
+        assertThat(dump("notes", "-d")).hasLineCount(1).contains("[a\\nb]@0", ": \\r\\u001b |", "[v=x\\n\\\\n ts=");
+    }
+
+    @Test
+    void verificationCoversTheIndexesOfATable(@TempDir Path copy) throws IOException {
+        assertThat(dump("notes", "--verify")).isEqualTo("1 SSTable and 1 index SSTable checked, none with problems\n");
+        var table = copy.resolve("notes");
+        var data = copyAll(directory("notes"), table).stream()
+                .filter(file -> file.toString().endsWith("_idx/rs-1-big-Data.db"))
+                .findFirst()
+                .orElseThrow();
+        var bytes = Files.readAllBytes(data);
+        bytes[20] ^= 1;
+        Files.write(data, bytes);
+
+        var ran = CommandResult.with("dump", table.toString(), "--verify");
+
+        assertThat(ran.exitCode()).isEqualTo(1);
+        assertThat(ran.out())
+                .startsWith(copy.relativize(data) + " at offset 0")
+                .contains("delete the index directory " + copy.relativize(data).getParent() + ",")
+                .doesNotContain("table's directory")
+                .endsWith("1 SSTable and 1 index SSTable checked, 1 with problems\n");
+        assertThat(CommandResult.with("dump", data.toString()).err()).contains("delete the index directory");
+    }
+
+    @Test
+    void aTableInASecondDataDirectoryGetsItsTypesFromTheFirst(@TempDir Path other) throws IOException {
+        var original = Files.createDirectory(other.resolve("original"));
+        copyAll(folder.resolve("ring"), original.resolve("d1"));
+        new DataDirectories(List.of(original.resolve("d1"), original.resolve("d2")), Optional.empty())
+                .open()
+                .of(new NodeId("n1"));
+        copyAll(directory("visits"), original.resolve("d2/n1/visits"));
+        var moved = Files.move(original, other.resolve("moved"));
+
+        var ran = CommandResult.with(
+                "dump", moved.resolve("d2/n1/visits/rs-1-big-Data.db").toString(), "-e");
+
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out()).contains("\"7\"");
+    }
+
+    /** Copies a directory with all its content, and returns the copies. */
+    private static List<Path> copyAll(Path from, Path to) throws IOException {
+        var copies = new ArrayList<Path>();
+        try (var files = Files.walk(from)) {
+            for (var file : files.toList()) {
+                copies.add(Files.copy(file, to.resolve(from.relativize(file))));
+            }
+        }
+        return copies;
+    }
+
+    @Test
     void keysAreSelectedAsTheyArePrinted() throws IOException {
         var west = "[\n  [ \"eu:west\", \"7\" ]\n]\n";
         var time = CommandResult.with("dump", directory("simple").toString(), "-e")
@@ -123,12 +186,8 @@ class TypedDumpTest {
     @Test
     void aCopiedTableGetsItsTypesFromTheNamedNode() throws IOException {
         var table = directory("visits");
-        var copy = Files.createDirectory(folder.resolve("copy"));
-        try (var files = Files.list(table)) {
-            for (var file : files.toList()) {
-                Files.copy(file, copy.resolve(file.getFileName()));
-            }
-        }
+        var copy = folder.resolve("copy");
+        copyAll(table, copy);
         var node = table.resolve("../../..").toString();
 
         assertThat(CommandResult.with("dump", copy.toString(), "-e").out()).contains("\"0x00000007\"");
