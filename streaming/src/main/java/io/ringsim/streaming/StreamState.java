@@ -1,7 +1,6 @@
 package io.ringsim.streaming;
 
 import io.ringsim.ring.NodeId;
-import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.spi.RangeStreamer.Event;
 import io.ringsim.spi.RangeStreamer.Prepared;
@@ -26,6 +25,25 @@ public final class StreamState {
     private final String plan;
     private final String operation;
     private final SortedMap<NodeId, Peer> peers;
+
+    /**
+     * The progress of a plan with one peer, in one direction.
+     *
+     * @param files the latest progress of each file that has started, in the order in which the files started
+     */
+    public record Transfer(
+            String plan,
+            NodeId peer,
+            Direction direction,
+            int totalFiles,
+            long totalBytes,
+            long transferredFiles,
+            long transferredBytes,
+            List<Progress> files) {
+        public Transfer {
+            files = List.copyOf(files);
+        }
+    }
 
     /** The expected totals and per-file progress in one direction, summed over all sessions with a peer. */
     private record Side(int files, long bytes, Map<String, Progress> moved) {
@@ -132,36 +150,55 @@ public final class StreamState {
         return total == 0 ? 0 : Math.min(MAX_INCOMPLETE_PERCENT, 100.0 * moved / total);
     }
 
+    /** Returns the transfers that have files, ordered by peer, with the received files before the sent ones. */
+    public List<Transfer> transfers() {
+        return peers.keySet().stream().flatMap(this::transfersWith).toList();
+    }
+
+    private Stream<Transfer> transfersWith(NodeId node) {
+        var peer = peer(node);
+        return Stream.of(
+                        transfer(node, Direction.RECEIVED, peer.received(), peer.isDone()),
+                        transfer(node, Direction.SENT, peer.sent(), peer.isDone()))
+                .filter(transfer -> transfer.totalFiles() > 0);
+    }
+
+    private Transfer transfer(NodeId node, Direction direction, Side side, boolean done) {
+        return new Transfer(
+                plan,
+                node,
+                direction,
+                side.files(),
+                side.bytes(),
+                done ? side.files() : Math.min(side.movedFiles(), side.files()),
+                side.movedBytes(),
+                List.copyOf(side.moved().values()));
+    }
+
     /** Formats the progress like {@code nodetool netstats}. */
     public List<String> netstats() {
         var lines = new ArrayList<String>();
         lines.add(operation + " " + plan);
         peers.forEach((node, peer) -> {
             lines.add("    /" + node);
-            addSide(lines, node, peer.received(), Direction.RECEIVED, peer.isDone());
-            addSide(lines, node, peer.sent(), Direction.SENT, peer.isDone());
+            transfersWith(node).forEach(transfer -> addLines(lines, transfer, peer.isDone()));
         });
         return lines;
     }
 
-    private static void addSide(List<String> lines, NodeId node, Side side, Direction direction, boolean done) {
-        if (side.files() == 0) {
-            return;
-        }
-        boolean received = direction == RangeStreamer.Direction.RECEIVED;
-        long files = done ? side.files() : Math.min(side.movedFiles(), side.files());
+    private static void addLines(List<String> lines, Transfer transfer, boolean done) {
+        boolean received = transfer.direction() == Direction.RECEIVED;
         lines.add("        %s %d files, %d bytes total. Already %s %d files (%.2f%%), %d bytes total (%.2f%%)"
                 .formatted(
                         received ? "Receiving" : "Sending",
-                        side.files(),
-                        side.bytes(),
+                        transfer.totalFiles(),
+                        transfer.totalBytes(),
                         received ? "received" : "sent",
-                        files,
-                        percent(files, side.files(), done),
-                        side.movedBytes(),
-                        percent(side.movedBytes(), side.bytes(), done)));
-        side.moved()
-                .values()
+                        transfer.transferredFiles(),
+                        percent(transfer.transferredFiles(), transfer.totalFiles(), done),
+                        transfer.transferredBytes(),
+                        percent(transfer.transferredBytes(), transfer.totalBytes(), done)));
+        transfer.files()
                 .forEach(file -> lines.add("            %s %d/%d bytes (%d%%) %s idx:0/%s"
                         .formatted(
                                 file.file(),
@@ -169,6 +206,6 @@ public final class StreamState {
                                 file.total(),
                                 100 * file.bytes() / file.total(),
                                 received ? "received from" : "sent to",
-                                node)));
+                                transfer.peer())));
     }
 }

@@ -5,6 +5,7 @@ import io.ringsim.host.LiveRing;
 import io.ringsim.report.Json;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.spi.RangeStreamer.Direction;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -144,13 +145,39 @@ public enum StatusPage {
 
         @Override
         public String json(LiveRing ring) {
-            record Page(String schema, Map<NodeId, String> modes, List<String> streams) {}
+            record FileRow(String name, long totalBytes, long transferredBytes) {}
+            record Row(
+                    NodeId node,
+                    String plan,
+                    NodeId peer,
+                    String direction,
+                    int totalFiles,
+                    long totalBytes,
+                    long transferredFiles,
+                    long transferredBytes,
+                    List<FileRow> files) {}
+            record Page(String schema, Map<NodeId, String> modes, List<String> streams, List<Row> transfers) {}
+            var rows = ring.host().metrics().streams().transfers().stream().map(own -> {
+                var transfer = own.transfer();
+                return new Row(
+                        own.node(),
+                        transfer.plan(),
+                        transfer.peer(),
+                        transfer.direction() == Direction.RECEIVED ? "receiving" : "sending",
+                        transfer.totalFiles(),
+                        transfer.totalBytes(),
+                        transfer.transferredFiles(),
+                        transfer.transferredBytes(),
+                        transfer.files().stream()
+                                .map(file -> new FileRow(file.file(), file.total(), file.bytes()))
+                                .toList());
+            });
             var modes = new LinkedHashMap<NodeId, String>();
             ring.host()
                     .nodes()
                     .forEach(node -> modes.put(node.node(), node.mode().name()));
             return Json.pretty(
-                    new Page("ringsim/live-netstats/1", modes, ring.host().netstats()));
+                    new Page("ringsim/live-netstats/1", modes, ring.host().netstats(), rows.toList()));
         }
     },
     GOSSIPINFO {

@@ -3,6 +3,7 @@ package io.ringsim.host;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.engine.StoreMetrics;
+import io.ringsim.streaming.StreamState;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -72,16 +73,25 @@ public record HostMetrics(SortedMap<NodeId, Store> stores, Streams streams, List
      * The streaming metrics of the host's nodes, as totals since the host started.
      *
      * @param active the number of sessions in progress
+     * @param transfers the transfers of the running plans
      */
-    public record Streams(int active, long completed, long failed, long receivedBytes, long sentBytes) {}
+    public record Streams(
+            int active, long completed, long failed, long receivedBytes, long sentBytes, List<NodeTransfer> transfers) {
+        public Streams {
+            transfers = List.copyOf(transfers);
+        }
+    }
+
+    /** A transfer of one of the host's nodes. */
+    public record NodeTransfer(NodeId node, StreamState.Transfer transfer) {}
 
     public HostMetrics {
         stores = Collections.unmodifiableSortedMap(new TreeMap<>(stores));
         down = List.copyOf(down);
     }
 
-    /** Returns the metrics of a host that has just started. */
-    static HostMetrics none() {
-        return new HostMetrics(Collections.emptySortedMap(), new Streams(0, 0, 0, 0, 0), List.of());
+    /** Returns metrics that cover only streaming. */
+    static HostMetrics of(Streams streams) {
+        return new HostMetrics(Collections.emptySortedMap(), streams, List.of());
     }
 }

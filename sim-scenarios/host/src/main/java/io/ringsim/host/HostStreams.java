@@ -62,7 +62,12 @@ final class HostStreams {
 
     HostMetrics.Streams metrics() {
         int active = running.values().stream().mapToInt(Running::sessions).sum();
-        return new HostMetrics.Streams(active, completed, failed, receivedBytes, sentBytes);
+        var transfers = running.entrySet().stream()
+                .flatMap(plan -> plan.getValue().state().transfers().stream()
+                        .map(transfer ->
+                                new HostMetrics.NodeTransfer(plan.getKey().node(), transfer)))
+                .toList();
+        return new HostMetrics.Streams(active, completed, failed, receivedBytes, sentBytes, transfers);
     }
 
     /** Discards the running streams of a node that has stopped. */

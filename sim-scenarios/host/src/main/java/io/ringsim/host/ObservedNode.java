@@ -54,7 +54,7 @@ public final class ObservedNode {
                 List.of(node),
                 List.copyOf(endpoints.values()),
                 streams.netstats(),
-                HostMetrics.none());
+                HostMetrics.of(streams.metrics()));
         return new LiveRing(state.knowledge().view().ring().partitioner(), host, Optional.of(state), gossip);
     }
 }

@@ -81,7 +81,8 @@ class ReadinessTest {
                     .running(true)
                     .with(mode));
         }
-        return new RingHost.State(RingHost.Phase.RUNNING, nodes, List.of(), List.of(), HostMetrics.none());
+        return new RingHost.State(
+                RingHost.Phase.RUNNING, nodes, List.of(), List.of(), HostMetrics.of(new HostStreams().metrics()));
     }
 
     /** Returns the view of n1, which has received no state from a peer since it started. */
