@@ -186,7 +186,13 @@ public final class TraceCommand implements Callable<Integer> {
 
     /** Says what the output leaves out, and which option shows it. */
     private void printOmissions(MessageTrace trace, int shown) {
-        if (shown == 0) {
+        if (shown == 0 && round) {
+            shell.printErr("No gossip round"
+                    + (subjects.isEmpty() ? "" : " from " + String.join(" to ", subjects))
+                    + (until.isEmpty()
+                            ? " has happened in this run."
+                            : " has happened by " + until + "; use a later --until, or omit it."));
+        } else if (shown == 0) {
             shell.printErr("No message matches. Heartbeats, Akka Cluster's own messages, and requests that a"
                     + " coordinator serves from its own store are not traced.");
         }

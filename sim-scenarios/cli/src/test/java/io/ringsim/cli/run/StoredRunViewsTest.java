@@ -121,6 +121,41 @@ class StoredRunViewsTest {
     }
 
     @Test
+    void theJsonOfNetstatsHasTheNumbersOfItsTextLines() {
+        var page = show("4.1", "netstats", "--at", "65s", "-F", "json").json();
+        var transfer = page.at("/transfers/0");
+        var file = transfer.at("/files/0");
+
+        assertThat(transfer.get("node").asText()).isEqualTo("n3");
+        assertThat(transfer.get("direction").asText()).isEqualTo("receiving");
+        assertThat(page.at("/streams/0").asText())
+                .isEqualTo("Streaming " + transfer.get("plan").asText());
+        assertThat(page.at("/streams/2").asText())
+                .contains(
+                        "Receiving %s files, %s bytes total. Already received %s files"
+                                .formatted(
+                                        transfer.get("totalFiles"),
+                                        transfer.get("totalBytes"),
+                                        transfer.get("transferredFiles")),
+                        "), " + transfer.get("transferredBytes") + " bytes total");
+        assertThat(page.at("/streams/3").asText())
+                .contains(file.get("name").asText() + " " + file.get("transferredBytes") + "/" + file.get("totalBytes"))
+                .endsWith("/" + transfer.get("peer").asText());
+    }
+
+    @Test
+    void aRoundNeedsTwoDifferentNodes() {
+        assertRejected("a round is between two different nodes", "trace", "n3", "n3", "--round");
+        assertRejected("a round is between two different nodes", "trace", "n1", "n2", "n3", "--round");
+    }
+
+    @Test
+    void aTimeBeforeTheFirstRoundIsReported() {
+        assertThat(show("4.1", "trace", "n1", "--round", "--until", "0s").err())
+                .isEqualTo("No gossip round from n1 has happened by 0s; use a later --until, or omit it.\n");
+    }
+
+    @Test
     void rejectsWhatCannotBeShown() {
         assertRejected("is after the end of the run", "status", "--at", "9h");
         assertRejected("n2 is down at 3", "status", "--at", "3s", "--node", "n2");

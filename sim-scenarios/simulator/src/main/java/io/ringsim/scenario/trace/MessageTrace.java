@@ -253,6 +253,14 @@ public final class MessageTrace implements RunListener {
                     "only nodes and --until can select a round",
                     "remove --all and any message type, key or session");
         }
+        var nodes = filter.namedNodes();
+        if (query.isRound() && (nodes.size() > 2 || nodes.stream().distinct().count() < nodes.size())) {
+            throw BadInput.in(
+                    "--round",
+                    "a round is between two different nodes, but the subjects are "
+                            + String.join(" ", query.subjects()),
+                    "name the sender of the Syn, and optionally another node as its receiver");
+        }
     }
 
     private Set<WireMessageText.Context> context() {

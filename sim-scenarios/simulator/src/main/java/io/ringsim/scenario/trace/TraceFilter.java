@@ -31,10 +31,10 @@ final class TraceFilter {
     private final RunKeys known;
     private final List<NodeId> nodes;
     private final List<Predicate<Sent>> conditions = new ArrayList<>();
+    private final List<NodeId> namedNodes = new ArrayList<>();
     private final List<Verb> types = new ArrayList<>();
     private Optional<Key> key = Optional.empty();
     private Optional<SessionChoice> session = Optional.empty();
-    private Optional<NodeId> firstNode = Optional.empty();
 
     /**
      * Creates a filter for the messages that match all subjects.
@@ -60,6 +60,11 @@ final class TraceFilter {
         return !types.isEmpty();
     }
 
+    /** Returns the nodes among the subjects, in the given order and with repetitions. */
+    List<NodeId> namedNodes() {
+        return List.copyOf(namedNodes);
+    }
+
     Optional<Key> key() {
         return key;
     }
@@ -71,7 +76,7 @@ final class TraceFilter {
     /** Returns whether the message is a Syn from the first named node that concerns all other named nodes. */
     boolean startsRound(Sent sent) {
         return Verb.GOSSIP_DIGEST_SYN.matches(sent.message())
-                && firstNode.map(sent.from()::equals).orElse(true)
+                && (namedNodes.isEmpty() || namedNodes.get(0).equals(sent.from()))
                 && matches(sent);
     }
 
@@ -80,7 +85,7 @@ final class TraceFilter {
         var name = SESSION.matcher(subject);
         var type = Verb.named(subject);
         if (node.isPresent()) {
-            firstNode = firstNode.or(() -> node);
+            namedNodes.add(node.get());
             conditions.add(sent -> sent.from().equals(node.get()) || sent.to().equals(node.get()));
         } else if (name.matches()) {
             conditions.add(session(subject, name));
