@@ -1,5 +1,6 @@
 package io.ringsim.host;
 
+import io.ringsim.host.cluster.FoundingState;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.ring.Endpoint;
@@ -99,6 +100,7 @@ public final class HostDirectory implements Closeable {
             throw new DataFormat.Unsupported(directory + " belongs to the ring " + found + ", not to " + wanted
                     + "; use another data-directory, or restore the previous cluster-name and partitioner");
         }
+        checkFiles(settings, disks);
         var added = NodeStartup.addedNodes(settings, disks).stream()
                 .map(Bootstrap::node)
                 .toList();
@@ -106,6 +108,26 @@ public final class HostDirectory implements Closeable {
             if (!added.contains(node)) {
                 checkNode(node, disks.of(node).disk(), settings);
             }
+        }
+    }
+
+    /**
+     * Checks the files without which the host's actor would fail as it starts. Changes no file.
+     *
+     * @throws DataFormat.Unsupported if one of them is corrupt
+     */
+    public static void checkFiles(HostSettings settings, HostDisks disks) throws IOException {
+        var directory = settings.directory();
+        try {
+            FoundingState.check(disks.ofHost());
+            for (var added : NodeStartup.addedNodes(settings, disks)) {
+                directory = settings.directory().resolve(added.node().value());
+                new NodeRecordFile(
+                                disks.of(added.node()).disk(), settings.ring().partitioner())
+                        .read();
+            }
+        } catch (CorruptFile corrupt) {
+            throw new DataFormat.Unsupported(directory + "/" + corrupt.getMessage());
         }
     }
 

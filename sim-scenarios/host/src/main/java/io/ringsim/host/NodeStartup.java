@@ -69,8 +69,8 @@ final class NodeStartup {
                             .filter(node -> !settings.nodes().containsKey(node.node()))
                             .toList();
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-            throw new IOException(
-                    settings.directory().resolve(ADDED) + " is malformed; restore it from a backup", malformed);
+            throw new DataFormat.Unsupported(settings.directory().resolve(ADDED)
+                    + " is malformed; restore it from a backup, or delete it if no node was added to the running host");
         }
     }
 

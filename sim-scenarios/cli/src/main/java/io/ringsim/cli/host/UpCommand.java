@@ -4,6 +4,7 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cql.server.Passwords;
+import io.ringsim.host.DataFormat;
 import io.ringsim.host.UsersFile;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
@@ -93,6 +94,9 @@ public final class UpCommand implements Callable<Integer> {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;
+        } catch (DataFormat.Unsupported unusable) {
+            shell.printErr("ringsim up: " + unusable.getMessage());
+            return ExitCode.ENVIRONMENT;
         } catch (IOException failure) {
             shell.printErr("ringsim up: " + failure.getMessage() + "; " + remedy(failure));
             return ExitCode.ENVIRONMENT;

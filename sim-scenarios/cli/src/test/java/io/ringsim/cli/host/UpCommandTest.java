@@ -134,6 +134,20 @@ class UpCommandTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"added-nodes", "founding", "n2/node-record"})
+    void aCorruptFileIsReportedInOneLine(String name, @TempDir Path folder) throws IOException {
+        DataFormat.claim(folder);
+        Files.writeString(folder.resolve("added-nodes"), "n2\tdatacenter1\track1\t7");
+        Files.createDirectory(folder.resolve("n2"));
+        var file = Files.writeString(folder.resolve(name), "garbage");
+
+        var ran = CommandResult.with("up", "--nodes", "1", "--port", "0", "--directory", folder.toString());
+
+        assertThat(ran.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
+        assertThat(ran.err()).hasLineCount(1).startsWith("ringsim up: " + file).contains("; restore");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"n1", "."})
     void aFileInPlaceOfADirectoryIsNotBlamedOnThePort(String data, @TempDir Path folder) throws IOException {
         DataFormat.claim(folder);

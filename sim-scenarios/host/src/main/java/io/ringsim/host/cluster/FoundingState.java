@@ -2,6 +2,7 @@ package io.ringsim.host.cluster;
 
 import io.ringsim.host.cluster.FoundingProposal.FoundingHost;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -37,9 +38,24 @@ public record FoundingState(
         var ring = new LinesFile(disk, ClusterFormation.IDENTITY)
                 .read().stream().findFirst().orElse("");
         var lines = new LinesFile(disk, FILE).read();
-        if (lines.isEmpty()) {
-            return new FoundingState(ring, randomId(random), 0, false, Optional.empty());
+        return lines.isEmpty()
+                ? new FoundingState(ring, randomId(random), 0, false, Optional.empty())
+                : parse(ring, lines);
+    }
+
+    /**
+     * Checks that the stored state, if there is one, can be read.
+     *
+     * @throws CorruptFile if the file is malformed
+     */
+    public static void check(Disk disk) throws IOException {
+        var lines = new LinesFile(disk, FILE).read();
+        if (!lines.isEmpty()) {
+            parse("", lines);
         }
+    }
+
+    private static FoundingState parse(String ring, List<String> lines) throws CorruptFile {
         try {
             var rows = lines.stream().map(FoundingState::fields).toList();
             var head = rows.get(0);
@@ -50,8 +66,7 @@ public record FoundingState(
                     !head.get(2).equals("false"),
                     rows.size() == 1 ? Optional.empty() : Optional.of(proposal(rows.subList(1, rows.size()))));
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-            throw new IOException(
-                    "the file '" + FILE + "' in the data directory is malformed; restore it from a backup", malformed);
+            throw new CorruptFile(FILE, 0, "the file is malformed", "restore it from a backup");
         }
     }
 

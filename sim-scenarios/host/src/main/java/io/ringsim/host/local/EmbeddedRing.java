@@ -23,6 +23,7 @@ import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.host.DataFormat;
+import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.Profile;
@@ -101,19 +102,21 @@ public final class EmbeddedRing implements AutoCloseable {
     private volatile Interceptor interceptor = Interceptor.NONE;
     private int lastNumber;
 
-    private EmbeddedRing(RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords) {
+    private EmbeddedRing(RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords)
+            throws IOException {
         this.layout = layout;
         this.lastNumber = layout.nodes();
         IntStream.rangeClosed(1, lastNumber).forEach(number -> nodes.add(idOf(number)));
         var users = List.copyOf(passwords.byUser().keySet());
         this.login = users.stream().findFirst().map(user -> new Login(user, users, 0));
-        var parts = faults.decorate(
-                directory.map(HostDisks::in).orElseGet(HostDisks::inMemory),
-                (request, node) -> interceptor.intercept(request, node));
+        var disks = directory.map(HostDisks::in).orElseGet(HostDisks::inMemory);
+        var parts = faults.decorate(disks, (request, node) -> interceptor.intercept(request, node));
         var ports = new HostSettings.ClientPorts(
                 InetAddress.getLoopbackAddress().getHostAddress(), firstPort, CqlAccessSettings.of(passwords));
+        var settings = settings(layout, directory.orElse(Path.of("memory")), ports);
+        HostDirectory.checkFiles(settings, disks);
         this.host = ActorSystem.create(
-                parts.host(settings(layout, directory.orElse(Path.of("memory")), ports)),
+                parts.host(settings),
                 "ringsim",
                 BootstrapSetup.create(RingResources.INSTANCE.config()).withClassloader(RingResources.INSTANCE));
     }
