@@ -30,8 +30,13 @@ final class ColumnFamilies {
     private static final List<String> COMPARATORS =
             List.of("BytesType", "AsciiType", "UTF8Type", "LongType", "LexicalUUIDType", "TimeUUIDType");
 
-    /** A cache size: either a number of entries, or a fraction of the rows. The other one is 0. */
-    private record CacheSize(int entries, double fraction) {}
+    /** A cache size: a number of entries, or a fraction of the rows if that is more. */
+    private record CacheSize(int entries, double fraction) {
+        /** As in 0.6, a relative capacity is at least 1. The schema holds this minimum, and so shows that the cache is on. */
+        static CacheSize relative(double fraction) {
+            return new CacheSize(fraction > 0 ? 1 : 0, fraction);
+        }
+    }
 
     private final XmlElement element;
     private final Problems problems;
@@ -144,8 +149,8 @@ final class ColumnFamilies {
         }
         double number = Double.parseDouble(text.replace("%", ""));
         if (text.endsWith("%")) {
-            return new CacheSize(0, number / 100);
+            return CacheSize.relative(number / 100);
         }
-        return number < 1 || (oneIsAll && number == 1) ? new CacheSize(0, number) : new CacheSize((int) number, 0);
+        return number < 1 || (oneIsAll && number == 1) ? CacheSize.relative(number) : new CacheSize((int) number, 0);
     }
 }

@@ -11,7 +11,6 @@ import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Supplies CQL columns for tables that are defined in a configuration file or a scenario. Such a table looks like a
@@ -29,7 +28,8 @@ final class ConfiguredTables {
         CqlError.check(
                 !table.columns().isEmpty(),
                 "Table '" + table.metadata().id()
-                        + "' is defined by the ring's configuration and cannot be altered or indexed; create the table with CREATE TABLE instead");
+                        + "' is defined by the ring's configuration and cannot be altered or indexed; create the table with CREATE TABLE instead,"
+                        + " or, if it comes from a storage-conf.xml, edit its options there and restart the host");
     }
 
     /**
@@ -41,8 +41,7 @@ final class ConfiguredTables {
             return table;
         }
         var metadata = table.metadata();
-        var properties = new TreeMap<>(TableProperties.defaults());
-        properties.put("gc_grace_seconds", Long.toString(metadata.gcGrace().toSeconds()));
+        var properties = TableProperties.of(metadata.options());
         return columns(metadata)
                 .map(columns -> new TableDefinition(table.id(), metadata, columns, table.indexes(), properties))
                 .orElse(table);

@@ -96,6 +96,25 @@ public final class TableProperties {
         return new TreeMap<>(DEFAULTS);
     }
 
+    /** Returns the properties that describe storage options. Properties have no cache capacities, only on and off. */
+    public static SortedMap<String, String> of(TableOptions options) {
+        var properties = defaults();
+        properties.put("gc_grace_seconds", Long.toString(options.gcGrace().toSeconds()));
+        properties.put("default_time_to_live", Integer.toString(options.defaultTtl()));
+        properties.put(BLOOM, Double.toString(options.bloomFilterChance()));
+        properties.put("caching/keys", options.keysCached() > 0 ? "ALL" : "NONE");
+        properties.put("caching/rows_per_partition", options.rowsCached() > 0 ? "ALL" : "NONE");
+        if (options.compression() == TableOptions.Compression.NONE) {
+            properties.keySet().removeIf(key -> key.startsWith("compression/"));
+            properties.put("compression/enabled", "false");
+        } else {
+            boolean isZstd = options.compression() == TableOptions.Compression.ZSTD;
+            properties.put("compression/class", COMPRESSION + (isZstd ? "ZstdCompressor" : "LZ4Compressor"));
+            properties.put("compression/chunk_length_in_kb", Integer.toString(options.chunkLength() >> 10));
+        }
+        return properties;
+    }
+
     /** Returns the existing properties with the given properties validated and applied. */
     public static SortedMap<String, String> with(SortedMap<String, String> before, Statement.Properties given) {
         var properties = new TreeMap<>(before);
