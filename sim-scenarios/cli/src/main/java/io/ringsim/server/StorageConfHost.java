@@ -282,6 +282,8 @@ public final class StorageConfHost {
                 file,
                 ConfigFactory.parseMap(
                                 Map.of(
+                                        HostConfig.STORAGE_CONF,
+                                        file.toString(),
                                         "akka.cluster.failure-detector.threshold",
                                         conf.decimal(PHI),
                                         "ringsim.blocking-io-dispatcher.thread-pool-executor.fixed-pool-size",

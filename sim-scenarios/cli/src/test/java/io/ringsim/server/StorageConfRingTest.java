@@ -2,10 +2,13 @@ package io.ringsim.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.cql.ddl.SchemaCatalog;
+import io.ringsim.data.TableId;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.schema.Schema;
 import io.ringsim.sim.AcknowledgedWrites;
 import io.ringsim.sim.SimulatedHosts;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +34,10 @@ class StorageConfRingTest {
 
     /** Only the address differs from node to node. */
     private HostConfig host(int number) {
+        return host(number, UnaryOperator.identity());
+    }
+
+    private HostConfig host(int number, UnaryOperator<String> edit) {
         var text = """
             <Storage>
               <ClusterName>Old Ring</ClusterName>
@@ -54,10 +62,70 @@ class StorageConfRingTest {
             </Storage>
             """.formatted(number);
         try {
-            return StorageConfHost.of(Files.writeString(folder.resolve("storage-conf" + number + ".xml"), text))
+            return StorageConfHost.of(
+                            Files.writeString(folder.resolve("storage-conf" + number + ".xml"), edit.apply(text)))
                     .config();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Schema schema(SimulatedHosts hosts, int number) {
+        return hosts.ring(number).orElseThrow().from().orElseThrow().schema();
+    }
+
+    private static void restart(SimulatedHosts hosts, int number) {
+        hosts.stop(number);
+        hosts.start(number);
+        assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+        hosts.runFor(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void editsApplyToTheRingAtRestartAndAnOlderFileUndoesNothing() {
+        UnaryOperator<String> original = text -> text.replace("<AutoBootstrap>true", "<AutoBootstrap>false");
+        var configurations = List.of(host(1, original), host(2, original));
+        try (var hosts = SimulatedHosts.of(SimulationSettings.defaults().seed(1).strict(true), configurations)) {
+            hosts.start(1);
+            hosts.start(2);
+            assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
+            var writes = new AcknowledgedWrites(hosts, Partitioner.RANDOM, number -> "10.0.0." + number);
+            assertThat(writes.write(5, 1)).isEqualTo(5);
+            assertThat(schema(hosts, 1).changes()).isEmpty();
+
+            hosts.configure(
+                    1,
+                    host(
+                            1,
+                            text -> original.apply(text)
+                                    .replace(
+                                            "\"BytesType\"/>",
+                                            "\"BytesType\" RowsCached=\"100%\"/><ColumnFamily Name=\"carts\" ColumnType=\"Super\" KeysCached=\"0\"/>")
+                                    .replace("</Storage>", "<GCGraceSeconds>99</GCGraceSeconds></Storage>")));
+            restart(hosts, 1);
+            var edited = schema(hosts, 2);
+            assertThat(edited.table(new TableId("shop", "carts"))
+                            .orElseThrow()
+                            .metadata()
+                            .isSuper())
+                    .isTrue();
+            var described = new SchemaCatalog(edited, Partitioner.RANDOM).definitions("shop");
+            assertThat(described.get(0).properties())
+                    .containsEntry("caching/keys", "NONE")
+                    .containsEntry("caching/rows_per_partition", "NONE");
+            assertThat(described.get(1).properties())
+                    .containsEntry("gc_grace_seconds", "99")
+                    .containsEntry("caching/rows_per_partition", "ALL")
+                    .containsEntry("compression/enabled", "false");
+
+            restart(hosts, 2);
+            assertThat(List.of(schema(hosts, 1), schema(hosts, 2))).containsOnly(edited);
+            assertThat(writes.missing(2)).isEmpty();
+
+            hosts.configure(1, configurations.get(0));
+            restart(hosts, 1);
+            var orders = schema(hosts, 2).table(new TableId("shop", "orders")).orElseThrow();
+            assertThat(orders.metadata().gcGrace()).isEqualTo(Duration.ofDays(10));
         }
     }
 

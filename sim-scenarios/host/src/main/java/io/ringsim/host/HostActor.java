@@ -108,6 +108,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private final Optional<ActorRef<Object>> supervisor;
     private final HostedNodes nodes;
     private final Optional<CqlListeners> listeners;
+    private final Optional<ActorRef<SchemaFileUpdater.Command>> schemaFile;
     private final HostStreams streams = new HostStreams();
     private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
     private final List<Waiter> awaitingStart = new ArrayList<>();
@@ -151,6 +152,8 @@ final class HostActor extends AbstractBehavior<Command> {
         this.wiring = new HostWiring(settings, parts, layer, links);
         this.nodes = new HostedNodes(starts.nodes());
         context.spawn(ReadinessLogger.create(context.getSelf(), settings, supervisor.isPresent()), "readiness");
+        this.schemaFile =
+                SchemaFileUpdater.create(system, settings, disks).map(updater -> context.spawn(updater, "schema-file"));
         var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
         this.listeners = settings.clients()
                 .map(ports -> new CqlListeners(
@@ -268,6 +271,10 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onNodeState(Node.State state) {
         wiring.observe(state);
         nodes.observe(state);
+        if (state.mode() == Mode.NORMAL) {
+            schemaFile.ifPresent(updater -> nodes.actor(state.node())
+                    .ifPresent(node -> updater.tell(new SchemaFileUpdater.Observed(node, state.schema()))));
+        }
         if (nodes.isLoading(state.node())) {
             nodes.recordLoaded(state.node(), state.record());
             joinOnceAllLoaded();

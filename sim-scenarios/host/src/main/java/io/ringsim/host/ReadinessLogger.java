@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.host.config.HostConfig;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.schema.Schema;
@@ -112,14 +113,13 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     }
 
     private void logDrift(Schema live) {
+        if (getContext().getSystem().settings().config().hasPath(HostConfig.STORAGE_CONF)) {
+            return; // SchemaFileUpdater logs the differences
+        }
         var now = SchemaDrift.between(settings.ring(), live);
         now.stream()
                 .filter(difference -> !drift.contains(difference))
-                .forEach(difference -> getContext()
-                        .getLog()
-                        .warn(
-                                "{}. The live schema applies: change it with CQL, or update the configuration",
-                                difference));
+                .forEach(difference -> getContext().getLog().warn("{}", difference));
         drift = now;
     }
 }

@@ -10,42 +10,54 @@ import java.util.List;
 final class SchemaDrift {
     private SchemaDrift() {}
 
-    /** Describes each configured keyspace or table that the live schema lacks, or defines differently. */
+    /** Describes each configured keyspace or table that the live schema lacks, or defines differently, with a remedy. */
     static List<String> between(HostSettings.RingSettings configured, Schema live) {
         var differences = new ArrayList<String>();
         for (var keyspace : configured.keyspaces()) {
             var actual = live.keyspace(keyspace.name()).map(found -> replication(found.keyspace()));
             if (actual.isEmpty()) {
-                differences.add("the configured keyspace " + keyspace.name() + " is not in the live schema");
+                differences.add("the configured keyspace " + keyspace.name() + " is not in the live schema"
+                        + remedy("use CREATE KEYSPACE"));
             } else if (!actual.get().equals(replication(keyspace))) {
                 differences.add("keyspace " + keyspace.name() + " is configured with " + replication(keyspace)
-                        + ", but has " + actual.get() + " in the live schema");
+                        + ", but has " + actual.get() + " in the live schema" + remedy("use ALTER KEYSPACE"));
             }
         }
         for (var table : configured.schema()) {
             if (live.keyspace(table.id().keyspace()).isPresent()
                     && live.table(table.id()).isEmpty()) {
-                differences.add("the configured table " + table.id() + " is not in the live schema");
+                differences.add("the configured table " + table.id() + " is not in the live schema"
+                        + remedy("use CREATE TABLE"));
             }
             live.table(table.id())
                     .filter(found -> found.columns().isEmpty()) // otherwise a client has created the table
                     .map(found -> layout(found.metadata()))
                     .filter(actual -> !actual.equals(layout(table)))
                     .ifPresent(actual -> differences.add("table " + table.id() + " is configured with " + layout(table)
-                            + ", but has " + actual + " in the live schema"));
+                            + ", but has " + actual + " in the live schema"
+                            + remedy("replace the table with DROP TABLE, which deletes its data, and CREATE TABLE")));
         }
         return differences;
+    }
+
+    private static String remedy(String withCql) {
+        return ". The live schema applies: update the configuration, or " + withCql;
     }
 
     private static String layout(TableMetadata table) {
         var options = table.options();
         return "{comparator=" + table.comparator().className() + ", gc_grace_seconds="
                 + options.gcGrace().toSeconds()
-                + ", column_index_size=" + options.columnIndexSize() + ", keys_cached=" + options.keysCached()
-                + ", rows_cached=" + options.rowsCached() + "}";
+                + ", column_index_size=" + options.columnIndexSize() + ", keys_cached=" + capacity(options.keysCached())
+                + ", rows_cached=" + capacity(options.rowsCached()) + "}";
     }
 
-    private static String replication(Keyspace keyspace) {
+    /** For a percentage in a {@code storage-conf.xml}, the schema holds the minimum capacity. */
+    private static String capacity(int entries) {
+        return entries == 1 ? "1 or a percentage" : Integer.toString(entries);
+    }
+
+    static String replication(Keyspace keyspace) {
         return keyspace.replication().name() + " " + keyspace.replication().options();
     }
 }

@@ -36,10 +36,11 @@ class SchemaDriftTest {
     @Test
     void everyConfiguredDefinitionThatDoesNotApplyIsNamed() {
         assertThat(drift(List.of(), List.of()))
-                .containsExactly("the configured keyspace shop is not in the live schema");
+                .containsExactly(
+                        "the configured keyspace shop is not in the live schema. The live schema applies: update the configuration, or use CREATE KEYSPACE");
         assertThat(drift(List.of(keyspace("shop", "2")), List.of()))
                 .containsExactly(
-                        "keyspace shop is configured with SimpleStrategy {replication_factor=3}, but has SimpleStrategy {replication_factor=2} in the live schema",
-                        "the configured table shop.orders is not in the live schema");
+                        "keyspace shop is configured with SimpleStrategy {replication_factor=3}, but has SimpleStrategy {replication_factor=2} in the live schema. The live schema applies: update the configuration, or use ALTER KEYSPACE",
+                        "the configured table shop.orders is not in the live schema. The live schema applies: update the configuration, or use CREATE TABLE");
     }
 }

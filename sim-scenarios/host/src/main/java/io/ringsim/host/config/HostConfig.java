@@ -36,6 +36,9 @@ import java.util.function.Supplier;
  * @param warnings warnings about unknown keys and unsafe settings
  */
 public record HostConfig(String name, HostSettings settings, Admin admin, Config akka, List<Problem> warnings) {
+    /** The key in {@link #akka} with the path of the {@code storage-conf.xml} that the configuration was made from, if any. */
+    public static final String STORAGE_CONF = "ringsim.storage-conf";
+
     private static final String ROOT = HostKeys.ROOT;
 
     private static final Config RECOMMENDED = ConfigFactory.parseResources(HostConfig.class, "standalone.conf")
