@@ -72,11 +72,11 @@ class PrintedCommandsTest {
 
     /**
      * Makes the directory look like a clone, with a nodetool that prints a captured ring. A background process that
-     * remains at the end receives SIGTERM, and must exit cleanly.
+     * remains at the end receives SIGTERM, and must exit cleanly. Status 127 means that the block has waited for it.
      */
     private static final String CHECKOUT = """
         set -eu
-        trap 'if [ -n "${!:-}" ] && kill "$!" 2> /dev/null; then wait "$!" || [ $? = 143 ]; fi' EXIT
+        trap 'if [ -n "${!:-}" ]; then kill "$!" 2> /dev/null || :; wait "$!" || case $? in 127 | 143) ;; *) exit 1 ;; esac; fi' EXIT
         captured=sim-scenarios/planner/src/test/resources/cassandra-5.0.5
         mkdir -p "$captured" docs examples
         cp '%1$s/'"$captured"/*.txt "$captured"
