@@ -50,7 +50,7 @@ public interface RequestListener {
     enum Discard {
         /** Its table was dropped or truncated. */
         OBSOLETE,
-        /** The replica was down for longer than the hint window. */
+        /** The replica was down for longer than the hint window, or the hint is older than {@code gc_grace_seconds}. */
         EXPIRED,
         /** The maximum number of hints was reached. */
         OVERFLOW,

@@ -29,7 +29,8 @@ import java.util.function.Predicate;
  * delivery resumes after a restart.
  *
  * <p>No hint blocks another. A hint whose delivery fails moves to the end of its replica's queue, and the next round of
- * deliveries goes to another replica. Hints for tables that were dropped or truncated are discarded.
+ * deliveries goes to another replica. Hints for tables that were dropped or truncated are discarded,
+ * and so are hints older than {@code gc_grace_seconds}.
  */
 final class Hints extends AbstractBehavior<Hints.Command> {
     /** The number of failed deliveries after which a hint is discarded: at least three hours with default settings. */
@@ -73,6 +74,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     /**
      * A stored hint.
      *
+     * @param number unique on this node; the upper half is the second before the hint was stored, or the generation if that is later
      * @param failedInRound the last round in which its delivery failed; 0 if none has failed
      */
     private record Hint(long number, Mutation mutation, int failures, long failedInRound) {}
@@ -206,6 +208,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     /** Sends all hints, including those stored later, to the first live peer that is not leaving. */
     private Behavior<Command> onTransfer() {
         isLeaving = true;
+        hintsByReplica.keySet().forEach(replica -> discard(replica, Discard.EXPIRED, this::isExpired));
         var recipient = ring.view().ring().nodes().stream()
                 .filter(node ->
                         ring.up().contains(node) && !ring.view().leaving().contains(node))
@@ -252,6 +255,19 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         }
     }
 
+    /** Returns the monotonic time, including the time that a test has skipped. */
+    private long elapsedNanos() {
+        return clock.nanos() + clock.offset().toNanos();
+    }
+
+    /** An older hint could bring back data whose tombstone has been purged (Cassandra's {@code Hint#isLive}). */
+    private boolean isExpired(Hint hint) {
+        long age = nowSeconds() - (hint.number() >>> Integer.SIZE);
+        return hint.mutation().updates().stream()
+                .flatMap(update -> schema.table(update.table()).stream())
+                .anyMatch(table -> age > table.metadata().gcGrace().toSeconds());
+    }
+
     private long nowSeconds() {
         return clock.instant().getEpochSecond();
     }
@@ -266,7 +282,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
     }
 
     private Behavior<Command> onStore(Store store) {
-        long down = clock.nanos() - downSince.getOrDefault(store.replica(), clock.nanos());
+        long down = elapsedNanos() - downSince.getOrDefault(store.replica(), elapsedNanos());
         if (down > settings.window().toNanos()) {
             discards.add(Discard.EXPIRED, 1, "a hint for " + store.replica());
             return this;
@@ -277,6 +293,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
                     .max(Comparator.comparingInt(hints -> hints.getValue().size()))
                     .ifPresent(longest -> discardFirst(longest.getKey(), Discard.OVERFLOW, ""));
         }
+        // Stays below the next generation, which may begin within this second.
+        next = Math.max(next, (nowSeconds() - 1) << Integer.SIZE);
         long number = next++;
         add(store.replica(), number, store.mutation());
         if (isOnDisk) {
@@ -303,7 +321,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             if (isUp(member)) {
                 downSince.remove(member);
             } else {
-                downSince.putIfAbsent(member, clock.nanos());
+                downSince.putIfAbsent(member, elapsedNanos());
             }
         }
         return this;
@@ -339,11 +357,11 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         while (isUp(replica) && !hints.isEmpty() && hints.getFirst().failedInRound() != round) {
             var hint = hints.getFirst();
             var live = Incarnations.withoutObsolete(hint.mutation(), schema);
-            if (live.isPresent()) {
+            if (live.isPresent() && !isExpired(hint)) {
                 send(replica, hint.number(), live.get());
                 return this;
             }
-            discardFirst(replica, Discard.OBSOLETE, "");
+            discardFirst(replica, live.isPresent() ? Discard.EXPIRED : Discard.OBSOLETE, "");
         }
         return endRound();
     }

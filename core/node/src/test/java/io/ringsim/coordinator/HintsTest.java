@@ -133,6 +133,24 @@ class HintsTest {
     }
 
     @Test
+    void aHintOlderThanTheGracePeriodIsNotDeliveredAfterARestart() {
+        try (var ring = ring()) {
+            ring.crash("n3");
+            ring.runFor(MINUTE);
+            write(ring);
+            ring.crash("n1");
+            ring.crash("n2");
+
+            ring.runFor(SmallRing.TABLE.gcGrace());
+            ring.start("n1");
+            ring.start("n3");
+            ring.runFor(MINUTE);
+
+            assertThat(heldBy(ring, "n3")).isZero();
+        }
+    }
+
+    @Test
     void hintDeliveryIsThrottled() {
         try (var ring = new SmallRing(1, 3)) {
             ring.requests =

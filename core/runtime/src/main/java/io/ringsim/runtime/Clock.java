@@ -3,6 +3,7 @@ package io.ringsim.runtime;
 import akka.actor.ClassicActorSystemProvider;
 import java.time.Duration;
 import java.time.Instant;
+import org.apiguardian.api.API;
 
 /**
  * The time source of an actor system: virtual time in a simulation, the system clock otherwise. A virtual clock must be
@@ -33,4 +34,10 @@ public interface Clock {
 
     /** {@return the wall-clock time} A simulation starts at {@link VirtualClock#EPOCH}. */
     Instant instant();
+
+    /** {@return how far a test has moved the wall-clock time ahead of the clocks of other processes} */
+    @API(status = API.Status.INTERNAL)
+    default Duration offset() {
+        return Duration.ZERO;
+    }
 }

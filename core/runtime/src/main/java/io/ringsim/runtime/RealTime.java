@@ -1,19 +1,24 @@
 package io.ringsim.runtime;
 
 import akka.actor.AbstractExtensionId;
+import akka.actor.ClassicActorSystemProvider;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
+import org.apiguardian.api.API;
 
 /** The system clock and the random number generator of an actor system that runs outside a simulation. */
 @RealWorld("provides the real clock and a random seed")
-final class RealTime implements Extension, Clock {
+@API(status = API.Status.INTERNAL)
+public final class RealTime implements Extension, Clock {
     static final Id ID = new Id();
     private static final String SEED = "ringsim.seed";
 
     private final long startNanos = System.nanoTime();
     private final Randomness randomness;
+    private volatile Duration offset = Duration.ZERO;
 
     private RealTime(ExtendedActorSystem system) {
         var config = system.settings().config();
@@ -35,7 +40,22 @@ final class RealTime implements Extension, Clock {
 
     @Override
     public Instant instant() {
-        return Instant.now();
+        return Instant.now().plus(offset);
+    }
+
+    @Override
+    public Duration offset() {
+        return offset;
+    }
+
+    /**
+     * Moves the wall-clock time of one actor system. Monotonic time and timers are not affected.
+     *
+     * @param system an actor system outside a simulation
+     * @param offset the difference to the system clock from now on
+     */
+    public static void setOffset(ClassicActorSystemProvider system, Duration offset) {
+        ID.get(system).offset = offset;
     }
 
     /** The Akka extension ID. */
