@@ -3,8 +3,8 @@ package io.ringsim.host;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.cql.server.CqlServer;
-import io.ringsim.cql.server.Interceptor;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.host.HostSettings.ClientPorts;
 import io.ringsim.network.remote.Hosts;
@@ -33,7 +33,7 @@ final class CqlListeners {
     private final ActorContext<?> host;
     private final ClientPorts ports;
     private final CqlClusterInfo facts;
-    private final Interceptor interceptor;
+    private final HostParts parts;
     private final ActorRef<CqlListener.ListenerState> owner;
     private final SortedMap<NodeId, ActorRef<?>> listeners = new TreeMap<>();
     private final SortedMap<NodeId, CqlServer.BindStatus> results = new TreeMap<>();
@@ -54,16 +54,18 @@ final class CqlListeners {
             String cluster,
             ClientPorts ports,
             Hosts hosts,
-            Interceptor interceptor,
+            HostParts parts,
             ActorRef<CqlListener.ListenerState> owner) {
         this.host = host;
         this.ports = ports;
         this.facts = new CqlClusterInfo(
                 cluster,
-                node -> hosts.hostOf(node)
-                        .filter(there -> portOf(node) != 0)
-                        .flatMap(there -> resolve(there.getHost().orElse(ports.bindAddress()), portOf(node))));
-        this.interceptor = interceptor;
+                node -> parts.cql()
+                        .addressOf(node)
+                        .or(() -> hosts.hostOf(node)
+                                .filter(there -> portOf(node) != 0)
+                                .flatMap(there -> resolve(there.getHost().orElse(ports.bindAddress()), portOf(node)))));
+        this.parts = parts;
         this.owner = owner;
         var first = new InetSocketAddress(ports.bindAddress(), ports.first());
         if (ports.admission().allowsAnonymous()
@@ -132,12 +134,16 @@ final class CqlListeners {
     }
 
     private Behavior<CqlListener.Command> listener(NodeId node, ActorRef<Node.Command> actor, boolean isAwaited) {
-        var address = new InetSocketAddress(ports.bindAddress(), portOf(node));
+        var address =
+                parts.cql().addressOf(node).orElseGet(() -> new InetSocketAddress(ports.bindAddress(), portOf(node)));
         return CqlListener.create(
                 node,
                 address,
                 new CqlListener.Start(bound.containsKey(node), isAwaited),
-                opened -> CqlServer.create(actor, address, facts, interceptor, ports.admission(), opened),
+                opened -> Behaviors.<CqlServer.Command>setup(server -> {
+                    parts.cql().serverStarted(node, server.getSelf());
+                    return CqlServer.create(actor, address, facts, parts.interceptor(), ports.admission(), opened);
+                }),
                 owner);
     }
 

@@ -156,8 +156,8 @@ final class HostActor extends AbstractBehavior<Command> {
                 SchemaFileUpdater.create(system, settings, disks).map(updater -> context.spawn(updater, "schema-file"));
         var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
         this.listeners = settings.clients()
-                .map(ports -> new CqlListeners(
-                        context, settings.ring().cluster(), ports, layer.hosts(), parts.interceptor(), opened));
+                .map(ports ->
+                        new CqlListeners(context, settings.ring().cluster(), ports, layer.hosts(), parts, opened));
         boolean isWholeRing = !HostLinks.hasArtery(system);
         this.founders = new FoundingNodes(
                 settings,

@@ -35,7 +35,8 @@ public record HostParts(
         UnaryOperator<Network> network,
         BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
         Interceptor interceptor,
-        Supplier<String> gcInspector) {
+        Supplier<String> gcInspector,
+        CqlHooks cql) {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(90);
 
     /** Creates the parts of a host that does not own its JVM, and so leaves garbage collections to the owner. */
@@ -45,11 +46,22 @@ public record HostParts(
             UnaryOperator<Network> network,
             BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
             Interceptor interceptor) {
-        this(disks, watch, network, membership, interceptor, () -> "skipped: only ringsim node monitors its JVM");
+        this(
+                disks,
+                watch,
+                network,
+                membership,
+                interceptor,
+                () -> "skipped: only ringsim node monitors its JVM",
+                CqlHooks.NONE);
     }
 
     public HostParts withGcInspector(Supplier<String> start) {
-        return new HostParts(disks, watch, network, membership, interceptor, start);
+        return new HostParts(disks, watch, network, membership, interceptor, start, cql);
+    }
+
+    public HostParts with(CqlHooks hooks) {
+        return new HostParts(disks, watch, network, membership, interceptor, gcInspector, hooks);
     }
 
     /** Returns parts without decorators. */

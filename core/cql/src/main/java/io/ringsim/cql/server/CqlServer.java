@@ -17,11 +17,15 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
+import com.datastax.oss.protocol.internal.response.Event;
+import com.datastax.oss.protocol.internal.response.event.SchemaChangeEvent;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.network.guard.ConnectionSlots;
 import io.ringsim.node.Node;
 import io.ringsim.spi.BlockingIo;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,6 +43,14 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private static final int MAX_QUEUED_EVENTS = 256;
 
     public sealed interface Command {}
+
+    /** Queues the topology and status events until {@link Synchronize}, so that clients do not connect to a peer before it listens. */
+    public enum HoldNodeEvents implements Command {
+        INSTANCE
+    }
+
+    /** Sends the queued events, and replies. By then, the server uses every state that its node published before this message. */
+    public record Synchronize(ActorRef<Done> replyTo) implements Command {}
 
     private record NodeStateChanged(Node.State state) implements Command {}
 
@@ -71,6 +83,12 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final InFlightBytes inFlightBytes;
     private final ConnectionSlots beforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS);
     private final RejectionLog rejectionLog = new RejectionLog();
+    private final List<Event> heldEvents = new ArrayList<>();
+    private boolean isHolding;
+
+    /** The state up to which events have been derived. The state of {@link #service} can be newer, because requests refresh it. */
+    private Node.@Nullable State announced;
+
     private @Nullable QueryProcessor service;
     private Optional<CompletionStage<Tcp.ServerBinding>> binding = Optional.empty();
 
@@ -115,6 +133,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(NodeStateChanged.class, changed -> onNodeState(changed.state()))
+                .onMessageEquals(HoldNodeEvents.INSTANCE, this::onHold)
+                .onMessage(Synchronize.class, this::onSynchronize)
                 .onMessage(Bound.class, this::onBound)
                 .onMessage(
                         BindFailed.class,
@@ -135,15 +155,39 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
 
     private Behavior<Command> onNodeState(Node.State state) {
         var current = service;
-        if (current == null) {
+        var before = announced;
+        announced = state;
+        if (current == null || before == null) {
             var first = new QueryProcessor(getContext().getSystem(), node, clusterInfo, state);
             service = first;
             bind(first, state);
             return this;
         }
-        var events = new StateEvents(clusterInfo).between(current.state(), state);
         current.updateState(state);
-        events.forEach(event -> feeds.forEach(feed -> feed.publish(event)));
+        for (var event : new StateEvents(clusterInfo).between(before, state)) {
+            if (isHolding && !(event instanceof SchemaChangeEvent)) {
+                heldEvents.add(event);
+            } else {
+                publish(event);
+            }
+        }
+        return this;
+    }
+
+    private void publish(Event event) {
+        feeds.forEach(feed -> feed.publish(event));
+    }
+
+    private Behavior<Command> onHold() {
+        isHolding = true;
+        return this;
+    }
+
+    private Behavior<Command> onSynchronize(Synchronize command) {
+        isHolding = false;
+        heldEvents.forEach(this::publish);
+        heldEvents.clear();
+        command.replyTo().tell(Done.getInstance());
         return this;
     }
 

@@ -110,10 +110,11 @@ final class QueryProcessor {
 
     /** Fetches the node's current state, so that later statements see all schema changes that the node has applied. */
     CompletionStage<Node.State> refresh() {
+        var before = state();
         CompletionStage<Node.State> reply = AskPattern.ask(node, Node.GetState::new, ASK_TIMEOUT, system.scheduler());
         return reply.thenApplyAsync(
                 state -> {
-                    updateState(state);
+                    statements.updateState(before, state);
                     return state;
                 },
                 DIRECT_EXECUTOR);

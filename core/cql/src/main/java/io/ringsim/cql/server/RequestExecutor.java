@@ -171,7 +171,7 @@ final class RequestExecutor {
                 Optional.ofNullable((@Nullable ByteBuffer) options.pagingState),
                 options.defaultTimestamp == QueryOptions.NO_DEFAULT_TIMESTAMP
                         ? Optional.empty()
-                        : Optional.of(options.defaultTimestamp),
+                        : Optional.of(timestamps.fromClient(options.defaultTimestamp)),
                 timestamps,
                 login);
     }
@@ -344,7 +344,7 @@ final class RequestExecutor {
                 Optional.empty(),
                 batch.defaultTimestamp == QueryOptions.NO_DEFAULT_TIMESTAMP
                         ? Optional.empty()
-                        : Optional.of(batch.defaultTimestamp),
+                        : Optional.of(timestamps.fromClient(batch.defaultTimestamp)),
                 timestamps,
                 login);
         CompletionStage<List<ProtocolBatch.Entry>> entries = CompletableFuture.completedFuture(new ArrayList<>());

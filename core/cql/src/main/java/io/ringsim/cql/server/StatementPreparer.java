@@ -64,6 +64,16 @@ public final class StatementPreparer {
         latest = new Snapshot(state, before.state().schema().equals(state.schema()) ? before.schema() : catalog(state));
     }
 
+    /**
+     * Sets a state that was requested while {@code before} was current. If another state has arrived since, that one may be the
+     * newer, so only a change of the schema replaces it.
+     */
+    synchronized void updateState(Node.State before, Node.State fetched) {
+        if (state().equals(before) || !state().schema().equals(fetched.schema())) {
+            updateState(fetched);
+        }
+    }
+
     /** Returns the node's latest state. */
     public Node.State state() {
         return latest.state();

@@ -15,6 +15,12 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
     private static final long GREGORIAN = 0x01B21DD213814000L;
     private static final long VARIANT = Long.MIN_VALUE;
 
+    /** The age up to which a client's timestamp counts as its current time. A paused node may have held the request. */
+    private static final long CLIENT_LAG_MICROS = TimeUnit.MINUTES.toMicros(10);
+
+    /** A driver's timestamps run slightly ahead of its clock when it generates many at once. */
+    private static final long CLIENT_LEAD_MICROS = TimeUnit.SECONDS.toMicros(1);
+
     private final Clock clock;
 
     private final Randomness random;
@@ -39,6 +45,22 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
     private long now() {
         var instant = clock.instant();
         return TimeUnit.SECONDS.toMicros(instant.getEpochSecond()) + instant.getNano() / 1_000;
+    }
+
+    /**
+     * Converts the default timestamp of a request to the node's time. A driver's clock stays behind when a test advances the node's,
+     * so its writes would lose against earlier ones with server timestamps. A timestamp that is not the real time was chosen by the
+     * application, and is kept.
+     */
+    long fromClient(long micros) {
+        long offset = TimeUnit.MICROSECONDS.convert(clock.offset());
+        if (offset == 0) {
+            return micros;
+        }
+        long real = now() - offset;
+        boolean isRealTime =
+                micros >= real - CLIENT_LAG_MICROS && micros <= real + Math.min(CLIENT_LEAD_MICROS, offset / 2);
+        return isRealTime ? micros + offset : micros;
     }
 
     @Override

@@ -75,21 +75,25 @@ final class RingTables {
         row.put("rpc_port", address.getPort());
         for (var kind : new String[] {"broadcast", "listen"}) {
             row.put(kind + "_address", host);
-            row.put(kind + "_port", STORAGE_PORT);
+            row.put(kind + "_port", storagePort(address));
         }
         return row;
     }
 
-    /**
-     * Builds a peer's row. Nodes may share an IP address and differ only in their native port, so that port is also
-     * reported as {@code peer_port}.
-     */
+    /** Returns the port that identifies a node together with its IP address: the native port, if nodes share that address. */
+    private int storagePort(InetSocketAddress address) {
+        boolean isShared = node.knowledge().view().members().stream()
+                .flatMap(member -> clusterInfo.addresses().apply(member.node()).stream())
+                .anyMatch(other -> other.getAddress().equals(address.getAddress()) && !other.equals(address));
+        return isShared ? address.getPort() : STORAGE_PORT;
+    }
+
     private Map<String, Object> peer(Endpoint member, InetSocketAddress address, boolean hasPorts) {
         var row = commonColumns(member);
         var host = address.getAddress().getHostAddress();
         row.put("peer", host);
         if (hasPorts) {
-            row.put("peer_port", address.getPort());
+            row.put("peer_port", storagePort(address));
             row.put("native_address", host);
             row.put("native_port", address.getPort());
         } else {

@@ -1,10 +1,14 @@
 package io.ringsim.host.local;
 
+import static java.util.Objects.requireNonNull;
+
+import akka.Done;
 import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
@@ -12,6 +16,7 @@ import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.server.CqlAccessSettings;
+import io.ringsim.cql.server.CqlServer;
 import io.ringsim.cql.server.Interceptor;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.cql.server.StatementPreparer;
@@ -22,10 +27,12 @@ import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.host.CqlHooks;
 import io.ringsim.host.DataFormat;
 import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostSettings;
+import io.ringsim.host.HostedNode;
 import io.ringsim.host.Profile;
 import io.ringsim.host.RingHost;
 import io.ringsim.node.Node;
@@ -37,7 +44,10 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.RealTime;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.spi.Maintenance;
 import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.engine.EngineSettings;
 import java.io.IOException;
@@ -46,9 +56,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,15 +72,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A ring of real nodes in this process: a blocking facade over one {@link RingHost}, in a dedicated actor system. Each node serves
- * CQL on a port of the loopback address. Data is kept in memory, unless the ring is given a directory.
+ * CQL on its own loopback address (127.0.0.1, 127.0.0.2, ...), all on one port. Where only 127.0.0.1 exists, as on macOS, each node
+ * has its own port. Data is kept in memory, unless the ring is given a directory.
  *
  * <p>Nodes are numbered from 1. A method that changes the ring returns when every running node has seen the change, and throws
  * {@link IllegalStateException} if that takes more than 30 seconds. An unknown number causes an {@link IllegalArgumentException}.
- * Change the ring from one thread at a time; the other methods are thread-safe.
+ * Paused and slow nodes catch up with the schema when they resume. Thread-safe: changes run one at a time.
  */
 @RealWorld("serves real clients")
 public final class EmbeddedRing implements AutoCloseable {
@@ -88,13 +102,23 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private static final long MEMTABLE_BYTES_MIN = 16L << 20;
 
+    /** Generations are seconds since 1970 in 32 bits, which overflow on 19 January 2038. */
+    private static final Instant CLOCK_MAX = Instant.parse("2038-01-01T00:00:00Z");
+
     private final RingLayout layout;
+    private final HostSettings settings;
+    private final LoopbackAddresses loopback;
+    private final SavedClockOffset clockOffset;
     private final RingFaults faults = new RingFaults();
     private final ActorSystem<RingHost.Command> host;
     /** The members of the ring, in the order of their numbers. */
     private final List<NodeId> nodes = new CopyOnWriteArrayList<>();
 
     private final NavigableMap<NodeId, ActorRef<Node.Command>> running = new ConcurrentSkipListMap<>();
+    /** The nodes that were decommissioned, or whose bootstrap failed. */
+    private final List<NodeId> departed = new CopyOnWriteArrayList<>();
+
+    private final NavigableMap<NodeId, ActorRef<CqlServer.Command>> servers = new ConcurrentSkipListMap<>();
     private final NavigableMap<NodeId, InetSocketAddress> addresses = new ConcurrentSkipListMap<>();
     /** The login that {@link #execute} uses to run statements. */
     private final Optional<Login> login;
@@ -102,23 +126,47 @@ public final class EmbeddedRing implements AutoCloseable {
     private volatile Interceptor interceptor = Interceptor.NONE;
     private int lastNumber;
 
-    private EmbeddedRing(RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords)
+    private EmbeddedRing(RingLayout layout, LoopbackAddresses loopback, Optional<Path> directory, Passwords passwords)
             throws IOException {
         this.layout = layout;
-        this.lastNumber = layout.nodes();
-        IntStream.rangeClosed(1, lastNumber).forEach(number -> nodes.add(idOf(number)));
+        this.loopback = loopback;
         var users = List.copyOf(passwords.byUser().keySet());
         this.login = users.stream().findFirst().map(user -> new Login(user, users, 0));
         var disks = directory.map(HostDisks::in).orElseGet(HostDisks::inMemory);
         var parts = faults.decorate(disks, (request, node) -> interceptor.intercept(request, node));
         var ports = new HostSettings.ClientPorts(
-                InetAddress.getLoopbackAddress().getHostAddress(), firstPort, CqlAccessSettings.of(passwords));
-        var settings = settings(layout, directory.orElse(Path.of("memory")), ports);
+                InetAddress.getLoopbackAddress().getHostAddress(), 0, CqlAccessSettings.of(passwords));
+        this.settings = settings(layout, directory.orElse(Path.of("memory")), ports);
         HostDirectory.checkFiles(settings, disks);
+        this.lastNumber = disks.nodes().stream()
+                .filter(node -> node.value().matches("n\\d{1,4}"))
+                .mapToInt(EmbeddedRing::numberOf)
+                .reduce(layout.nodes(), Math::max);
+        for (int number = 1; number <= lastNumber; number++) {
+            addresses.put(idOf(number), loopback.assign(number));
+        }
+        this.clockOffset = new SavedClockOffset(disks);
+        var offset = clockOffset.read();
+        var guardian = parts.with(new Hooks()).host(settings);
         this.host = ActorSystem.create(
-                parts.host(settings),
+                Behaviors.setup(context -> {
+                    RealTime.setOffset(context.getSystem(), offset);
+                    return guardian;
+                }),
                 "ringsim",
                 BootstrapSetup.create(RingResources.INSTANCE.config()).withClassloader(RingResources.INSTANCE));
+    }
+
+    private final class Hooks implements CqlHooks {
+        @Override
+        public Optional<InetSocketAddress> addressOf(NodeId node) {
+            return Optional.ofNullable(addresses.get(node));
+        }
+
+        @Override
+        public void serverStarted(NodeId node, ActorRef<CqlServer.Command> server) {
+            servers.put(node, server);
+        }
     }
 
     private static HostSettings settings(RingLayout layout, Path directory, HostSettings.ClientPorts ports) {
@@ -174,7 +222,7 @@ public final class EmbeddedRing implements AutoCloseable {
     /**
      * Starts a ring. Blocks until all nodes serve CQL and have marked each other UP.
      *
-     * @param firstPort the port of node 1, which the ports of the other nodes follow; 0 for any free ports
+     * @param firstPort the port of all nodes, or the first of consecutive ports if they share an address; 0 for any free port
      * @param directory holds a subdirectory for each node; if empty, data is kept in memory
      * @param passwords the users who may log in, or {@link Passwords#NONE} to turn authentication off
      * @throws BindException if a node cannot bind its port
@@ -182,21 +230,64 @@ public final class EmbeddedRing implements AutoCloseable {
      */
     public static EmbeddedRing start(RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords)
             throws IOException {
+        return start(
+                layout,
+                new LoopbackAddresses(firstPort, LoopbackAddresses.supportsAddressPerNode()),
+                directory,
+                passwords);
+    }
+
+    static EmbeddedRing start(
+            RingLayout layout, LoopbackAddresses loopback, Optional<Path> directory, Passwords passwords)
+            throws IOException {
         if (directory.isPresent()) {
             DataFormat.claim(directory.get());
         }
-        var ring = new EmbeddedRing(layout, firstPort, directory, passwords);
+        EmbeddedRing ring;
         try {
-            var starts = ring.nodes.stream().map(ring::awaitStart).toList();
-            for (int i = 0; i < starts.size(); i++) {
-                ring.started(ring.nodes.get(i), starts.get(i).join());
-            }
-            ring.awaitConvergence();
+            ring = new EmbeddedRing(layout, loopback, directory, passwords);
+        } catch (IOException | RuntimeException failed) {
+            loopback.close();
+            throw failed;
+        }
+        try {
+            ring.awaitMembers();
             return ring;
         } catch (IOException | RuntimeException failed) {
             ring.close();
             throw failed;
         }
+    }
+
+    /** Waits for the nodes of the host. In a directory, an earlier run may have added or decommissioned some. */
+    private void awaitMembers() throws IOException {
+        var hosted = hostedNodes().stream()
+                .map(HostedNode::node)
+                .sorted(Comparator.comparingInt(EmbeddedRing::numberOf))
+                .toList();
+        var starts = hosted.stream().map(this::awaitStart).toList();
+        for (int i = 0; i < hosted.size(); i++) {
+            var node = hosted.get(i);
+            var outcome = starts.get(i).join();
+            if (hostedNodes().stream()
+                    .anyMatch(each -> each.node().equals(node) && each.mode().hasLeft())) {
+                departed.add(node);
+            } else {
+                started(node, outcome);
+                nodes.add(node);
+            }
+        }
+        awaitConvergence();
+    }
+
+    private List<HostedNode> hostedNodes() {
+        return this.<RingHost.Command, RingHost.State>ask(host, TIMEOUT, RingHost.GetState::new)
+                .join()
+                .nodes();
+    }
+
+    private static int numberOf(NodeId node) {
+        return Integer.parseInt(node.value().substring(1));
     }
 
     private static NodeId idOf(int number) {
@@ -220,33 +311,75 @@ public final class EmbeddedRing implements AutoCloseable {
         var found = this.<RingHost.Command, RingHost.Found>ask(
                         host, TIMEOUT, replyTo -> new RingHost.FindNode(node, replyTo))
                 .join();
-        found.node().ifPresent(actor -> running.put(node, actor));
-        found.address().ifPresent(address -> addresses.put(node, address));
         if (!(outcome instanceof Operation.Completed)) {
+            // A node that cannot listen would otherwise keep running, and could not be restarted.
+            run(replyTo -> new RingHost.StopNode(node, replyTo));
             // An outcome has no cause, but Akka's description of a failed bind names the exception.
             boolean isBindFailure = outcome.reason().contains(BindException.class.getName());
             throw isBindFailure ? new BindException(outcome.reason()) : new IOException(outcome.reason());
         }
+        running.put(node, found.node().orElseThrow());
     }
 
-    /** Blocks until each running node has exactly the running nodes on its side of a partition UP, and has them in its ring. */
-    private void awaitConvergence() {
+    /** Blocks until all running nodes and their CQL servers have seen all changes on their side of the partition. */
+    private synchronized void awaitConvergence() {
+        // Without this, a node that stopped beyond the partition could be marked UP for a moment when the partition
+        // heals.
+        running.keySet().forEach(node -> await(() -> pendingLiveness(node)));
+        awaitSides(Convergence::pending);
+        running.keySet()
+                .forEach(node -> this.<CqlServer.Command, Done>ask(serverOf(node), TIMEOUT, CqlServer.Synchronize::new)
+                        .join());
+    }
+
+    private ActorRef<CqlServer.Command> serverOf(NodeId node) {
+        return requireNonNull(servers.get(node));
+    }
+
+    private Optional<String> pendingLiveness(NodeId node) {
+        var seen = this.<PartitionedMembership.Message, List<NodeId>>ask(
+                        faults.memberOf(node), TIMEOUT, PartitionedMembership.GetRunning::new)
+                .join();
+        var peers = running.keySet().stream().filter(peer -> !peer.equals(node)).toList();
+        return seen.equals(peers)
+                ? Optional.empty()
+                : Optional.of(node + " sees " + seen + " running instead of " + peers);
+    }
+
+    private void awaitSides(Function<Convergence, Optional<String>> pending) {
+        Predicate<NodeId> withFirst = node -> faults.areConnected(idOf(1), node);
+        for (var isOnSide : List.of(withFirst, withFirst.negate())) {
+            await(() -> pending.apply(new Convergence(
+                    running.keySet().stream()
+                            .filter(isOnSide)
+                            .map(running::get)
+                            .map(this::stateOf)
+                            .toList(),
+                    faults.delays()::isDelayed,
+                    departed.stream().filter(isOnSide).toList())));
+        }
+    }
+
+    /** Blocks until a stopped CQL server has released its port, which it does after ending its connections. */
+    private void awaitClosed(NodeId node) {
+        var address = requireNonNull(addresses.get(node));
+        await(() -> LoopbackAddresses.isFree(address) ? Optional.empty() : Optional.of(address + " is still open"));
+    }
+
+    private static void await(Supplier<Optional<String>> pending) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        running.forEach((node, actor) -> {
-            var expected = running.keySet().stream()
-                    .filter(peer -> !peer.equals(node) && faults.areConnected(node, peer))
-                    .toList();
-            var known = stateOf(actor).knowledge();
-            while (!List.copyOf(known.up()).equals(expected)
-                    || !known.view().ring().nodes().containsAll(expected)) {
-                if (System.nanoTime() - deadline > 0) {
-                    throw new IllegalStateException(node + " has marked " + known.up() + " UP instead of " + expected
-                            + " after " + TIMEOUT.toSeconds() + "s; is the machine overloaded?");
-                }
-                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-                known = stateOf(actor).knowledge();
+        for (var problem = pending.get(); problem.isPresent(); problem = pending.get()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException(
+                        problem.get() + " after " + TIMEOUT.toSeconds() + "s; is the machine overloaded?");
             }
-        });
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+
+    /** Keeps clients from hearing of a starting node until {@link #awaitConvergence}. A driver that connects too early backs off. */
+    private void holdNodeEvents() {
+        running.keySet().forEach(node -> serverOf(node).tell(CqlServer.HoldNodeEvents.INSTANCE));
     }
 
     private Node.State stateOf(ActorRef<Node.Command> node) {
@@ -270,9 +403,7 @@ public final class EmbeddedRing implements AutoCloseable {
                     "the ring has no datacenter '" + datacenter + "'; use one of " + String.join(", ", known));
         }
         return nodes.stream()
-                .filter(node -> layout.locationOf(Integer.parseInt(node.value().substring(1)))
-                        .datacenter()
-                        .equals(datacenter))
+                .filter(node -> layout.locationOf(numberOf(node)).datacenter().equals(datacenter))
                 .map(addresses::get)
                 .toList();
     }
@@ -295,7 +426,7 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     /** Stops a node in order. It flushes first, and keeps all its data. Does nothing if the node is not running. */
-    public void stop(int number) {
+    public synchronized void stop(int number) {
         var node = node(number);
         if (running.containsKey(node)) {
             end(node, replyTo -> new RingHost.StopNode(node, replyTo));
@@ -306,7 +437,7 @@ public final class EmbeddedRing implements AutoCloseable {
      * Stops a node as a power loss does. A node in memory loses the writes since its last commit log sync, which runs every 10
      * seconds. A node in a directory keeps them. Does nothing if the node is not running.
      */
-    public void crash(int number) {
+    public synchronized void crash(int number) {
         var node = node(number);
         if (running.containsKey(node)) {
             end(node, replyTo -> new RingHost.CrashNode(node, replyTo));
@@ -316,6 +447,7 @@ public final class EmbeddedRing implements AutoCloseable {
     private void end(NodeId node, Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
         running.remove(node);
         var outcome = run(command);
+        awaitClosed(node);
         faults.delays().end(node);
         awaitConvergence();
         if (outcome instanceof Operation.Failed) {
@@ -329,17 +461,21 @@ public final class EmbeddedRing implements AutoCloseable {
      * @throws IllegalStateException if the node is running
      * @throws IOException if the node cannot start or listen
      */
-    public void restart(int number) throws IOException {
+    public synchronized void restart(int number) throws IOException {
         restart(node(number));
     }
 
     private void restart(NodeId node) throws IOException {
-        var outcome = run(replyTo -> new RingHost.RestartNode(node, replyTo));
-        if (outcome instanceof Operation.Refused) {
-            throw new IllegalStateException(outcome.reason());
+        holdNodeEvents();
+        try {
+            var outcome = run(replyTo -> new RingHost.RestartNode(node, replyTo));
+            if (outcome instanceof Operation.Refused) {
+                throw new IllegalStateException(outcome.reason());
+            }
+            started(node, outcome);
+        } finally {
+            awaitConvergence();
         }
-        started(node, outcome);
-        awaitConvergence();
     }
 
     /** Holds back all messages and client requests to and from a node until it resumes. Its peers do not mark it DOWN. */
@@ -354,14 +490,15 @@ public final class EmbeddedRing implements AutoCloseable {
 
     /** Cancels {@link #pause} and {@link #slow}, and delivers the messages that were held back. */
     public void resume(int number) {
-        faults.delays().end(node(number));
+        faults.delays().end(node(number)); // before the lock, whose holder may be waiting for this node
+        awaitConvergence();
     }
 
     /**
      * Separates these nodes from all others, in place of any earlier partition. Each side marks the other DOWN. Clients reach both
      * sides.
      */
-    public void partition(Collection<Integer> numbers) {
+    public synchronized void partition(Collection<Integer> numbers) {
         faults.partition(numbers.stream().map(this::node).toList());
         awaitConvergence();
     }
@@ -378,10 +515,12 @@ public final class EmbeddedRing implements AutoCloseable {
      */
     public void recover() throws IOException {
         nodes.forEach(faults.delays()::end);
-        heal();
-        for (var node : nodes) {
-            if (!running.containsKey(node)) {
-                restart(node);
+        synchronized (this) {
+            heal();
+            for (var node : nodes) {
+                if (!running.containsKey(node)) {
+                    restart(node);
+                }
             }
         }
     }
@@ -439,19 +578,36 @@ public final class EmbeddedRing implements AutoCloseable {
      * @throws IllegalStateException if the bootstrap is refused or fails, for example because a replica is down
      * @throws IOException if the node cannot listen
      */
-    public int add() throws IOException {
+    public synchronized int add() throws IOException {
         int number = ++lastNumber;
         var node = idOf(number);
         var tokens = layout.vnodes() == 1 ? List.of(middleOfLargestRange()) : layout.tokensOf(number);
-        var outcome = run(replyTo -> new RingHost.AddNode(node, layout.locationOf(number), tokens, replyTo));
+        var address = loopback.assign(number);
+        if (!LoopbackAddresses.isFree(address)) {
+            throw new BindException(node + " cannot listen: " + address + " is in use");
+        }
+        addresses.put(node, address);
+        holdNodeEvents();
+        try {
+            bootstrap(node, tokens);
+        } finally {
+            awaitConvergence();
+        }
+        return number;
+    }
+
+    private void bootstrap(NodeId node, List<Token> tokens) throws IOException {
+        var outcome = run(replyTo -> new RingHost.AddNode(node, layout.locationOf(numberOf(node)), tokens, replyTo));
         if (!(outcome instanceof Operation.Completed)) {
-            end(node, replyTo -> new RingHost.CrashNode(node, replyTo));
+            // Its pending ranges would otherwise count against the consistency level of writes for a minute.
+            run(replyTo -> new RingHost.CancelJoin(node, replyTo));
+            run(replyTo -> new RingHost.CrashNode(node, replyTo));
+            departed.add(node);
             throw new IllegalStateException(node + " cannot bootstrap: " + outcome.reason());
         }
-        started(node, awaitStart(node).join());
         nodes.add(node);
-        awaitConvergence();
-        return number;
+        started(node, awaitStart(node).join());
+        awaitSides(side -> side.pendingVoter(settings.name()));
     }
 
     private Token middleOfLargestRange() {
@@ -467,13 +623,67 @@ public final class EmbeddedRing implements AutoCloseable {
      *
      * @throws IllegalStateException if the decommission is refused or fails
      */
-    public void decommission(int number) {
+    public synchronized void decommission(int number) {
         var node = node(number);
         operate(new Decommission(node, false));
         nodes.remove(node);
         running.remove(node);
+        departed.add(node);
         faults.delays().end(node);
+        awaitClosed(node);
+        awaitSides(side -> side.pendingVoter(settings.name()));
         awaitConvergence();
+    }
+
+    /** Returns the wall-clock time of the nodes: the real time plus all advances. */
+    public Instant now() {
+        return Clock.of(host).instant();
+    }
+
+    /**
+     * Moves the wall clock of this ring forward. That affects TTLs, {@code now()}, write timestamps, {@code gc_grace_seconds} and
+     * the expiry of hints, but no timeout or periodic task. A ring in a directory keeps its clock across runs.
+     *
+     * <p>Drivers' timestamps move too: a request's default timestamp from the last 10 minutes of real time is shifted by all
+     * advances. Other default timestamps and {@code USING TIMESTAMP} are stored as given.
+     *
+     * @throws IllegalArgumentException if the duration is negative, or the clock would reach the year 2038
+     */
+    public synchronized void advanceClock(Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException(
+                    "the clock only moves forward; use a positive duration, not " + duration);
+        }
+        var remaining = Duration.between(now(), CLOCK_MAX);
+        if (duration.compareTo(remaining) > 0) {
+            throw new IllegalArgumentException("the clock cannot pass " + CLOCK_MAX + "; advance it by at most "
+                    + remaining.toDays() + " days, or start a new ring");
+        }
+        var offset = Clock.of(host).offset().plus(duration);
+        clockOffset.write(offset);
+        RealTime.setOffset(host, offset);
+    }
+
+    /** Flushes the memtables of all running nodes, like {@code nodetool flush}. */
+    public synchronized void flush() {
+        maintain(RingHost.MaintenanceTask.FLUSH);
+    }
+
+    /** Flushes all running nodes and runs a major compaction, which purges the tombstones older than {@code gc_grace_seconds}. */
+    public synchronized void compact() {
+        flush();
+        maintain(RingHost.MaintenanceTask.COMPACT);
+    }
+
+    private void maintain(RingHost.MaintenanceTask task) {
+        for (var node : running.keySet()) {
+            CompletableFuture<Maintenance.Result> result =
+                    ask(host, OPERATION_TIMEOUT, replyTo -> new RingHost.Maintain(node, task, replyTo));
+            if (result.join() instanceof Maintenance.Failed failed) {
+                throw new IllegalStateException(
+                        node + " cannot " + task.name().toLowerCase(Locale.ROOT) + ": " + failed.reason());
+            }
+        }
     }
 
     /**
@@ -514,6 +724,7 @@ public final class EmbeddedRing implements AutoCloseable {
     /** Stops all nodes and the actor system, and blocks until they have stopped. */
     @Override
     public void close() {
+        loopback.close();
         host.terminate();
         host.getWhenTerminated()
                 .toCompletableFuture()

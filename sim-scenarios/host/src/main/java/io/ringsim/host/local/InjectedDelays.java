@@ -23,6 +23,10 @@ final class InjectedDelays {
         return byNode.isEmpty();
     }
 
+    boolean isDelayed(NodeId node) {
+        return byNode.containsKey(node);
+    }
+
     void pause(NodeId node) {
         put(node, new NodeDelay(Optional.empty(), new CompletableFuture<>()));
     }
@@ -53,7 +57,8 @@ final class InjectedDelays {
         }
         return current.delay()
                 .<CompletionStage<Boolean>>map(delay -> new CompletableFuture<Boolean>()
-                        .completeOnTimeout(true, delay.toMillis(), TimeUnit.MILLISECONDS))
+                        .completeOnTimeout(true, delay.toMillis(), TimeUnit.MILLISECONDS)
+                        .applyToEither(current.over(), passed -> passed))
                 .orElse(current.over());
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * state changes until the partition heals.
  */
 final class PartitionedMembership extends AbstractBehavior<PartitionedMembership.Message> {
-    sealed interface Message permits CommandReceived, EventReceived, SetPartition {}
+    sealed interface Message permits CommandReceived, EventReceived, SetPartition, GetRunning {}
 
     private record CommandReceived(Membership.Command command) implements Message {}
 
@@ -31,6 +31,9 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
 
     /** Sets the peers that cannot be reached from now on. */
     record SetPartition(Predicate<NodeId> unreachable) implements Message {}
+
+    /** Requests the peers that are up on either side. All earlier events have been sent to the node by the time of the reply. */
+    record GetRunning(ActorRef<List<NodeId>> replyTo) implements Message {}
 
     private final ActorRef<Membership.Command> delegate;
     private final NavigableSet<NodeId> up = new TreeSet<>();
@@ -63,6 +66,7 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
                 .onMessage(CommandReceived.class, received -> onCommand(received.command()))
                 .onMessage(EventReceived.class, wrapped -> onEvent(wrapped.event()))
                 .onMessage(SetPartition.class, this::onSetPartition)
+                .onMessage(GetRunning.class, this::onGetRunning)
                 .onSignal(Terminated.class, ended -> Behaviors.stopped())
                 .build();
     }
@@ -92,9 +96,17 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
         } else if (event instanceof Membership.PeersDown change) {
             change.peers().forEach(up::remove);
             publishDown(reachable(change.peers()));
+        } else if (event instanceof Membership.EndpointRemoved removed) {
+            withheld.remove(removed.node());
+            tell(event);
         } else {
             tell(event);
         }
+        return this;
+    }
+
+    private Behavior<Message> onGetRunning(GetRunning request) {
+        request.replyTo().tell(List.copyOf(up));
         return this;
     }
 

@@ -1,5 +1,7 @@
 package io.ringsim.host.local;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import io.ringsim.client.RequestListener;
@@ -18,7 +20,7 @@ import java.util.TreeMap;
 /** Injects partitions and delays into a host, by decorating its network, its memberships and its CQL requests. Thread-safe. */
 final class RingFaults {
     private final InjectedDelays delays = new InjectedDelays();
-    private final TreeMap<NodeId, ActorRef<? super PartitionedMembership.SetPartition>> members = new TreeMap<>();
+    private final TreeMap<NodeId, ActorRef<PartitionedMembership.Message>> members = new TreeMap<>();
     private Optional<DirectNetwork> network = Optional.empty();
     private List<NodeId> side = List.of();
 
@@ -42,9 +44,14 @@ final class RingFaults {
         return PartitionedMembership.create(membership, member -> subscribe(node, member));
     }
 
-    private synchronized void subscribe(NodeId node, ActorRef<? super PartitionedMembership.SetPartition> member) {
+    private synchronized void subscribe(NodeId node, ActorRef<PartitionedMembership.Message> member) {
         members.put(node, member);
         sendPartition(node, member);
+    }
+
+    /** Returns the membership actor of a running node. */
+    synchronized ActorRef<PartitionedMembership.Message> memberOf(NodeId node) {
+        return requireNonNull(members.get(node));
     }
 
     /** Returns the nodes that are paused or slow. */
@@ -63,7 +70,7 @@ final class RingFaults {
         return side.contains(one) == side.contains(other);
     }
 
-    private void sendPartition(NodeId node, ActorRef<? super PartitionedMembership.SetPartition> member) {
+    private void sendPartition(NodeId node, ActorRef<PartitionedMembership.Message> member) {
         var apart = side;
         member.tell(new PartitionedMembership.SetPartition(peer -> apart.contains(peer) != apart.contains(node)));
     }

@@ -1,0 +1,32 @@
+package io.ringsim.host;
+
+import akka.actor.typed.ActorRef;
+import io.ringsim.cql.server.CqlServer;
+import io.ringsim.ring.NodeId;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** The control that the owner of a host has over the host's CQL servers. Implementations must be thread-safe. */
+@API(status = API.Status.INTERNAL)
+public interface CqlHooks {
+    /** Leaves the servers to the host. */
+    CqlHooks NONE = new CqlHooks() {};
+
+    /**
+     * {@return the CQL address of a node, or empty to derive it from the host's settings}
+     *
+     * @param node any node of the ring
+     */
+    default Optional<InetSocketAddress> addressOf(NodeId node) {
+        return Optional.empty();
+    }
+
+    /**
+     * Receives each server before it binds its address.
+     *
+     * @param node the server's node
+     * @param server the server's actor
+     */
+    default void serverStarted(NodeId node, ActorRef<CqlServer.Command> server) {}
+}
