@@ -49,6 +49,7 @@
     <!-- True in the command and the benchmarks. All other modules are libraries. -->
     <ringsim.is-application>false</ringsim.is-application>
     <ringsim.test.phase>test</ringsim.test.phase>
+    <ringsim.jar-test.phase>package</ringsim.jar-test.phase>
     <ringsim.processes.phase>none</ringsim.processes.phase>
     <ringsim.all-seeds>false</ringsim.all-seeds>
 
@@ -872,6 +873,7 @@
       </activation>
       <properties>
         <ringsim.test.phase>none</ringsim.test.phase>
+        <ringsim.jar-test.phase>none</ringsim.jar-test.phase>
       </properties>
       <build>
         <!-- A separate directory, so that a later full build does not take unchecked classes as up to date. -->

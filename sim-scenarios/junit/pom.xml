@@ -15,12 +15,33 @@
   <properties>
     <ringsim.module>io.ringsim.junit</ringsim.module>
     <ringsim.api.phase>package</ringsim.api.phase>
+    <!-- No code of this module runs in a simulation. -->
+    <forbiddenapis.skip>true</forbiddenapis.skip>
+    <ringsim.nested>${project.build.outputDirectory}/META-INF/ringsim</ringsim.nested>
   </properties>
 
   <dependencies>
     <dependency>
+      <!-- Nested in the jar with its dependencies, and neither compiled against nor passed on to the application. -->
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-host</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apiguardian</groupId>
+      <artifactId>apiguardian-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <!-- The application brings its own JUnit and driver. -->
@@ -54,4 +75,52 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The jars for EngineClassLoader, and their list. -->
+            <id>nested-jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputDirectory>${ringsim.nested}/lib</outputDirectory>
+              <outputFile>${ringsim.nested}/classpath</outputFile>
+              <prefix>lib</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>,</pathSeparator>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <recompressAddedZips>false</recompressAddedZips>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests need the nested jars, which do not exist in the test phase. -->
+            <id>default-test</id>
+            <phase>${ringsim.jar-test.phase}</phase>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,19 +1,19 @@
 package io.ringsim.junit;
 
-import io.ringsim.host.local.EmbeddedRing;
-import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a {@link TestRing}. {@link #stop}, {@link #crash}, {@link #restart} and {@link #decommission} block until all running
- * nodes have seen the change. Call the methods from one thread at a time.
+ * nodes and the ring's sessions have seen the change. Thread-safe.
  */
 public final class TestNode {
-    private final EmbeddedRing ring;
+    private final TestRing ring;
     private final int number;
 
-    TestNode(EmbeddedRing ring, int number) {
+    TestNode(TestRing ring, int number) {
         this.ring = ring;
         this.number = number;
     }
@@ -23,12 +23,25 @@ public final class TestNode {
         return number;
     }
 
+    int numberIn(TestRing expected) {
+        if (!ring.equals(expected)) {
+            throw new IllegalArgumentException(this + " belongs to another ring");
+        }
+        return number;
+    }
+
+    /** {@return the CQL address of the node, which stays the same across restarts} */
+    public InetSocketAddress address() {
+        return ring.running().address(number);
+    }
+
     /**
      * Stops the node in an orderly way. It flushes first, and keeps all its data. Clients lose their connections, and
      * peers mark it DOWN. Does nothing if the node is not running.
      */
     public void stop() {
-        ring.stop(number);
+        ring.running().nodes.stop(number);
+        ring.running().awaitSessions(number, false);
     }
 
     /**
@@ -36,7 +49,8 @@ public final class TestNode {
      * seconds as in Cassandra; other replicas keep theirs. Does nothing if the node is not running.
      */
     public void crash() {
-        ring.crash(number);
+        ring.running().nodes.crash(number);
+        ring.running().awaitSessions(number, false);
     }
 
     /**
@@ -46,16 +60,13 @@ public final class TestNode {
      * @throws UncheckedIOException if another process has taken the port
      */
     public void restart() {
-        try {
-            ring.restart(number);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        ring.running().nodes.restart(number);
+        ring.running().awaitSessions(number, true);
     }
 
     /** Holds back all messages and client requests to and from the node, so that they time out. Peers do not mark it DOWN. */
     public void pause() {
-        ring.pause(number);
+        ring.running().nodes.pause(number);
     }
 
     /**
@@ -64,12 +75,12 @@ public final class TestNode {
      * @param delay the additional latency, with millisecond precision
      */
     public void slow(Duration delay) {
-        ring.slow(number, delay);
+        ring.running().nodes.slow(number, delay);
     }
 
     /** Cancels {@link #pause} and {@link #slow}, and delivers the messages that were held back. */
     public void resume() {
-        ring.resume(number);
+        ring.running().nodes.resume(number);
     }
 
     /**
@@ -79,6 +90,22 @@ public final class TestNode {
      *     remain
      */
     public void decommission() {
-        ring.decommission(number);
+        ring.running().nodes.decommission(number);
+        ring.running().awaitSessions(number, false);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof TestNode node && node.ring.equals(ring) && node.number == number;
+    }
+
+    @Override
+    public int hashCode() {
+        return number;
+    }
+
+    @Override
+    public String toString() {
+        return "node " + number;
     }
 }

@@ -1,100 +1,147 @@
 package io.ringsim.junit;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import io.ringsim.cql.server.Passwords;
-import io.ringsim.cql.syntax.CqlScript;
-import io.ringsim.host.local.EmbeddedRing;
-import io.ringsim.host.local.RingLayout;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * A JUnit 5 extension that runs a ring of real nodes for the tests of a class: {@code @RegisterExtension static
- * TestRing ring = TestRing.ofNodes(3)}.
+ * A ring of CQL nodes in the test's JVM, into which a test can inject faults. The nodes run in an isolated class loader, keep their
+ * data in memory, and listen on loopback addresses.
  *
- * <p>The ring starts before the first test, with the keyspace {@code test}, and stops after the last. A test that
- * declares a {@code CqlSession} parameter receives a session on that keyspace. Other clients connect to
- * {@link #contactPoints()}.
+ * <p>With JUnit Jupiter, annotate a field with {@code @RegisterExtension}. The ring starts before the first test, injects
+ * {@code CqlSession} parameters, and is {@linkplain #reset reset} after each test. Test classes can share a ring; their tests then
+ * take turns, even under parallel execution. With any other framework, call {@link #start}, {@link #reset} and {@link #close}.
  *
- * <p>All injected faults are cleared after each test: nodes are resumed and restarted, the partition is healed, and
- * rules for statements are removed. Data and the number of nodes stay.
- *
- * <p>Configuration methods return a new instance. The other methods throw {@link IllegalStateException} before the ring
- * has started. This class is not thread-safe: change the ring from one thread at a time.
+ * <p>Configuration methods return a new ring, and throw {@link IllegalStateException} if this one is running. The other methods start
+ * the ring if it has never run, and throw {@link IllegalStateException} after {@link #close}. This class is thread-safe.
  */
-public final class TestRing implements BeforeAllCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
-    private static final String KEYSPACE = "test";
+public sealed class TestRing implements AutoCloseable permits JupiterRing {
+    private final RingDefinition definition;
+    private @Nullable RunningRing running;
+    private boolean isClosed;
 
-    private final RingLayout layout;
-    private final OptionalInt replicas;
-    private final String schema;
-    private final Passwords users;
-    private final RequestLog requests = new RequestLog();
-    private @Nullable EmbeddedRing ring;
-    private @Nullable AutoCloseable session;
+    TestRing(RingDefinition definition) {
+        this.definition = definition;
+    }
 
-    private TestRing(RingLayout layout, OptionalInt replicas, String schema, Passwords users) {
-        this.layout = layout;
-        this.replicas = replicas;
-        this.schema = schema;
-        this.users = users;
+    static boolean isOnClassPath(String className) {
+        try {
+            Class.forName(className, false, TestRing.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
     }
 
     /**
-     * Returns a ring in which every node is a replica of all data. The ring is not started yet.
+     * {@return a ring with one datacenter, {@code datacenter1}} The ring is not started yet.
      *
-     * @param nodes the number of nodes, at least 1
-     * @return the ring, to be registered in a static field
+     * @param nodes the number of nodes
      * @throws IllegalArgumentException if {@code nodes} is less than 1
      */
     public static TestRing ofNodes(int nodes) {
-        return new TestRing(RingLayout.ofNodes(nodes), OptionalInt.empty(), "", Passwords.NONE);
+        return ofDatacenter("datacenter1", nodes);
     }
 
     /**
-     * {@return a copy with another replication factor for the keyspace {@code test}} By default, all nodes are
-     * replicas.
+     * {@return a ring with one named datacenter} The ring is not started yet.
      *
-     * @param factor the number of replicas in each datacenter
+     * @param name the name of the datacenter
+     * @param nodes the number of nodes
+     * @throws IllegalArgumentException if the name is blank, or {@code nodes} is less than 1
      */
-    public TestRing replicating(int factor) {
-        return new TestRing(layout, OptionalInt.of(factor), schema, users);
+    public static TestRing ofDatacenter(String name, int nodes) {
+        return new TestRing(new RingDefinition()).datacenter(name, nodes);
+    }
+
+    private TestRing with(Consumer<RingDefinition> change) {
+        if (isRunning()) {
+            throw new IllegalStateException("the ring is already running; configure it before its first use");
+        }
+        var changed = definition.copy();
+        change.accept(changed);
+        return isOnClassPath("org.junit.jupiter.api.extension.InvocationInterceptor")
+                ? JupiterRing.create(changed)
+                : new TestRing(changed);
+    }
+
+    private static int positive(String name, int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException(name + " (" + count + ") must be at least 1");
+        }
+        return count;
+    }
+
+    private static List<String> distinct(String kind, List<String> names) {
+        if (names.stream().filter(name -> !name.isBlank()).distinct().count() < positive(kind, names.size())) {
+            throw new IllegalArgumentException(kind + " need distinct, non-blank names, not " + names);
+        }
+        return names;
     }
 
     /**
-     * {@return a copy whose nodes are assigned to datacenters round-robin} With two datacenters, nodes 1, 3 and 5 are
-     * in the first. The default is {@code datacenter1}.
+     * {@return a copy with one more datacenter} Its nodes are numbered after the existing ones.
      *
-     * @param names the datacenters; the first is the local datacenter of {@link #session()}
+     * @param name the name of the datacenter
+     * @param nodes the number of its nodes
+     * @throws IllegalArgumentException if the name is blank or taken, or {@code nodes} is less than 1
+     */
+    public TestRing datacenter(String name, int nodes) {
+        distinct(
+                "datacenters",
+                Stream.concat(definition.datacenters.stream().distinct(), Stream.of(name))
+                        .toList());
+        var added = Collections.nCopies(positive("nodes", nodes), name);
+        return with(copy -> copy.datacenters =
+                Stream.concat(copy.datacenters.stream(), added.stream()).toList());
+    }
+
+    /**
+     * {@return a copy whose nodes are assigned to datacenters round-robin} With two datacenters, nodes 1, 3 and 5 are in the first.
+     *
+     * @param names the datacenters, which replace the existing ones
      * @throws IllegalArgumentException if the names are not distinct, or there are none, or more than nodes
      */
     public TestRing datacenters(String... names) {
-        return new TestRing(layout.withDatacenters(names), replicas, schema, users);
+        int nodes = definition.datacenters.size();
+        if (distinct("datacenters", List.of(names)).size() > nodes) {
+            throw new IllegalArgumentException(
+                    "a ring of " + nodes + " nodes needs 1 to " + nodes + " datacenters, not " + List.of(names));
+        }
+        return with(copy -> copy.datacenters = IntStream.range(0, nodes)
+                .mapToObj(index -> names[index % names.length])
+                .toList());
     }
 
     /**
-     * {@return a copy whose nodes are assigned to {@code rack1}, {@code rack2} and so on, round-robin}
+     * {@return a copy with the racks {@code rack1}, {@code rack2} and so on}
      *
      * @param count the number of racks in each datacenter; 1 by default
      * @throws IllegalArgumentException if the count is less than 1
      */
     public TestRing racks(int count) {
-        return new TestRing(layout.withRacks(count), replicas, schema, users);
+        return racks(IntStream.rangeClosed(1, positive("racks", count))
+                .mapToObj(rack -> "rack" + rack)
+                .toArray(String[]::new));
+    }
+
+    /**
+     * {@return a copy in which the nodes of each datacenter are assigned to racks round-robin}
+     *
+     * @param names the racks
+     * @throws IllegalArgumentException if the names are not distinct, or there are none
+     */
+    public TestRing racks(String... names) {
+        return with(copy -> copy.racks = distinct("racks", List.of(names)));
     }
 
     /**
@@ -104,115 +151,120 @@ public final class TestRing implements BeforeAllCallback, AfterEachCallback, Aft
      * @throws IllegalArgumentException if the count is less than 1
      */
     public TestRing vnodes(int count) {
-        return new TestRing(layout.withVnodes(count), replicas, schema, users);
+        return with(copy -> copy.vnodes = positive("vnodes", count));
     }
 
     /**
-     * {@return a copy that executes a CQL script in the keyspace {@code test} before the first test}
+     * {@return a copy with another default keyspace for scripts and sessions} The ring creates the keyspace, unless a script does.
      *
-     * @param resource the name of a class path resource, without a leading slash. It replaces any earlier script
+     * @param name the case-sensitive name; {@code test} by default
      */
-    public TestRing schema(String resource) {
-        return new TestRing(layout, replicas, resource, users);
+    public TestRing keyspace(String name) {
+        return with(copy -> copy.keyspace = name);
     }
 
     /**
-     * {@return a copy that requires authentication} The user is a superuser, and {@link #session()} logs in with it.
+     * {@return a copy with another replication factor for the default keyspace} By default, all nodes are replicas.
+     *
+     * @param factor the number of replicas in each datacenter
+     * @throws IllegalArgumentException if the factor is less than 1
+     */
+    public TestRing replicating(int factor) {
+        return with(copy -> copy.replicas = OptionalInt.of(positive("the replication factor", factor)));
+    }
+
+    /**
+     * {@return a copy that also runs these scripts when it starts, as {@code cqlsh -f} does} Each script begins in the default
+     * keyspace. {@code USE}, {@code CONSISTENCY} and {@code SOURCE} work; the first error fails the start.
+     *
+     * @param scripts class path resources or, failing that, paths of files, in UTF-8
+     */
+    public TestRing schema(String... scripts) {
+        return with(copy -> copy.scripts.addAll(List.of(scripts)));
+    }
+
+    /**
+     * {@return a copy that requires authentication, with one more superuser} Sessions log in as the first user.
      *
      * @param user the user name
      * @param password the password
      */
     public TestRing login(String user, String password) {
-        var only = new TreeMap<String, String>();
-        only.put(user, password);
-        return new TestRing(layout, replicas, schema, new Passwords(only));
-    }
-
-    @Override
-    public void beforeAll(ExtensionContext context) throws IOException {
-        var warmUp = WarmUp.start();
-        var started = EmbeddedRing.start(layout, 0, Optional.empty(), users);
-        started.intercept(requests);
-        ring = started;
-        started.execute("CREATE KEYSPACE " + KEYSPACE + " WITH replication = " + replication(), "");
-        if (!schema.isEmpty()) {
-            CqlScript.of(read(schema)).all().forEach(statement -> started.execute(statement, KEYSPACE));
-        }
-        warmUp.join();
-    }
-
-    /** SimpleStrategy ignores datacenters and racks, so it suits only a ring that has one of each. */
-    private String replication() {
-        if (layout.datacenters().size() == 1 && layout.racks() == 1) {
-            return "{'class': 'SimpleStrategy', 'replication_factor': " + replicasIn(localDatacenter()) + "}";
-        }
-        return layout.datacenters().stream()
-                .map(name -> "'" + name.replace("'", "''") + "': " + replicasIn(name))
-                .collect(Collectors.joining(", ", "{'class': 'NetworkTopologyStrategy', ", "}"));
-    }
-
-    private int replicasIn(String datacenter) {
-        return replicas.orElse(layout.nodesIn(datacenter));
-    }
-
-    private String localDatacenter() {
-        return layout.datacenters().get(0);
-    }
-
-    private static String read(String resource) throws IOException {
-        try (var file = Thread.currentThread().getContextClassLoader().getResourceAsStream(resource)) {
-            if (file == null) {
-                throw new IllegalArgumentException(
-                        "the schema script " + resource + " was not found on the class path");
-            }
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    @Override
-    public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
-        requests.clear();
-        ring().recover();
-        if (session != null && !session().isClosed()) {
-            TestSessions.awaitConnected(session(), contactPoints(localDatacenter()));
-            requests.clear();
-        }
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) throws Exception {
-        if (session != null) {
-            session.close();
-        }
-        if (ring != null) {
-            ring.close();
-        }
-    }
-
-    private EmbeddedRing ring() {
-        if (ring == null) {
-            throw new IllegalStateException(
-                    "the ring has not started; declare it in a static field with @RegisterExtension");
-        }
-        return ring;
+        return with(copy -> copy.users.put(user, password));
     }
 
     /**
-     * {@return the CQL addresses of all nodes, running or not, in the order of their numbers} The list is unmodifiable.
+     * Starts the nodes and runs the scripts, unless the ring is running. Blocks until all nodes serve clients. The ring then runs until
+     * {@link #close} or the end of the JVM, which it does not delay. After {@code close}, starts an empty ring on a new port.
+     *
+     * @return this ring
+     * @throws IllegalArgumentException if a script is missing or fails; the message has its name and line
+     * @throws java.io.UncheckedIOException if a node cannot listen
      */
-    public List<InetSocketAddress> contactPoints() {
-        return ring().contactPoints();
+    public TestRing start() {
+        synchronized (this) {
+            isClosed = false;
+            running();
+        }
+        return this;
+    }
+
+    synchronized RunningRing running() {
+        if (isClosed) {
+            throw new IllegalStateException(
+                    "the ring is closed; call start() to run it again, or to keep it running after its test class");
+        }
+        if (running == null) {
+            running = RunningRing.start(definition);
+        }
+        return running;
+    }
+
+    /** {@return true if the ring has started and is not closed} Does not start the ring. */
+    public synchronized boolean isRunning() {
+        return running != null;
     }
 
     /**
-     * Returns the CQL addresses of a datacenter's nodes, in the order of their numbers.
+     * Clears all injected faults: removes the rules and the recorded statements, heals the partition, and resumes and restarts all
+     * nodes. Blocks until they serve clients. Data, members and the clock stay. Does nothing unless the ring is running.
+     *
+     * @throws AssertionError if a rule never fired; the faults are cleared anyway
+     */
+    public void reset() {
+        if (isRunning()) {
+            running().reset();
+        }
+    }
+
+    /**
+     * Closes the sessions, stops the nodes and discards their data. Blocks until the ports are free. May be called more than once.
+     *
+     * @throws AssertionError if a rule never fired; the ring is closed anyway
+     */
+    @Override
+    public synchronized void close() {
+        var closing = running;
+        running = null;
+        isClosed = true;
+        if (closing != null) {
+            closing.close();
+        }
+    }
+
+    /** {@return the CQL addresses of all nodes, running or not, in the order of their numbers} The list is unmodifiable. */
+    public List<InetSocketAddress> contactPoints() {
+        return running().nodes.contactPoints();
+    }
+
+    /**
+     * {@return the CQL addresses of a datacenter's nodes, in the order of their numbers} The list is unmodifiable.
      *
      * @param datacenter the name of the datacenter
-     * @return an unmodifiable list
      * @throws IllegalArgumentException if the ring has no such datacenter
      */
     public List<InetSocketAddress> contactPoints(String datacenter) {
-        return ring().contactPoints(datacenter);
+        return running().nodes.contactPoints(datacenter);
     }
 
     /** {@return the CQL address of the first node as text, such as {@code 127.0.0.1:34567}} */
@@ -221,81 +273,160 @@ public final class TestRing implements BeforeAllCallback, AfterEachCallback, Aft
         return first.getAddress().getHostAddress() + ":" + first.getPort();
     }
 
-    /**
-     * Returns a node of the ring.
-     *
-     * @param number the number of the node, starting at 1
-     * @return the node
-     * @throws IllegalArgumentException if the ring has no such node
-     */
-    public TestNode node(int number) {
-        ring().check(number);
-        return new TestNode(ring(), number);
+    /** {@return the name of the first datacenter} Does not start the ring. */
+    public String localDatacenter() {
+        return definition.datacenters.get(0);
+    }
+
+    /** {@return the session for the first datacenter, which is also injected into tests} See {@link #session(String)}. */
+    public CqlSession session() {
+        return session(localDatacenter());
     }
 
     /**
-     * Bootstraps another node. Blocks until it has streamed its data and serves clients.
+     * Returns a session of the application's Java driver on the default keyspace. The first call connects, and blocks.
+     *
+     * @param datacenter the local datacenter of the session
+     * @return the same thread-safe session on every call, unless the caller has closed it
+     * @throws IllegalArgumentException if the ring has no such datacenter
+     * @throws IllegalStateException if the class path lacks Java driver 4.6 or newer
+     */
+    public CqlSession session(String datacenter) {
+        return running().sessions().get(datacenter);
+    }
+
+    /**
+     * Executes statements like a {@linkplain #schema script}, without a driver. Rules do not apply. Blocks until all have completed.
+     *
+     * @param cql statements, separated by semicolons
+     * @throws IllegalArgumentException if a statement fails
+     */
+    public void execute(String cql) {
+        running().nodes.execute(cql, definition.keyspace);
+    }
+
+    /**
+     * Removes all rows from the tables of all user keyspaces, including the rows of scripts. Blocks until all nodes have done so.
+     *
+     * @param except the tables that keep their rows, such as {@code flyway_schema_history}, {@code shop.countries} or {@code shop.*}
+     * @throws IllegalArgumentException if an exception matches no table
+     * @throws IllegalStateException if a node is stopped, paused or partitioned
+     */
+    public void truncateAll(String... except) {
+        running().nodes.truncateAll(except);
+    }
+
+    /**
+     * {@return a node of the ring}
+     *
+     * @param number the number of the node, starting at 1
+     * @throws IllegalArgumentException if the ring has no such node
+     */
+    public TestNode node(int number) {
+        running().nodes.check(number);
+        return new TestNode(this, number);
+    }
+
+    /** {@return all nodes, running or not, in the order of their numbers} The list is unmodifiable. */
+    public List<TestNode> nodes() {
+        return running().numbers(contactPoints()).stream().map(this::node).toList();
+    }
+
+    /**
+     * {@return the nodes of a datacenter, in the order of their numbers} The list is unmodifiable.
+     *
+     * @param datacenter the name of the datacenter
+     * @throws IllegalArgumentException if the ring has no such datacenter
+     */
+    public List<TestNode> nodes(String datacenter) {
+        return running().numbers(contactPoints(datacenter)).stream()
+                .map(this::node)
+                .toList();
+    }
+
+    /**
+     * Bootstraps another node. The first added node joins the datacenter of node 1, the second that of node 2, and so on. Blocks until
+     * it has streamed its data and serves clients.
      *
      * @return the new node
      * @throws IllegalStateException if the bootstrap is rejected or fails, for example because a replica is down
      */
     public TestNode add() {
-        try {
-            return new TestNode(ring(), ring().add());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return node(running().add());
     }
 
     /**
-     * Partitions the network, replacing any earlier partition. Blocks until each side has marked the other DOWN.
-     * Clients reach both sides.
+     * Partitions the network, as {@link #partition(Collection)} does.
      *
      * @param side the nodes to separate from all others
      */
     public void partition(TestNode... side) {
-        ring().partition(Stream.of(side).map(TestNode::number).toList());
+        partition(List.of(side));
+    }
+
+    /**
+     * Partitions the network, replacing any earlier partition. Blocks until each side has marked the other DOWN. Clients reach both
+     * sides.
+     *
+     * @param side the nodes to separate from all others
+     * @throws IllegalArgumentException if either side would be empty
+     */
+    public void partition(Collection<TestNode> side) {
+        var numbers = side.stream().map(node -> node.numberIn(this)).distinct().toList();
+        if (numbers.isEmpty() || numbers.size() == contactPoints().size()) {
+            throw new IllegalArgumentException(
+                    "a partition needs nodes on both sides; name only the nodes of one side");
+        }
+        running().nodes.partition(numbers);
     }
 
     /** Ends the partition, if there is one. Blocks until all running nodes have marked each other UP. */
     public void heal() {
-        ring().heal();
+        running().nodes.heal();
     }
 
     /**
-     * Selects statements, to inject errors into them or to inspect their requests.
+     * Selects statements by their operation, keyspace and table, to inject errors into them or to inspect them. The way a client spells
+     * or prepares a statement does not matter. A table without a keyspace matches in all user keyspaces.
      *
-     * @param part text that a statement must contain, such as {@code INSERT INTO orders}. Case and the amount of white
-     *     space are ignored
+     * @param selector an operation, a table or both, such as {@code INSERT INTO orders}, {@code SELECT FROM shop.orders},
+     *     {@code UPDATE}, {@code BATCH}, {@code orders}, {@code shop.*} or {@code *}
      * @return the selection
+     * @throws IllegalArgumentException if the selector contains anything else, such as a WHERE clause
      */
-    public TestStatements statements(String part) {
-        var factors = layout.datacenters().stream().map(this::replicasIn).toList();
-        return new TestStatements(requests, part, -1, factors);
+    public TestStatements statements(String selector) {
+        Engine.bridge().checkSelector(selector);
+        return new TestStatements(this, selector, OptionalInt.empty(), OptionalInt.empty());
     }
 
-    @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType().getName().equals("com.datastax.oss.driver.api.core.CqlSession");
-    }
-
-    @Override
-    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return session();
+    /** Discards the recorded statements, so that {@link TestStatements#asked} omits those that set up the test. */
+    public void clearAsked() {
+        Engine.bridge().clearRecorded(running().handle);
     }
 
     /**
-     * Returns the driver session that is injected into tests. The first call connects, and blocks. Do not close the
-     * session.
+     * Moves the clock of all nodes forward, for TTLs, {@code gc_grace_seconds} and {@code now()}. Timeouts and the application's clock
+     * are not affected. The clock keeps running, and never moves back.
      *
-     * @return the same thread-safe session on every call, using the keyspace {@code test}
+     * @param time the amount of time
+     * @throws IllegalArgumentException if the time is negative
      */
-    public CqlSession session() {
-        if (session instanceof CqlSession open) {
-            return open;
-        }
-        var opened = TestSessions.open(contactPoints(localDatacenter()), localDatacenter(), KEYSPACE, users);
-        session = opened;
-        return opened;
+    public void advanceClock(Duration time) {
+        running().nodes.advanceClock(time);
+    }
+
+    /** {@return the time on the nodes' clock} */
+    public Instant now() {
+        return running().nodes.now();
+    }
+
+    /** Flushes the memtables of all running nodes, so that their writes survive a crash. Blocks until the flushes complete. */
+    public void flush() {
+        running().nodes.flush();
+    }
+
+    /** Flushes and compacts all running nodes, which purges tombstones older than {@code gc_grace_seconds}. Blocks until done. */
+    public void compact() {
+        running().nodes.compact();
     }
 }

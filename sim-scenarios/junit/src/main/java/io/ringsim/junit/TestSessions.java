@@ -1,5 +1,6 @@
 package io.ringsim.junit;
 
+import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -8,33 +9,46 @@ import com.datastax.oss.driver.api.core.config.TypedDriverOption;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
-import com.datastax.oss.driver.api.core.type.DataTypes;
-import com.datastax.oss.driver.api.core.type.codec.registry.CodecRegistry;
-import io.ringsim.cql.server.Passwords;
-import io.ringsim.runtime.RealWorld;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 
-/** Opens Java driver sessions that are tuned for tests. This class is only loaded if the application has the driver. */
-@RealWorld("waits for the driver to reconnect")
+/** The Java driver sessions of a ring, tuned for tests. This class is loaded only if the application has the driver. Thread-safe. */
 final class TestSessions {
     private static final Duration RECONNECTION = Duration.ofMillis(50);
-    private static final int ATTEMPTS = 600;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private TestSessions() {}
+    private final Engine.Nodes nodes;
+    private final RingDefinition definition;
+    private final Map<String, CqlSession> byDatacenter = new TreeMap<>();
 
-    /** Loads the classes of the driver's options and codecs, without opening a connection. */
-    static void load() {
-        OptionsMap.driverDefaults();
-        CodecRegistry.DEFAULT.codecFor(DataTypes.TEXT);
-        CqlSession.builder();
+    TestSessions(Engine.Nodes nodes, RingDefinition definition) {
+        this.nodes = nodes;
+        this.definition = definition;
     }
 
-    static CqlSession open(List<InetSocketAddress> contactPoints, String datacenter, String keyspace, Passwords users) {
+    synchronized CqlSession get(String datacenter) {
+        byDatacenter.values().removeIf(CqlSession::isClosed);
+        return byDatacenter.computeIfAbsent(
+                datacenter, any -> open(nodes.contactPoints(datacenter), datacenter, definition));
+    }
+
+    synchronized void close() {
+        byDatacenter.values().forEach(CqlSession::close);
+    }
+
+    static CqlSession open(List<InetSocketAddress> contactPoints, String datacenter, RingDefinition definition) {
         // Ignore application.conf: its contact points would be added to these, and could belong to a real cluster.
         var options = OptionsMap.driverDefaults();
         options.put(TypedDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(1));
+        options.put(TypedDriverOption.METADATA_TOPOLOGY_WINDOW, Duration.ofMillis(1));
+        options.put(TypedDriverOption.NETTY_DAEMON, true);
+        // The driver would warn of each attempt to reach a node that the test has stopped.
+        options.put(TypedDriverOption.CONNECTION_WARN_INIT_ERROR, false);
         // The native clock takes a third of a second to load, and each additional I/O thread uses 4 MiB.
         options.put(TypedDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true);
         options.put(TypedDriverOption.NETTY_IO_SIZE, 1);
@@ -45,37 +59,52 @@ final class TestSessions {
         options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_TIMEOUT, 15_000);
         options.put(TypedDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION);
         options.put(TypedDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1));
-        options.put(TypedDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(10));
+        options.put(TypedDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(25)); // after the nodes' own timeouts
+        options.put(TypedDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, Duration.ofSeconds(10));
+        options.put(TypedDriverOption.CONNECTION_SET_KEYSPACE_TIMEOUT, Duration.ofSeconds(10));
         options.put(TypedDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofSeconds(10));
         options.put(TypedDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofSeconds(10));
         var session = CqlSession.builder()
                 .addContactPoints(contactPoints)
                 .withLocalDatacenter(datacenter)
-                .withKeyspace(keyspace)
+                .withKeyspace(CqlIdentifier.fromInternal(definition.keyspace))
                 .withConfigLoader(DriverConfigLoader.fromMap(options));
-        users.byUser().forEach(session::withAuthCredentials);
+        definition.users.entrySet().stream()
+                .findFirst()
+                .ifPresent(user -> session.withAuthCredentials(user.getKey(), user.getValue()));
         return session.build();
     }
 
     /**
-     * Blocks until the session can query these nodes. The driver needs a moment to reconnect to a restarted node.
+     * Blocks until the session of a running node's datacenter can use the node, or until no session has a connection to a stopped one.
      *
-     * @throws IllegalStateException if a node does not respond within 30 seconds
+     * @throws IllegalStateException after 60 seconds
      */
-    static void awaitConnected(CqlSession session, List<InetSocketAddress> addresses) throws InterruptedException {
-        for (var node : session.getMetadata().getNodes().values()) {
-            if (node.getEndPoint().resolve() instanceof InetSocketAddress address && addresses.contains(address)) {
-                for (int attempt = 0; !responds(session, node); attempt++) {
-                    if (attempt == ATTEMPTS) {
-                        throw new IllegalStateException("the session cannot reconnect to the node at " + address);
-                    }
-                    Thread.sleep(RECONNECTION.toMillis());
+    synchronized void await(InetSocketAddress address, boolean isRunning) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        byDatacenter.forEach((datacenter, session) -> {
+            boolean isAffected = !isRunning || nodes.contactPoints(datacenter).contains(address);
+            while (isAffected && !session.isClosed() && !hasNoticed(session, address, isRunning)) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IllegalStateException(
+                            "the session has not " + (isRunning ? "reconnected to " : "disconnected from ") + address
+                                    + " after " + TIMEOUT.toSeconds() + "s; see the driver's log");
                 }
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
-        }
+        });
     }
 
-    private static boolean responds(CqlSession session, Node node) {
+    private static boolean hasNoticed(CqlSession session, InetSocketAddress address, boolean isRunning) {
+        var known = session.getMetadata().getNodes().values().stream()
+                .filter(node -> node.getEndPoint().resolve().equals(address));
+        return isRunning
+                ? known.anyMatch(node -> isUsable(session, node))
+                : known.allMatch(node -> node.getOpenConnections() == 0);
+    }
+
+    /** The node's state alone is not enough: the control connection may be open before the pool. */
+    private static boolean isUsable(CqlSession session, Node node) {
         try {
             return node.getState() == NodeState.UP
                     && session.execute(SimpleStatement.newInstance("SELECT key FROM system.local")

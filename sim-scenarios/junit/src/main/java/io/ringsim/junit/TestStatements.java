@@ -1,46 +1,46 @@
 package io.ringsim.junit;
 
-import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
-import com.datastax.oss.protocol.internal.response.Error;
-import com.datastax.oss.protocol.internal.response.error.ReadTimeout;
-import com.datastax.oss.protocol.internal.response.error.Unavailable;
-import com.datastax.oss.protocol.internal.response.error.WriteTimeout;
-import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.cql.response.CqlResponse;
-import io.ringsim.cql.server.Interceptor.CqlRequest;
-import io.ringsim.cql.statement.ConsistencyCodes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.OptionalInt;
 
 /**
- * The client statements that contain a given text; see {@link TestRing#statements}. A test can inspect their requests,
- * or add a rule that changes their responses. Rules last until the end of the test, and the first matching rule
- * applies. Immutable and thread-safe.
+ * A selection of client statements; see {@link TestRing#statements}. A test can inspect the statements, or add a rule that changes
+ * their responses. Immutable and thread-safe.
+ *
+ * <p>The first matching rule applies. A batch matches if any of its statements does. Rules last until {@link TestRing#reset}, which
+ * fails the test if a rule never fired. Adding a rule throws {@link IllegalArgumentException} if Cassandra never responds to the
+ * selected operation in that way.
  */
 public final class TestStatements {
-    private final RequestLog requests;
-    private final String part;
-    private final int times;
-    /** The replication factor of each datacenter; the first is the local one. */
-    private final List<Integer> factors;
+    private final TestRing ring;
+    private final String selector;
+    private final OptionalInt node;
+    private final OptionalInt times;
 
-    TestStatements(RequestLog requests, String part, int times, List<Integer> factors) {
-        this.requests = requests;
-        this.part = part;
+    TestStatements(TestRing ring, String selector, OptionalInt node, OptionalInt times) {
+        this.ring = ring;
+        this.selector = selector;
+        this.node = node;
         this.times = times;
-        this.factors = factors;
+    }
+
+    /**
+     * {@return the part of this selection that one node coordinates}
+     *
+     * @param coordinator the node to which the client sends the statements
+     */
+    public TestStatements on(TestNode coordinator) {
+        return new TestStatements(ring, selector, OptionalInt.of(coordinator.numberIn(ring)), times);
     }
 
     /**
      * {@return a selection whose rule applies to a limited number of requests} By default, a rule applies to all.
      *
-     * @param count the number of matching requests
+     * @param count the number of matching requests, including the driver's retries; at least 1
      */
     public TestStatements times(int count) {
-        return new TestStatements(requests, part, count, factors);
+        return new TestStatements(ring, selector, node, OptionalInt.of(count));
     }
 
     /** {@return a selection whose rule applies only to the next matching request} */
@@ -48,87 +48,56 @@ public final class TestStatements {
         return times(1);
     }
 
-    /** Makes matching requests fail at once with a read or write timeout. The statement is not executed. */
+    /**
+     * Makes matching requests fail at once with a read or write timeout to which no replica has responded. The statement is not
+     * executed. The error has the consistency level, the required replicas and the write type that Cassandra would report.
+     */
     public void timeOut() {
-        answer(asked -> {
-            var level = asked.level();
-            int code = ConsistencyCodes.codeOf(level);
-            var message = "Operation timed out - received only 0 responses.";
-            return isRead(asked)
-                    ? new ReadTimeout(message, code, 0, required(level), false)
-                    : new WriteTimeout(
-                            message,
-                            code,
-                            0,
-                            required(level),
-                            asked.statements().size() > 1 ? "BATCH" : "SIMPLE");
-        });
-    }
-
-    /** Makes matching requests fail with an Unavailable error. By default, drivers retry once on another node. */
-    public void beUnavailable() {
-        answer(asked -> new Unavailable(
-                "Cannot achieve consistency level " + asked.level(),
-                ConsistencyCodes.codeOf(asked.level()),
-                required(asked.level()),
-                0));
+        add("TIMEOUT", Duration.ZERO);
     }
 
     /**
-     * Makes matching requests fail with an Overloaded error. By default, drivers retry idempotent statements on other
-     * nodes.
+     * Executes matching writes, and then responds with a write timeout that lacks one acknowledgement. A retry therefore applies the
+     * write twice. Reads are not affected.
      */
+    public void timeOutAfterApplying() {
+        add("TIMEOUT_AFTER_APPLYING", Duration.ZERO);
+    }
+
+    /** Makes matching requests fail with an Unavailable error that lacks one replica. By default, drivers retry once on another node. */
+    public void beUnavailable() {
+        add("UNAVAILABLE", Duration.ZERO);
+    }
+
+    /** Makes matching requests fail with an Overloaded error. By default, drivers retry idempotent statements on other nodes. */
     public void beOverloaded() {
-        answer(asked -> new Error(ErrorCode.OVERLOADED, "Server is overloaded"));
+        add("OVERLOADED", Duration.ZERO);
     }
 
     /**
      * Executes matching requests normally, but delays their responses.
      *
-     * @param delay the additional latency, with millisecond precision
+     * @param delay the minimum latency; positive, with millisecond precision
      */
     public void answerLate(Duration delay) {
-        requests.add(new RequestLog.Rule(this::match, times, RequestLog.delayed(delay)));
+        add("DELAY", delay);
     }
 
-    private void answer(Function<CqlRequest, Error> error) {
-        requests.add(new RequestLog.Rule(
-                this::match,
-                times,
-                (asked, node) -> CompletableFuture.completedFuture(CqlResponse.of(error.apply(asked)))));
+    private void add(String effect, Duration delay) {
+        Engine.bridge().addRule(ring.running().handle, selector, node, times, effect, delay);
     }
 
     /**
-     * Returns the matching requests of the current test, whatever their responses were. Each has its coordinator and
-     * consistency level.
+     * Returns the matching statements of the current test, including those that failed. Invalid and unauthorized statements are not
+     * recorded.
      *
-     * @return an unmodifiable list in order of arrival, from the last 100,000 requests
+     * @return an unmodifiable list in order of arrival
+     * @throws IllegalStateException if matching statements were discarded because the test sent more than 32 MiB; see
+     *     {@link TestRing#clearAsked}
      */
-    public List<CqlRequest> asked() {
-        return requests.seen().stream().filter(this::match).toList();
-    }
-
-    private boolean match(CqlRequest asked) {
-        return asked.statements().stream().anyMatch(text -> plain(text).contains(plain(part)));
-    }
-
-    private static boolean isRead(CqlRequest asked) {
-        return asked.statements().stream().allMatch(text -> plain(text).startsWith("select"));
-    }
-
-    private static String plain(String text) {
-        return text.strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
-    }
-
-    private int required(ConsistencyLevel level) {
-        int replicas = factors.stream().mapToInt(factor -> factor).sum();
-        return switch (level) {
-            case ANY, ONE, LOCAL_ONE -> 1;
-            case TWO -> 2;
-            case THREE -> 3;
-            case ALL -> replicas;
-            case LOCAL_QUORUM, LOCAL_SERIAL, EACH_QUORUM -> factors.get(0) / 2 + 1;
-            default -> replicas / 2 + 1;
-        };
+    public List<ReceivedStatement> asked() {
+        return Engine.bridge().recorded(ring.running().handle, selector, node, ReceivedStatement.UNSET).stream()
+                .map(ReceivedStatement::of)
+                .toList();
     }
 }

@@ -18,7 +18,6 @@ class ApplicationSettingsTest {
                 "akka.actor.default-mailbox.mailbox-type = shop.OrdersMailbox",
                 "datastax-java-driver.advanced.ssl-engine-factory.class = DefaultSslEngineFactory"
             })
-    @SuppressWarnings("NullAway") // the ring does not look at JUnit's context
     void reachNeitherTheRingNorItsSession(String setting, @TempDir Path classes) throws Exception {
         Files.writeString(classes.resolve("application.conf"), setting);
         var thread = Thread.currentThread();
@@ -26,13 +25,13 @@ class ApplicationSettingsTest {
         var ring = TestRing.ofNodes(1);
         try (var application = new URLClassLoader(new URL[] {classes.toUri().toURL()}, before)) {
             thread.setContextClassLoader(application);
-            ring.beforeAll(null);
+            ring.start();
 
             assertThat(ring.session().execute("SELECT key FROM system.local").all())
                     .hasSize(1);
         } finally {
             thread.setContextClassLoader(before);
-            ring.afterAll(null);
+            ring.close();
         }
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.ringsim.cql.server.Passwords;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -62,7 +61,7 @@ class DatacentersTest {
         RING.node(1).stop();
         RING.node(3).stop();
 
-        try (var west = TestSessions.open(RING.contactPoints("west"), "west", "test", Passwords.NONE)) {
+        try (var west = RING.session("west")) {
             var read = SimpleStatement.newInstance("SELECT * FROM orders WHERE who = 'bob'")
                     .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_QUORUM);
             assertThat(west.execute(read).all()).hasSize(1);

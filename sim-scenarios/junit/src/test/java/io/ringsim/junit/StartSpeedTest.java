@@ -8,7 +8,6 @@ import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Tcp;
 import com.typesafe.config.ConfigFactory;
-import io.ringsim.cql.server.Passwords;
 import io.ringsim.host.local.EmbeddedRing;
 import java.io.File;
 import java.io.IOException;
@@ -122,14 +121,13 @@ class StartSpeedTest {
     static final class Serve {
         private Serve() {}
 
-        @SuppressWarnings("NullAway") // the ring does not look at JUnit's context
         public static void main(String[] arguments) throws Exception {
             var ring = TestRing.ofNodes(3);
-            ring.beforeAll(null);
+            ring.start();
             System.out.println(ring.contactPoints().get(0).getPort());
             System.in.transferTo(OutputStream.nullOutputStream());
             System.out.printf("the ring that answered it in %d MB%n", residentMegabytes());
-            ring.afterAll(null);
+            ring.close();
         }
     }
 
@@ -139,7 +137,7 @@ class StartSpeedTest {
 
         public static void main(String[] arguments) throws IOException {
             var node = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
-            try (var session = TestSessions.open(List.of(node), "datacenter1", "test", Passwords.NONE)) {
+            try (var session = TestSessions.open(List.of(node), "datacenter1", new RingDefinition())) {
                 session.execute("SELECT key FROM system.local");
                 System.out.printf("a driver alone in %d MB%n", residentMegabytes());
             }
@@ -166,7 +164,7 @@ class StartSpeedTest {
                 socket.getInputStream().read();
             }
             var node = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(given[0]));
-            try (var session = TestSessions.open(List.of(node), "datacenter1", "test", Passwords.NONE)) {
+            try (var session = TestSessions.open(List.of(node), "datacenter1", new RingDefinition())) {
                 session.execute("SELECT key FROM system.local");
                 System.out.printf(
                         "Akka and a driver without a ring after %d ms in %d MB%n",
@@ -180,26 +178,25 @@ class StartSpeedTest {
     static final class Start {
         private Start() {}
 
-        @SuppressWarnings("NullAway") // the ring does not look at JUnit's context
         public static void main(String[] arguments) throws Exception {
             long began = Long.parseLong(arguments[0]);
             var ring = TestRing.ofNodes(3);
-            ring.beforeAll(null);
+            ring.start();
             long ringMillis = System.currentTimeMillis() - began;
             long ringMemory = residentMegabytes();
             ring.session().execute("SELECT key FROM system.local");
             long queryMillis = System.currentTimeMillis() - began;
             long queryMemory = residentMegabytes();
-            ring.afterAll(null);
+            ring.close();
 
             long again = System.currentTimeMillis();
             var second = TestRing.ofNodes(3);
-            second.beforeAll(null);
+            second.start();
             second.session().execute("SELECT key FROM system.local");
             System.out.printf(
                     "ring after %d ms in %d MB; first query after %d ms in %d MB; of a second ring after %d ms%n",
                     ringMillis, ringMemory, queryMillis, queryMemory, System.currentTimeMillis() - again);
-            second.afterAll(null);
+            second.close();
         }
     }
 
@@ -207,10 +204,9 @@ class StartSpeedTest {
     static final class CreateTables {
         private CreateTables() {}
 
-        @SuppressWarnings("NullAway") // the ring does not look at JUnit's context
         public static void main(String[] arguments) throws Exception {
             var ring = TestRing.ofNodes(3);
-            ring.beforeAll(null);
+            ring.start();
             var session = ring.session();
             session.execute(
                     "CREATE KEYSPACE timed WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
@@ -225,7 +221,7 @@ class StartSpeedTest {
             System.out.printf(
                     "CREATE TABLE: first %.1f ms, median %.1f ms, p90 %.1f ms%n",
                     first, millis[millis.length / 2], millis[millis.length * 9 / 10]);
-            ring.afterAll(null);
+            ring.close();
         }
     }
 }

@@ -11,8 +11,6 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.OverloadedException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
-import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.cql.server.Interceptor;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -132,7 +130,7 @@ class TestRingTest {
         assertThat(ordersOf(session, "erin")).isEqualTo(2);
         assertThat(inserts.asked())
                 .hasSize(6)
-                .extracting(Interceptor.CqlRequest::level)
-                .containsOnly(ConsistencyLevel.QUORUM);
+                .extracting(ReceivedStatement::level)
+                .containsOnly("QUORUM");
     }
 }

@@ -2,15 +2,17 @@ package io.ringsim.cql.server;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.response.CqlResponse;
-import io.ringsim.cql.syntax.CqlSecrets;
+import io.ringsim.cql.statement.BoundStatement;
+import io.ringsim.cql.syntax.Statement;
+import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /**
- * A hook that sees each QUERY, EXECUTE and BATCH request before the node executes it. An interceptor can pass the
+ * A hook that sees each valid QUERY, EXECUTE and BATCH request before the node executes it. An interceptor can pass the
  * request on, delay it, or return its own response. Implementations must be thread-safe.
  */
 @FunctionalInterface
@@ -19,31 +21,21 @@ public interface Interceptor {
     Interceptor NONE = (request, node) -> node.get();
 
     /**
-     * A client's QUERY, EXECUTE or BATCH request. Instances are immutable.
+     * A client's QUERY, EXECUTE or BATCH request, after its statements were prepared, authorized and bound.
      *
-     * @param node the node that received the request
-     * @param statements the CQL text of the statements, in request order, as an unmodifiable list. Only a BATCH request
-     *     has more than one. The text is empty for a prepared statement id that the node does not know.
-     * @param level the consistency level that the client requested
+     * @param coordinator the state of the node that received the request
+     * @param statements the statements in request order; only a BATCH request has more or fewer than one
+     * @param batch the kind of a BATCH request or of a BEGIN BATCH statement
      */
-    @API(status = API.Status.EXPERIMENTAL)
-    record CqlRequest(NodeId node, List<String> statements, ConsistencyLevel level) {
-        /**
-         * Creates a request with a copy of the statement list.
-         *
-         * @param node the node that received the request
-         * @param statements the CQL text of the statements, in request order
-         * @param level the consistency level that the client requested
-         */
-        public CqlRequest {
-            statements = List.copyOf(statements);
-        }
-
-        /** {@return a description of the request, in which passwords are masked} */
-        @Override
-        public String toString() {
-            return "CqlRequest[node=" + node + ", statements="
-                    + statements.stream().map(CqlSecrets::masked).toList() + ", level=" + level + "]";
+    record CqlRequest(
+            Node.State coordinator,
+            List<BoundStatement> statements,
+            Optional<Statement.BatchKind> batch,
+            ConsistencyLevel level,
+            ConsistencyLevel serialLevel) {
+        /** Returns the node that received the request. */
+        public NodeId node() {
+            return coordinator.node();
         }
     }
 

@@ -16,6 +16,7 @@ import io.ringsim.client.RequestTrace;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.response.InvalidRequestException;
+import io.ringsim.cql.statement.BoundStatement;
 import io.ringsim.cql.statement.ConsistencyCodes;
 import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.Login;
@@ -106,17 +107,21 @@ final class RequestExecutor {
 
     CompletionStage<CqlResponse> query(Query query, Optional<RequestTrace> trace) {
         trace.ifPresent(steps -> steps.step("Parsing " + CqlSecrets.masked(query.query)));
-        return intercepted(List.of(query.query), query.options.consistency, () -> {
-            var parsed = node.parse(query.query);
-            return preparedAndAuthorized(parsed).thenCompose(statement -> run(parsed, statement, query.options, trace));
-        });
+        var parsed = node.parse(query.query);
+        var keyspace = currentKeyspace;
+        return preparedAndAuthorized(parsed)
+                .thenCompose(statement -> run(query.query, parsed, keyspace, statement, query.options, trace));
     }
 
     private CompletionStage<CqlResponse> intercepted(
-            List<String> statements, int consistency, Supplier<CompletionStage<CqlResponse>> execution) {
-        return interceptor.intercept(
-                new Interceptor.CqlRequest(node.state().node(), statements, ConsistencyCodes.of(consistency)),
-                execution);
+            List<BoundStatement> statements, Optional<BatchKind> batch, ExecutionOptions options, StatementStep first) {
+        var request = new Interceptor.CqlRequest(
+                node.state(),
+                statements,
+                batch,
+                ConsistencyCodes.of(options.level()),
+                ConsistencyCodes.of(options.serial()));
+        return interceptor.intercept(request, () -> node.run(first));
     }
 
     String textOf(byte[] queryId) {
@@ -143,9 +148,17 @@ final class RequestExecutor {
     }
 
     private CompletionStage<CqlResponse> run(
-            Statement parsed, Prepared statement, QueryOptions options, Optional<RequestTrace> trace) {
+            String text,
+            Statement parsed,
+            Optional<String> keyspace,
+            Prepared statement,
+            QueryOptions options,
+            Optional<RequestTrace> trace) {
         var values = values(statement.variables(), options.positionalValues, options.namedValues);
-        return node.run(traced(() -> statement.execute(request(options, values)), trace))
+        var bound = new BoundStatement(text, parsed, keyspace, statement, request(options, values));
+        var batch = parsed instanceof Statement.Batch writes ? Optional.of(writes.kind()) : Optional.<BatchKind>empty();
+        return intercepted(
+                        List.of(bound), batch, bound.options(), traced(() -> statement.execute(bound.options()), trace))
                 .thenCompose(response -> applySideEffects(parsed, response));
     }
 
@@ -265,13 +278,16 @@ final class RequestExecutor {
     }
 
     CompletionStage<CqlResponse> execute(Execute execute, Optional<RequestTrace> trace) {
-        return intercepted(
-                List.of(textOf(execute.queryId)),
-                execute.options.consistency,
-                () -> lookUpPrepared(execute.queryId)
-                        .thenCompose(entry -> run(entry.parsed(), entry.prepared(), execute.options, trace)
-                                .thenApply(response ->
-                                        withChangedMetadata(response, entry.resultId(), execute.resultMetadataId))));
+        return lookUpPrepared(execute.queryId)
+                .thenCompose(entry -> run(
+                                entry.text(),
+                                entry.parsed(),
+                                entry.currentKeyspace(),
+                                entry.prepared(),
+                                execute.options,
+                                trace)
+                        .thenApply(
+                                response -> withChangedMetadata(response, entry.resultId(), execute.resultMetadataId)));
     }
 
     /** Executes a statement that is cached under its text, with options that depend on its bind variables. */
@@ -288,7 +304,9 @@ final class RequestExecutor {
                     return cached(id, text, parsed, Optional.empty());
                 })
                 .thenCompose(entry -> run(
+                        entry.text(),
                         entry.parsed(),
+                        entry.currentKeyspace(),
                         entry.prepared(),
                         options.apply(entry.prepared().variables()),
                         Optional.empty()));
@@ -328,14 +346,27 @@ final class RequestExecutor {
         });
     }
 
-    CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace) {
-        var statements = batch.queriesOrIds.stream()
-                .map(given -> given instanceof String text ? text : textOf((byte[]) given))
-                .toList();
-        return intercepted(statements, batch.consistency, () -> executeBatch(batch, trace));
+    private CompletionStage<BoundStatement> boundInBatch(
+            Object textOrId, List<ByteBuffer> values, ExecutionOptions batch) {
+        Function<Prepared, ExecutionOptions> options =
+                prepared -> batch.withValues(values(prepared.variables(), values, Collections.emptyMap()));
+        if (textOrId instanceof String text) {
+            var parsed = node.parse(text);
+            var keyspace = currentKeyspace;
+            return preparedAndAuthorized(parsed)
+                    .thenApply(
+                            prepared -> new BoundStatement(text, parsed, keyspace, prepared, options.apply(prepared)));
+        }
+        return lookUpPrepared((byte[]) textOrId)
+                .thenApply(entry -> new BoundStatement(
+                        entry.text(),
+                        entry.parsed(),
+                        entry.currentKeyspace(),
+                        entry.prepared(),
+                        options.apply(entry.prepared())));
     }
 
-    private CompletionStage<CqlResponse> executeBatch(Batch batch, Optional<RequestTrace> trace) {
+    CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace) {
         var request = new ExecutionOptions(
                 List.of(),
                 batch.consistency,
@@ -347,23 +378,19 @@ final class RequestExecutor {
                         : Optional.of(batch.defaultTimestamp),
                 timestamps,
                 login);
-        CompletionStage<List<ProtocolBatch.Entry>> entries = CompletableFuture.completedFuture(new ArrayList<>());
+        CompletionStage<List<BoundStatement>> entries = CompletableFuture.completedFuture(new ArrayList<>());
         for (int i = 0; i < batch.queriesOrIds.size(); i++) {
             var given = batch.queriesOrIds.get(i);
             var values = batch.values.get(i);
-            var statement = given instanceof String text
-                    ? preparedAndAuthorized(node.parse(text))
-                    : lookUpPrepared((byte[]) given).thenApply(PreparedCache.Entry::prepared);
-            entries = entries.thenCombine(statement, (all, next) -> {
-                var bound = values(next.variables(), values, Collections.emptyMap());
-
-                all.add(new ProtocolBatch.Entry(next, request.withValues(bound)));
+            entries = entries.thenCombine(boundInBatch(given, values, request), (all, next) -> {
+                all.add(next);
                 return all;
             });
         }
         var kind = batch.type == ProtocolConstants.BatchType.COUNTER
                 ? BatchKind.COUNTER
                 : batch.type == ProtocolConstants.BatchType.UNLOGGED ? BatchKind.UNLOGGED : BatchKind.LOGGED;
-        return entries.thenCompose(all -> node.run(traced(() -> ProtocolBatch.batch(kind, all, request), trace)));
+        return entries.thenCompose(all -> intercepted(
+                all, Optional.of(kind), request, traced(() -> ProtocolBatch.batch(kind, all, request), trace)));
     }
 }

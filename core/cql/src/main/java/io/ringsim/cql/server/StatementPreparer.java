@@ -74,7 +74,7 @@ public final class StatementPreparer {
         return prepare(parse(text), currentKeyspace);
     }
 
-    Prepared prepare(Statement statement, Optional<String> currentKeyspace) {
+    public Prepared prepare(Statement statement, Optional<String> currentKeyspace) {
         var snapshot = latest;
         if (statement instanceof Statement.Describe describe) {
             return request -> new StatementStep.Done(new DescribeExecution(describe, latest.schema(), currentKeyspace)

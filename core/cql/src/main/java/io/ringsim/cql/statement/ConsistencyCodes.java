@@ -57,7 +57,7 @@ public final class ConsistencyCodes {
         return NAMES.indexOf(level.name());
     }
 
-    static CqlError error(ReadOutcome outcome) {
+    public static CqlError error(ReadOutcome outcome) {
         if (outcome instanceof ReadOutcome.ReadTimedOut timeout) {
             return new CqlError(new ReadTimeout(
                     timeoutMessage(timeout.received()),
@@ -78,7 +78,7 @@ public final class ConsistencyCodes {
         return rejectionError(outcome);
     }
 
-    static CqlError error(WriteOutcome outcome) {
+    public static CqlError error(WriteOutcome outcome) {
         if (outcome instanceof WriteOutcome.WriteTimedOut timeout) {
             return new CqlError(new WriteTimeout(
                     timeoutMessage(timeout.received()),

@@ -7,19 +7,16 @@ import java.util.List;
 
 /** Executes a native protocol BATCH request, which combines separately prepared writes. */
 public final class ProtocolBatch {
-    /** One statement of the batch, with its bound values. */
-    public record Entry(Prepared prepared, ExecutionOptions request) {}
-
     private ProtocolBatch() {}
 
-    public static StatementStep batch(BatchKind kind, List<Entry> entries, ExecutionOptions request) {
+    public static StatementStep batch(BatchKind kind, List<BoundStatement> entries, ExecutionOptions request) {
         var parts = new ArrayList<WriteExecution.Part>();
         for (var entry : entries) {
             if (!(entry.prepared() instanceof PreparedWrite write)) {
                 throw CqlError.invalid(
                         "Invalid statement in batch: only UPDATE, INSERT and DELETE statements are allowed.");
             }
-            parts.add(new WriteExecution.Part(write.modification(), entry.request()));
+            parts.add(new WriteExecution.Part(write.modification(), entry.options()));
         }
         PreparedBatch.checkKinds(
                 parts.stream().map(WriteExecution.Part::modification).toList(), kind);

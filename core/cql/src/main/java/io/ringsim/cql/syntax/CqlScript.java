@@ -2,6 +2,7 @@ package io.ringsim.cql.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -25,41 +26,46 @@ public record CqlScript(List<String> statements, String rest) {
         statements = List.copyOf(statements);
     }
 
+    /**
+     * The scan of one statement.
+     *
+     * @param text the statement; empty if it has only white space and comments
+     * @param next the index after its semicolon; empty if it is not terminated
+     */
+    private record Scan(String text, OptionalInt next) {}
+
     public static CqlScript of(String text) {
         var statements = new ArrayList<String>();
+        var scan = scan(text, 0);
+        for (; scan.next().isPresent(); scan = scan(text, scan.next().getAsInt())) {
+            if (!scan.text().isEmpty()) {
+                statements.add(scan.text());
+            }
+        }
+        return new CqlScript(statements, scan.text());
+    }
+
+    /** Returns the index after the semicolon of the statement that starts at an index, or the length of the text if it has none. */
+    public static int endOfStatement(String text, int begin) {
+        return scan(text, begin).next().orElse(text.length());
+    }
+
+    private static Scan scan(String text, int begin) {
         var plain = new StringBuilder();
-        int begin = 0;
-        int end = 0;
-        boolean isOpen = false;
-        var pieces = PIECE.matcher(text);
-        while (!isOpen && pieces.find()) {
-            isOpen = pieces.group("open") != null;
-            if (pieces.group("end") != null && !OPEN_BATCH.matcher(plain).matches()) {
-                if (!plain.toString().isBlank()) {
-                    statements.add(text.substring(begin, end).strip());
-                }
-                begin = pieces.end();
-                end = begin;
-                plain.setLength(0);
+        var next = OptionalInt.empty();
+        int end = begin;
+        var pieces = PIECE.matcher(text).region(begin, text.length());
+        while (next.isEmpty() && pieces.find()) {
+            if (pieces.group("open") != null) {
+                return new Scan(text.substring(begin).strip(), next);
+            } else if (pieces.group("end") != null && !OPEN_BATCH.matcher(plain).matches()) {
+                next = OptionalInt.of(pieces.end());
             } else if (pieces.group("comment") == null) {
                 plain.append(pieces.group("quoted") == null ? pieces.group() : "''");
                 end = pieces.end();
             }
         }
-        boolean isBlank = !isOpen && plain.toString().isBlank();
-        return new CqlScript(
-                statements,
-                isBlank
-                        ? ""
-                        : text.substring(begin, isOpen ? text.length() : end).strip());
-    }
-
-    /** Returns all statements, including a final statement that has no semicolon. */
-    public List<String> all() {
-        var all = new ArrayList<>(statements);
-        if (!rest.isEmpty()) {
-            all.add(rest);
-        }
-        return all;
+        return new Scan(
+                plain.toString().isBlank() ? "" : text.substring(begin, end).strip(), next);
     }
 }

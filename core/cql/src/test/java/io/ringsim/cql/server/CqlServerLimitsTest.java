@@ -105,7 +105,7 @@ class CqlServerLimitsTest {
     }
 
     private static Message query(int letters) {
-        return new Query("x".repeat(letters));
+        return new Query(("%-" + letters + "s").formatted("USE system"));
     }
 
     private static void assertRefused(Message answer, int code, String text) {

@@ -107,7 +107,7 @@ class MutatedRequestsTest {
     void executeTheValidStatements() throws IOException {
         try (var file = Objects.requireNonNull(getClass().getResourceAsStream("valid.cql"))) {
             statements.addAll(CqlScript.of(new String(file.readAllBytes(), StandardCharsets.UTF_8))
-                    .all());
+                    .statements());
         }
         for (var statement : statements) {
             var response = client.ask(statement.contains("?") ? new Prepare(statement) : new Query(statement));

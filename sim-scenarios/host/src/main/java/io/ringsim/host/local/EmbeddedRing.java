@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AskPattern;
+import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
@@ -12,7 +13,6 @@ import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.server.CqlAccessSettings;
-import io.ringsim.cql.server.Interceptor;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.cql.server.StatementPreparer;
 import io.ringsim.cql.server.TimestampGenerator;
@@ -20,8 +20,10 @@ import io.ringsim.cql.statement.ConsistencyCodes;
 import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.StatementStep;
+import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.data.TableMetadata;
 import io.ringsim.host.DataFormat;
 import io.ringsim.host.HostDirectory;
 import io.ringsim.host.HostDisks;
@@ -38,6 +40,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.engine.EngineSettings;
 import java.io.IOException;
@@ -46,6 +49,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -88,6 +92,9 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private static final long MEMTABLE_BYTES_MIN = 16L << 20;
 
+    private static final List<ConsistencyLevel> SCRIPT_LEVELS =
+            List.of(ConsistencyLevel.ALL, ConsistencyLevel.QUORUM, ConsistencyLevel.ONE);
+
     private final RingLayout layout;
     private final RingFaults faults = new RingFaults();
     private final ActorSystem<RingHost.Command> host;
@@ -96,10 +103,10 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private final NavigableMap<NodeId, ActorRef<Node.Command>> running = new ConcurrentSkipListMap<>();
     private final NavigableMap<NodeId, InetSocketAddress> addresses = new ConcurrentSkipListMap<>();
-    /** The login that {@link #execute} uses to run statements. */
+    /** The login that {@link #runScript} uses to run statements. */
     private final Optional<Login> login;
 
-    private volatile Interceptor interceptor = Interceptor.NONE;
+    private final StatementRules statements = new StatementRules();
     private int lastNumber;
 
     private EmbeddedRing(RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords)
@@ -110,7 +117,7 @@ public final class EmbeddedRing implements AutoCloseable {
         var users = List.copyOf(passwords.byUser().keySet());
         this.login = users.stream().findFirst().map(user -> new Login(user, users, 0));
         var disks = directory.map(HostDisks::in).orElseGet(HostDisks::inMemory);
-        var parts = faults.decorate(disks, (request, node) -> interceptor.intercept(request, node));
+        var parts = faults.decorate(disks, statements);
         var ports = new HostSettings.ClientPorts(
                 InetAddress.getLoopbackAddress().getHostAddress(), firstPort, CqlAccessSettings.of(passwords));
         var settings = settings(layout, directory.orElse(Path.of("memory")), ports);
@@ -396,34 +403,115 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     /**
-     * Executes a statement at QUORUM, without a driver. Blocks until it completes.
+     * Executes a script as {@code cqlsh -f} does, but stops at the first error. Unless the script sets a consistency level,
+     * statements use the first of ALL, QUORUM and ONE that is available, so that any later read sees their rows.
      *
-     * @param keyspace the keyspace of unqualified table names; may be empty
-     * @throws IllegalArgumentException if the statement is rejected
+     * @param name the name of the script in errors
+     * @param keyspace the keyspace until the first USE; may be empty
+     * @throws IllegalArgumentException if a statement fails; the message starts with {@code name:line:column}
      */
-    public void execute(String statement, String keyspace) {
+    public void runScript(String name, String text, String keyspace) {
+        runScript(CqlshScript.parse(name, text, keyspace, CqlshScript::file));
+    }
+
+    void runScript(List<CqlshScript.Step> script) {
+        var preparer = new StatementPreparer(
+                new CqlClusterInfo(CLUSTER, node -> Optional.ofNullable(addresses.get(node))), state());
+        var timestamps = new TimestampGenerator(host, "script");
+        for (var step : script) {
+            preparer.updateState(state());
+            try {
+                var prepared = preparer.prepare(step.parsed(), step.keyspace());
+                CqlError.check(prepared.variables().isEmpty(), "a script cannot have bind markers; use literals");
+                execute(
+                        step.level().map(List::of).orElse(SCRIPT_LEVELS),
+                        level -> prepared.execute(new ExecutionOptions(
+                                List.of(),
+                                ConsistencyCodes.codeOf(level),
+                                ConsistencyCodes.codeOf(step.serialLevel()),
+                                Integer.MAX_VALUE,
+                                Optional.empty(),
+                                Optional.empty(),
+                                timestamps,
+                                login)));
+            } catch (CqlError | SyntaxError rejected) {
+                throw new IllegalArgumentException(
+                        step.place() + ": " + rejected.getMessage() + datacenterHint(step), rejected);
+            }
+        }
+        awaitConvergence();
+    }
+
+    /** Executes statements as {@link #runScript} does. */
+    public void execute(String cql, String keyspace) {
+        runScript("cql", cql, keyspace);
+    }
+
+    private String datacenterHint(CqlshScript.Step step) {
+        return step.parsed() instanceof Statement.CreateKeyspace || step.parsed() instanceof Statement.AlterKeyspace
+                ? " (the datacenters of this ring are " + layout.datacenters() + ")"
+                : "";
+    }
+
+    /** Executes a statement at the first consistency level that is available. */
+    private void execute(List<ConsistencyLevel> levels, Function<ConsistencyLevel, StatementStep> statement) {
         try {
-            var state = state();
-            var timestamps = new TimestampGenerator(host, "execute");
-            var request = new ExecutionOptions(
-                    List.of(),
-                    ConsistencyCodes.codeOf(ConsistencyLevel.QUORUM),
-                    ConsistencyCodes.codeOf(ConsistencyLevel.SERIAL),
-                    Integer.MAX_VALUE,
-                    Optional.empty(),
-                    Optional.empty(),
-                    timestamps,
-                    login);
-            var step = new StatementPreparer(
-                            new CqlClusterInfo(CLUSTER, node -> Optional.ofNullable(addresses.get(node))), state)
-                    .prepare(statement, Optional.of(keyspace).filter(name -> !name.isEmpty()))
-                    .execute(request);
+            var step = statement.apply(levels.get(0));
             while (step instanceof StatementStep.Ask<?> ask) {
                 step = next(ask);
             }
-        } catch (CqlError | SyntaxError refused) {
-            throw new IllegalArgumentException(refused.getMessage() + " in: " + statement, refused);
+        } catch (CqlError failed) {
+            if (levels.size() == 1 || failed.response().code != ErrorCode.UNAVAILABLE) {
+                throw failed;
+            }
+            execute(levels.subList(1, levels.size()), statement);
         }
+    }
+
+    /**
+     * Removes all rows from the tables of all user keyspaces, in one schema change.
+     *
+     * @param except the tables that keep their rows, such as {@code shop.migrations}, {@code migrations} or {@code shop.*}
+     * @throws IllegalArgumentException if an exception matches no table
+     * @throws IllegalStateException if a node is stopped, paused or partitioned
+     */
+    public void truncateAll(String... except) {
+        var state = state();
+        var tables = new ArrayList<>(state.schema().metadata().stream()
+                .map(TableMetadata::id)
+                .filter(StatementSelector.parse("*")::matches)
+                .toList());
+        var all = List.copyOf(tables);
+        for (var name : except) {
+            var kept = StatementSelector.parse(name);
+            if (all.stream().noneMatch(kept::matches)) {
+                throw new IllegalArgumentException("there is no table " + name + "; the tables are " + all);
+            }
+            tables.removeIf(kept::matches);
+        }
+        var remedy = "; restart, resume and reconnect all nodes first";
+        if (state.knowledge().up().size() + 1 < nodes.size()) {
+            throw new IllegalStateException("cannot truncate while a node is DOWN" + remedy);
+        }
+        var schema = state.schema();
+        for (var table : tables) {
+            schema = schema.truncated(table);
+        }
+        var truncated = schema;
+        var outcome = this.<Node.Command, SchemaOutcome>ask(
+                        anyRunning(),
+                        OPERATION_TIMEOUT,
+                        replyTo -> new Node.ChangeSchema(state.schema(), truncated, replyTo))
+                .join();
+        if (outcome instanceof SchemaOutcome.Outdated) {
+            truncateAll(except);
+        } else if (outcome instanceof SchemaOutcome.Failure failure) {
+            throw new IllegalStateException("cannot truncate: " + failure.reason() + remedy);
+        } else if (outcome instanceof SchemaOutcome.Changed changed
+                && !changed.late().isEmpty()) {
+            throw new IllegalStateException(changed.late() + " did not acknowledge the truncation" + remedy);
+        }
+        awaitConvergence();
     }
 
     private <O> StatementStep next(StatementStep.Ask<O> step) {
@@ -488,9 +576,9 @@ public final class EmbeddedRing implements AutoCloseable {
         }
     }
 
-    /** Passes all further client requests through an interceptor, in place of the previous one. */
-    public void intercept(Interceptor next) {
-        interceptor = next;
+    /** Returns the rules for client requests, and the recorded statements. */
+    public StatementRules statements() {
+        return statements;
     }
 
     /**

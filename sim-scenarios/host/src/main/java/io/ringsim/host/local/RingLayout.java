@@ -15,62 +15,86 @@ import java.util.stream.Stream;
  * {@code west}, nodes 1, 3 and 5 are in {@code east}. Nodes that are added later continue the sequence.
  *
  * @param nodes the number of nodes at the start, in all datacenters together; at least one for each datacenter
- * @param datacenters distinct names, at least one; "datacenter1" by default
- * @param racks the number of racks in each datacenter, named "rack1", "rack2" and so on; 1 by default
+ * @param sequence the datacenters of the first nodes, repeated for the further ones; "datacenter1" by default. A name may occur
+ *     more than once, for datacenters of different sizes
+ * @param racks the distinct names of the racks in each datacenter; "rack1" by default
  * @param vnodes the number of tokens of each node ({@code num_tokens}); 1 by default. Single tokens are evenly spaced. Several
  *     are pseudorandom, and the same in every run
  */
-public record RingLayout(int nodes, List<String> datacenters, int racks, int vnodes) {
+public record RingLayout(int nodes, List<String> sequence, List<String> racks, int vnodes) {
     /**
      * Validates the layout.
      *
      * @throws IllegalArgumentException if a value is outside its range
      */
     public RingLayout {
-        datacenters = List.copyOf(datacenters);
-        if (nodes < 1 || racks < 1 || vnodes < 1) {
+        sequence = List.copyOf(sequence);
+        racks = List.copyOf(racks);
+        if (nodes < 1 || racks.isEmpty() || vnodes < 1) {
+            throw new IllegalArgumentException("nodes (" + nodes + "), racks (" + racks.size() + ") and vnodes ("
+                    + vnodes + ") must be at least 1");
+        }
+        if (sequence.isEmpty() || sequence.size() > nodes) {
             throw new IllegalArgumentException(
-                    "nodes (" + nodes + "), racks (" + racks + ") and vnodes (" + vnodes + ") must be at least 1");
+                    "a ring of " + nodes + " nodes needs 1 to " + nodes + " datacenters, not " + sequence);
         }
-        long names =
-                datacenters.stream().filter(name -> !name.isBlank()).distinct().count();
-        if (names < 1 || names > nodes || names < datacenters.size()) {
-            throw new IllegalArgumentException("a ring of " + nodes + " nodes needs 1 to " + nodes
-                    + " datacenters with distinct, non-blank names, not " + datacenters);
+        checkNames("racks", racks);
+    }
+
+    private static void checkNames(String kind, List<String> names) {
+        if (names.stream().filter(name -> !name.isBlank()).distinct().count() < names.size()) {
+            throw new IllegalArgumentException(kind + " need distinct, non-blank names, not " + names);
         }
+    }
+
+    /** Returns the distinct names of the datacenters, in the order of their first nodes. */
+    public List<String> datacenters() {
+        return sequence.stream().distinct().toList();
     }
 
     /** Returns a layout of single-token nodes in {@code datacenter1} and {@code rack1}. */
     public static RingLayout ofNodes(int nodes) {
-        return new RingLayout(nodes, List.of("datacenter1"), 1, 1);
+        return new RingLayout(nodes, List.of("datacenter1"), List.of("rack1"), 1);
     }
 
     /** Returns this layout with other datacenters. */
     public RingLayout withDatacenters(String... names) {
+        checkNames("datacenters", List.of(names));
         return new RingLayout(nodes, List.of(names), racks, vnodes);
     }
 
     /** Returns this layout with another number of racks in each datacenter. */
     public RingLayout withRacks(int count) {
-        return new RingLayout(nodes, datacenters, count, vnodes);
+        return new RingLayout(
+                nodes,
+                sequence,
+                IntStream.rangeClosed(1, count).mapToObj(rack -> "rack" + rack).toList(),
+                vnodes);
     }
 
     /** Returns this layout with another number of tokens for each node. */
     public RingLayout withVnodes(int count) {
-        return new RingLayout(nodes, datacenters, racks, count);
+        return new RingLayout(nodes, sequence, racks, count);
     }
 
     /** Returns the datacenter and rack of a node; the first node has the number 1. */
     public Location locationOf(int number) {
-        int index = number - 1;
-        int rack = index / datacenters.size() % racks + 1;
-        return new Location(datacenters.get(index % datacenters.size()), "rack" + rack);
+        var datacenter = datacenterOf(number);
+        return new Location(datacenter, racks.get(countIn(datacenter, number - 1) % racks.size()));
+    }
+
+    private String datacenterOf(int number) {
+        return sequence.get((number - 1) % sequence.size());
     }
 
     /** Returns the number of nodes that a datacenter has at the start. */
     public int nodesIn(String datacenter) {
-        return (int) IntStream.rangeClosed(1, nodes)
-                .filter(number -> locationOf(number).datacenter().equals(datacenter))
+        return countIn(datacenter, nodes);
+    }
+
+    private int countIn(String datacenter, int lastNumber) {
+        return (int) IntStream.rangeClosed(1, lastNumber)
+                .filter(number -> datacenterOf(number).equals(datacenter))
                 .count();
     }
 

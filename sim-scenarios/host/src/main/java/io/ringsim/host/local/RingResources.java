@@ -33,12 +33,13 @@ final class RingResources extends ClassLoader {
     }
 
     /**
-     * Returns the configuration of the ring's actor system. {@code embedded.conf} overrides system properties, which
-     * override the libraries' defaults.
+     * Returns the configuration of the ring's actor system. System properties are ignored, because they belong to the
+     * application under test.
      */
     Config config() {
         return ConfigFactory.parseResources(RingResources.class, "embedded.conf")
-                .withFallback(ConfigFactory.defaultReference(this));
+                .withFallback(ConfigFactory.parseResources(this, "reference.conf"))
+                .resolve();
     }
 
     @Override

@@ -1,0 +1,118 @@
+package io.ringsim.host.local;
+
+import io.ringsim.cql.ddl.SystemKeyspaceNames;
+import io.ringsim.cql.syntax.QualifiedName;
+import io.ringsim.cql.syntax.Statement;
+import io.ringsim.cql.type.CqlName;
+import io.ringsim.data.TableId;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects statements by operation, keyspace and table. An empty component matches any value, except that the requests
+ * with which drivers connect and read metadata match only if the selector names them.
+ */
+record StatementSelector(Optional<Verb> verb, Optional<String> keyspace, Optional<String> table) {
+    /** The operation of a statement. */
+    enum Verb {
+        SELECT,
+        INSERT,
+        UPDATE,
+        DELETE,
+        BATCH,
+        TRUNCATE,
+        CREATE,
+        ALTER,
+        DROP,
+        USE,
+        OTHER;
+
+        boolean hasConsistencyLevel() {
+            return compareTo(BATCH) <= 0;
+        }
+    }
+
+    /** An operation on a table or keyspace. A name that does not apply is empty. */
+    record Access(Verb verb, String keyspace, String table) {
+        /** Returns the accesses of a statement: one for each write of a batch, otherwise exactly one. */
+        static Stream<Access> of(Statement statement, Optional<String> current) {
+            if (statement instanceof Statement.Batch batch) {
+                return batch.writes().stream().flatMap(write -> of(write, current));
+            } else if (statement instanceof Statement.Select select) {
+                return onTable(Verb.SELECT, select.table(), current);
+            } else if (statement instanceof Statement.Update update) {
+                return onTable(Verb.UPDATE, update.table(), current);
+            } else if (statement instanceof Statement.Delete delete) {
+                return onTable(Verb.DELETE, delete.table(), current);
+            } else if (statement instanceof Statement.Write insert) {
+                return onTable(Verb.INSERT, insert.table(), current);
+            } else if (statement instanceof Statement.Truncate truncate) {
+                return onTable(Verb.TRUNCATE, truncate.table(), current);
+            } else if (statement instanceof Statement.CreateTable create) {
+                return onTable(Verb.CREATE, create.name(), current);
+            } else if (statement instanceof Statement.AlterTable alter) {
+                return onTable(Verb.ALTER, alter.name(), current);
+            } else if (statement instanceof Statement.DropTable drop) {
+                return onTable(Verb.DROP, drop.name(), current);
+            }
+            return Stream.of(new Access(statement instanceof Statement.Use ? Verb.USE : Verb.OTHER, "", ""));
+        }
+
+        private static Stream<Access> onTable(Verb verb, QualifiedName name, Optional<String> current) {
+            return Stream.of(new Access(verb, name.keyspace().or(() -> current).orElse(""), name.name()));
+        }
+
+        @Override
+        public String toString() {
+            return table.isEmpty() ? verb.name() : verb + " " + new QualifiedName(Optional.of(keyspace), table);
+        }
+    }
+
+    private static final String NAME = "\\w++|\"\\w++\"|\\*";
+
+    private static final Pattern SYNTAX = Pattern.compile(
+            "(?:(?<verb>SELECT|INSERT|UPDATE|DELETE|BATCH|TRUNCATE|(?:CREATE|ALTER|DROP)(?=\\s+TABLE))\\b\\s*)?"
+                    + "(?:(?:(?:\\*\\s*)?FROM|INTO|TABLE)\\b\\s*)?"
+                    + "(?:(?:(?<keyspace>" + NAME + ")\\.)?(?<table>" + NAME + "))?",
+            Pattern.CASE_INSENSITIVE);
+
+    /**
+     * Parses the beginning of a statement up to its table, such as {@code INSERT INTO shop.orders}.
+     *
+     * @throws IllegalArgumentException if the text has another form
+     */
+    static StatementSelector parse(String text) {
+        var parts = SYNTAX.matcher(text.strip());
+        if (!parts.matches()
+                || (parts.group("table") != null
+                        && CqlName.RESERVED.contains(parts.group("table").toLowerCase(Locale.ROOT)))) {
+            throw new IllegalArgumentException("cannot select statements by '" + text
+                    + "'; give only an operation, a table or both, such as 'INSERT INTO orders',"
+                    + " 'SELECT FROM shop.orders', 'UPDATE', 'BATCH', 'CREATE TABLE', 'shop.*' or '*'");
+        }
+        return new StatementSelector(
+                Optional.ofNullable(parts.group("verb")).map(word -> Verb.valueOf(word.toUpperCase(Locale.ROOT))),
+                name(parts.group("keyspace")),
+                name(parts.group("table")));
+    }
+
+    private static Optional<String> name(@Nullable String given) {
+        return Optional.ofNullable(given)
+                .filter(name -> !name.equals("*"))
+                .map(name -> name.startsWith("\"") ? CqlName.unquoted(name) : name.toLowerCase(Locale.ROOT));
+    }
+
+    boolean matches(TableId id) {
+        return matches(new Access(Verb.OTHER, id.keyspace(), id.table()), false);
+    }
+
+    boolean matches(Access access, boolean isInBatch) {
+        return verb.map(wanted -> wanted == Verb.BATCH ? isInBatch : wanted == access.verb())
+                        .orElse(access.verb() != Verb.USE)
+                && keyspace.map(access.keyspace()::equals).orElse(!SystemKeyspaceNames.ALL.contains(access.keyspace()))
+                && table.map(access.table()::equals).orElse(true);
+    }
+}

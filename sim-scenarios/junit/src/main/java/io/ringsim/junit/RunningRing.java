@@ -1,0 +1,138 @@
+package io.ringsim.junit;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A started ring and its driver sessions. Keeps the sessions in step with the nodes that stop and start. Thread-safe. */
+final class RunningRing {
+    private static final boolean HAS_DRIVER =
+            TestRing.isOnClassPath("com.datastax.oss.driver.api.core.config.OptionsMap");
+
+    /** The ring's object in the isolated class loader. */
+    final Object handle;
+
+    final Engine.Nodes nodes;
+    private final RingDefinition definition;
+    private final Map<Integer, InetSocketAddress> addresses = new TreeMap<>();
+    private @Nullable TestSessions sessions;
+
+    private RunningRing(RingDefinition definition) {
+        this.definition = definition;
+        this.handle =
+                Engine.bridge().start(definition.datacenters, definition.racks, definition.vnodes, definition.users);
+        this.nodes = Engine.nodes(handle);
+        nodes.contactPoints().forEach(address -> addresses.put(addresses.size() + 1, address));
+    }
+
+    static RunningRing start(RingDefinition definition) {
+        var application = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), RunningRing.class.getClassLoader());
+        var ring = new RunningRing(definition);
+        try {
+            boolean isCreated = Engine.bridge()
+                    .initialize(
+                            ring.handle,
+                            definition.keyspace,
+                            definition.replication(),
+                            definition.scripts,
+                            name -> script(application, name));
+            if (!isCreated && definition.replicas.isPresent()) {
+                throw new IllegalArgumentException("a script creates the keyspace " + definition.keyspace
+                        + ", so replicating(...) has no effect; remove one of the two");
+            }
+            return ring;
+        } catch (RuntimeException failed) {
+            ring.nodes.close();
+            throw failed;
+        }
+    }
+
+    private static String script(ClassLoader application, String name) {
+        try (var resource = application.getResourceAsStream(name.replaceFirst("^(classpath:)?/?", ""))) {
+            var bytes = resource != null ? resource.readAllBytes() : Files.readAllBytes(Path.of(name));
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException malformed) {
+            throw new IllegalArgumentException("the script " + name + " is not valid UTF-8; convert it", malformed);
+        } catch (IOException missing) {
+            throw new IllegalArgumentException(
+                    "the script " + name + " was found neither on the class path nor at "
+                            + Path.of(name).toAbsolutePath() + "; check the name",
+                    missing);
+        }
+    }
+
+    synchronized TestSessions sessions() {
+        if (!HAS_DRIVER) {
+            throw new IllegalStateException(
+                    "a session needs java-driver-core 4.6 or newer; add it, or connect your own client to contactPoints()");
+        }
+        if (sessions == null) {
+            sessions = new TestSessions(nodes, definition);
+        }
+        return sessions;
+    }
+
+    synchronized InetSocketAddress address(int number) {
+        return Objects.requireNonNull(addresses.get(number));
+    }
+
+    /** Returns the numbers of the members that have one of these addresses. */
+    synchronized List<Integer> numbers(List<InetSocketAddress> members) {
+        return addresses.keySet().stream()
+                .filter(number -> members.contains(address(number)))
+                .toList();
+    }
+
+    synchronized int add() {
+        int number = nodes.add();
+        var all = nodes.contactPoints();
+        addresses.put(number, all.get(all.size() - 1));
+        awaitSessions(number, true);
+        return number;
+    }
+
+    /** Blocks until the sessions can use a node, or until they have lost their connections to it. */
+    synchronized void awaitSessions(int number, boolean isRunning) {
+        if (sessions != null) {
+            sessions.await(address(number), isRunning);
+        }
+    }
+
+    synchronized void reset() {
+        var unused = Engine.bridge().clearRules(handle);
+        nodes.recover();
+        numbers(nodes.contactPoints()).forEach(number -> awaitSessions(number, true));
+        checkAllFired(unused);
+    }
+
+    synchronized void close() {
+        var unused = Engine.bridge().clearRules(handle);
+        try {
+            if (sessions != null) {
+                sessions.close();
+            }
+        } finally {
+            nodes.close();
+        }
+        checkAllFired(unused);
+    }
+
+    private static void checkAllFired(List<String> unused) {
+        if (!unused.isEmpty()) {
+            throw new AssertionError(String.join("\n", unused));
+        }
+    }
+}

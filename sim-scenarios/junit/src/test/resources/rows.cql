@@ -1,0 +1,1 @@
+INSERT INTO orders (who, at, what) VALUES ('alice', 1, 'tea; green') // no semicolon
