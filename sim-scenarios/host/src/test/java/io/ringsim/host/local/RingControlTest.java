@@ -30,11 +30,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RingControlTest {
     private static EmbeddedRing start(RingLayout layout, Optional<Path> directory) throws IOException {
         var ring = EmbeddedRing.start(layout, 0, directory, Passwords.NONE);
-        ring.execute(
+        ring.runScript(
+                "test",
                 "CREATE KEYSPACE IF NOT EXISTS k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': "
                         + layout.nodes() + "}",
                 "");
-        ring.execute("CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, v int)", "k");
+        ring.runScript("test", "CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, v int)", "k");
         return ring;
     }
 
@@ -91,7 +92,7 @@ class RingControlTest {
         try (var ring = start(RingLayout.ofNodes(3), Optional.empty())) {
             ring.partition(List.of(2, 3));
             ring.stop(1);
-            ring.execute("CREATE TABLE missed (id int PRIMARY KEY)", "k");
+            ring.runScript("test", "CREATE TABLE missed (id int PRIMARY KEY)", "k");
             ring.restart(1);
             assertThat(ring.state().schema().tables()).hasSize(1);
 
@@ -111,7 +112,7 @@ class RingControlTest {
                     .forEach(node -> assertThatCode(() -> ring.restart(node)).doesNotThrowAnyException());
 
             assertThat(ring.state().knowledge().up()).hasSize(3);
-            ring.execute("INSERT INTO t (id) VALUES (1)", "k");
+            ring.runScript("test", "INSERT INTO t (id) VALUES (1)", "k");
         }
     }
 
@@ -171,9 +172,9 @@ class RingControlTest {
                 session.execute("UPDATE k.t SET v = 1 WHERE id IN (1, 2)");
             }
             ring.stop(3);
-            ring.execute("DELETE FROM t WHERE id = 1", "k");
+            ring.runScript("test", "DELETE FROM t WHERE id = 1", "k");
             ring.advanceClock(Duration.ofDays(11));
-            ring.execute("DELETE FROM t WHERE id = 2", "k");
+            ring.runScript("test", "DELETE FROM t WHERE id = 2", "k");
 
             ring.compact();
             ring.restart(3);
