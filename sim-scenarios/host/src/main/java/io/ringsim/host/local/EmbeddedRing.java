@@ -37,6 +37,7 @@ import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.Profile;
 import io.ringsim.host.RingHost;
+import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
@@ -516,7 +517,8 @@ public final class EmbeddedRing implements AutoCloseable {
     }
 
     /**
-     * Clears all faults: heals the partition, and resumes and restarts all nodes.
+     * Clears all faults: heals the partition, and resumes and restarts all nodes. A node whose decommission has failed
+     * is LEAVING until it restarts, as in Cassandra, so it is restarted too.
      *
      * @throws IOException if a node cannot start or listen
      */
@@ -525,6 +527,10 @@ public final class EmbeddedRing implements AutoCloseable {
         synchronized (this) {
             heal();
             for (var node : nodes) {
+                var actor = running.get(node);
+                if (actor != null && stateOf(actor).mode() == Mode.LEAVING) {
+                    stop(numberOf(node));
+                }
                 if (!running.containsKey(node)) {
                     restart(node);
                 }

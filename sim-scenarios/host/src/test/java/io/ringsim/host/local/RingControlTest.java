@@ -117,6 +117,22 @@ class RingControlTest {
     }
 
     @Test
+    void recoveryEndsAFailedDecommission() throws Exception {
+        try (var ring = start(RingLayout.ofNodes(3), Optional.empty())) {
+            ring.runScript(
+                    "test",
+                    "ALTER KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}",
+                    "");
+            ring.stop(2);
+            assertThatThrownBy(() -> ring.decommission(3)).hasMessageContaining("Stream failed");
+
+            ring.recover();
+
+            assertThat(ring.state().knowledge().view().leaving()).isEmpty();
+        }
+    }
+
+    @Test
     void aDirectoryKeepsItsMembersAndItsClock(@TempDir Path directory) throws Exception {
         Instant advanced;
         try (var ring = start(RingLayout.ofNodes(1), Optional.of(directory))) {
