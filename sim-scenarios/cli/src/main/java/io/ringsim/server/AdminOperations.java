@@ -2,6 +2,7 @@ package io.ringsim.server;
 
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.RingHost;
+import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.input.FormValues;
 import io.ringsim.input.MalformedText;
 import io.ringsim.node.Node;
@@ -37,7 +38,16 @@ final class AdminOperations {
     private final Optional<AdminToken> token;
     private final AdminGuard guard;
 
-    AdminOperations(RingHostFacade host, HostSettings.RingSettings ring, Optional<AdminToken> token, AdminGuard guard) {
+    /** Present for {@code ringsim up}, and empty for a deployed host. */
+    private final Optional<EmbeddedRing> testRing;
+
+    AdminOperations(
+            RingHostFacade host,
+            HostSettings.RingSettings ring,
+            Optional<AdminToken> token,
+            AdminGuard guard,
+            Optional<EmbeddedRing> testRing) {
+        this.testRing = testRing;
         this.host = host;
         this.ring = ring;
         this.token = token;
@@ -53,8 +63,22 @@ final class AdminOperations {
         } else if (!token.get().matches(response.header("Authorization"))) {
             guard.onInvalidToken(response.client());
             response.sendText(401, "invalid admin token");
+        } else if (response.hasBody()) {
+            response.sendText(400, "operations have no request body; put the parameters in the query string");
         } else {
-            response.runAuthorized(authorized -> operate(authorized, operationName, arguments(response.query())));
+            response.runAuthorized(authorized -> route(authorized, operationName, arguments(response.query())));
+        }
+    }
+
+    private void route(HttpResponder response, String operationName, Map<String, String> arguments) throws IOException {
+        var rejection = TestOperation.named(operationName)
+                .flatMap(operation -> operation.rejectionByHost(arguments.containsKey("node")));
+        if (testRing.isPresent() && !TestControls.isForHost(operationName, arguments)) {
+            new TestControls(testRing.get(), arguments).respond(response, operationName);
+        } else if (rejection.isPresent()) {
+            response.sendText(400, rejection.get());
+        } else {
+            operate(response, operationName, arguments);
         }
     }
 
@@ -215,15 +239,18 @@ final class AdminOperations {
                 && moved.event() instanceof Operation.Step;
     }
 
-    /** Parses the query string of a URL. */
+    /** Parses the query string of a URL. The values of a repeated parameter are joined with commas. */
     private static Map<String, String> arguments(@Nullable String query) {
         var all = new TreeMap<String, String>();
         for (var pair : query == null ? new String[0] : query.split("&", -1)) {
             int equals = pair.indexOf('=');
             if (equals > 0) {
-                all.put(
+                all.merge(
                         pair.substring(0, equals),
-                        URLDecoder.decode(pair.substring(equals + 1), StandardCharsets.UTF_8));
+                        URLDecoder.decode(pair.substring(equals + 1), StandardCharsets.UTF_8),
+                        (first, next) -> first + "," + next);
+            } else if (!pair.isEmpty()) {
+                all.putIfAbsent(pair, "");
             }
         }
         return all;

@@ -1,11 +1,14 @@
 package io.ringsim.server;
 
 import akka.actor.typed.ActorSystem;
+import io.ringsim.host.HostSettings;
 import io.ringsim.host.HostedNode;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.Readiness;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.host.local.EmbeddedRing;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.RealWorld;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,6 +16,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 
 /**
  * The HTTP server for monitoring and operating a host. Status pages respond to GET with JSON, or with nodetool's format
@@ -26,29 +31,46 @@ final class AdminServer implements Closeable {
     private final HttpListener server;
     private final Thread recorder;
     private final RingHostFacade host;
-    private final HostConfig config;
+    private final Partitioner partitioner;
     private final RequestMetrics requests;
     private final AdminOperations operations;
     private final AdminGuard guard;
     private final RingPage page;
 
-    private AdminServer(
+    /**
+     * The host that the server shows and operates.
+     *
+     * @param testRing the ring that owns the host, if tests may inject faults
+     */
+    record Subject(
+            ActorSystem<RingHost.Command> host,
+            String name,
+            HostSettings.RingSettings ring,
+            RequestMetrics requests,
+            Optional<EmbeddedRing> testRing) {}
+
+    /** Starts a server. */
+    AdminServer(
             InetSocketAddress address,
-            RingHostFacade host,
-            HostConfig config,
+            Optional<Supplier<SSLEngine>> tls,
+            AdminGuard guard,
             Optional<AdminToken> token,
-            RequestMetrics requests)
+            Subject subject)
             throws IOException {
-        this.host = host;
-        this.config = config;
-        this.requests = requests;
-        this.guard = new AdminGuard(
-                config.admin().address(), config.akka().getString("akka.remote.artery.canonical.hostname"));
-        this.operations = new AdminOperations(host, config.settings().ring(), token, guard);
-        this.page = new RingPage(config);
+        this.host = new RingHostFacade(subject.host());
+        this.partitioner = subject.ring().partitioner();
+        this.requests = subject.requests();
+        this.guard = guard;
+        this.operations = new AdminOperations(host, subject.ring(), token, guard, subject.testRing());
+        this.page = new RingPage(subject.ring().cluster() + ", seen by " + subject.name());
         this.recorder = new Thread(() -> page.watch(host.host(), this::ring), "ringsim-admin");
         recorder.setDaemon(true);
-        this.server = HttpListener.start(address, config.admin().tls().map(tls -> tls::engine), this::handle);
+        try {
+            this.server = HttpListener.start(address, tls, this::handle);
+        } catch (IOException bindFailure) {
+            throw new IOException(
+                    "cannot bind the admin server to " + address + ": " + bindFailure.getMessage(), bindFailure);
+        }
         recorder.start();
     }
 
@@ -57,12 +79,10 @@ final class AdminServer implements Closeable {
             throws IOException {
         var address =
                 new InetSocketAddress(config.admin().address(), config.admin().port());
-        try {
-            return new AdminServer(address, new RingHostFacade(host), config, token, requests);
-        } catch (IOException bindFailure) {
-            throw new IOException(
-                    "cannot bind the admin server to " + address + ": " + bindFailure.getMessage(), bindFailure);
-        }
+        var guard = new AdminGuard(
+                config.admin().address(), config.akka().getString("akka.remote.artery.canonical.hostname"));
+        var subject = new Subject(host, config.name(), config.settings().ring(), requests, Optional.empty());
+        return new AdminServer(address, config.admin().tls().map(tls -> tls::engine), guard, token, subject);
     }
 
     InetSocketAddress address() {
@@ -134,7 +154,7 @@ final class AdminServer implements Closeable {
     }
 
     private LiveRing ring() {
-        return host.ring(config.settings().ring().partitioner());
+        return host.ring(partitioner);
     }
 
     /** Streams node events until the client disconnects. */

@@ -1,16 +1,22 @@
 package io.ringsim.server;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringsim.input.Source;
+import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.MessageDigest;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The bearer token that authenticates admin operations on a host. */
+@RealWorld("generates secrets")
 final class AdminToken {
     private static final int MIN_LENGTH = 16;
     private static final String BEARER = "Bearer ";
@@ -19,6 +25,20 @@ final class AdminToken {
 
     private AdminToken(byte[] token) {
         this.token = token;
+    }
+
+    static AdminToken random() {
+        return new AdminToken(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Replaces a file with one that only this user can read. Never follows a link, because the directory may be shared. */
+    void write(Path file) throws IOException {
+        var temporary = Files.createTempFile(requireNonNull(file.getParent()), "ringsim", ".tmp");
+        try {
+            Files.move(Files.write(temporary, token), file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
     }
 
     /**

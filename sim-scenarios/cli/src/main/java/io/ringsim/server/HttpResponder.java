@@ -61,6 +61,11 @@ public final class HttpResponder {
         return request.headers().get(name);
     }
 
+    /** Returns whether the request declares a body that is not empty. */
+    boolean hasBody() {
+        return HttpUtil.getContentLength(request, 0L) > 0;
+    }
+
     /** Returns the port on which the request arrived. */
     public int port() {
         return connection.channel().parent().localAddress().getPort();

@@ -3,6 +3,9 @@ package io.ringsim.server;
 import io.ringsim.operation.Operation;
 import io.ringsim.report.Json;
 import io.ringsim.spi.Maintenance;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Formats the outcome of an operation for the admin API. */
 final class Outcomes {
@@ -26,7 +29,16 @@ final class Outcomes {
 
     /** Returns the outcome as one line of JSON. */
     static String json(String word, String reason) {
-        record Outcome(String schema, String outcome, String reason) {}
-        return Json.compact(new Outcome("ringsim/outcome/1", word, reason));
+        return json(word, reason, Collections.emptyMap());
+    }
+
+    /** Returns the outcome and further fields as one line of JSON. */
+    static String json(String word, String reason, Map<String, Object> results) {
+        var fields = new LinkedHashMap<String, Object>();
+        fields.put("schema", "ringsim/outcome/1");
+        fields.put("outcome", word);
+        fields.put("reason", reason);
+        fields.putAll(results);
+        return Json.compact(fields);
     }
 }

@@ -3,7 +3,6 @@ package io.ringsim.server;
 import akka.actor.typed.ActorSystem;
 import io.ringsim.host.LiveRing;
 import io.ringsim.host.RingHost;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.report.LiveSnapshot;
 import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
@@ -22,9 +21,8 @@ final class RingPage {
     private final ObservedRingHistory history;
     private final long startNanos = System.nanoTime();
 
-    RingPage(HostConfig config) {
-        var ring = config.settings().ring();
-        this.history = new ObservedRingHistory(ring.cluster() + ", seen by " + config.name());
+    RingPage(String title) {
+        this.history = new ObservedRingHistory(title);
     }
 
     /**

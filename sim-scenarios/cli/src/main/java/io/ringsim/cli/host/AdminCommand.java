@@ -11,18 +11,30 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Source;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
+import io.ringsim.server.LoopbackAdmin;
+import io.ringsim.server.TestOperation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -43,7 +55,15 @@ import picocli.CommandLine.Spec;
             "",
             "unsafe-recover lets a ring change its schema and remove nodes again, after it has lost a majority of its hosts for good. It needs --node and --force.",
             "",
+            "Operations on a ring of ringsim up: stop, crash, start, pause, slow, resume and partition take nodes, such as n2 or n2,n3."
+                    + " decommission, repair, cleanup and rebuild take one node. heal, recover, add, truncate-all, flush, compact and clock"
+                    + " apply to the ring. add-rule, rules and clear-rules inject errors into statements; clear-rules exits with 1 if a rule"
+                    + " never fired. requests lists the statements that clients sent, and clear-requests discards them.",
+            "",
             "Examples:",
+            "  ringsim admin partition n2,n3 --live 127.0.0.1:7180",
+            "  ringsim admin add-rule --statements INSERT --effect timeout --times 1 --live 127.0.0.1:7180",
+            "  ringsim admin clock --advance 30d --live 127.0.0.1:7180",
             "  ringsim admin decommission --live 127.0.0.1:7180 --node host1-1 --token-file token",
             "  ringsim admin move --token 42 --live 127.0.0.1:7180 --node host1-1 --token-file token",
             "  ringsim admin remove host2-1 --live 127.0.0.1:7180 --token-file token",
@@ -51,7 +71,24 @@ import picocli.CommandLine.Spec;
             "  ringsim admin drain --live 127.0.0.1:7180 --token-file token"
         })
 public final class AdminCommand implements Callable<Integer> {
-    private static final List<String> NODE_OPERATIONS = List.of("compact", "resume");
+    private static final Pattern LOOPBACK = Pattern.compile("(?:127\\.0\\.0\\.1|localhost):(\\d{1,5})");
+
+    /** A query parameter of some {@link TestOperation}, and the help for its option. */
+    private record TestParameter(String name, String label, String description) {}
+
+    private static final List<TestParameter> TEST_PARAMETERS = List.of(
+            new TestParameter("advance", "TIME", "For clock: moves the clock forward, for example by 30d."),
+            new TestParameter("delay", "TIME", "For slow and add-rule: the delay, such as 200ms."),
+            new TestParameter(
+                    "effect",
+                    "EFFECT",
+                    "For add-rule: timeout, timeout-after-applying, unavailable, overloaded or delay."),
+            new TestParameter(
+                    "statements",
+                    "SELECTOR",
+                    "For add-rule and requests: an operation, a table or both, such as 'INSERT INTO shop.orders'."),
+            new TestParameter("times", "N", "For add-rule: the number of requests to affect (default: all)."));
+
     private static final List<String> HOST_OPERATIONS = List.of("init", "leave", "drain", "stop", "cancel");
     private static final String FORCE = "force";
     private static final int FIRST_ERROR_STATUS = 400;
@@ -68,7 +105,7 @@ public final class AdminCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "NODE",
-            description = "The dead node to remove or assassinate.")
+            description = "The same as --node, or the dead node to remove or assassinate.")
     private String dead = "";
 
     @Option(names = "--live", required = true, paramLabel = "HOST:PORT", description = "The admin address of the host.")
@@ -86,10 +123,9 @@ public final class AdminCommand implements Callable<Integer> {
 
     @Option(
             names = "--token-file",
-            required = true,
             paramLabel = "FILE",
-            description = "The file that contains the host's admin token.")
-    private Path tokenFile = Path.of("");
+            description = "The file that contains the host's admin token. Not needed for ringsim up.")
+    private @Nullable Path tokenFile;
 
     @Mixin
     private TrustOption trust = new TrustOption();
@@ -115,7 +151,9 @@ public final class AdminCommand implements Callable<Integer> {
         var last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
         if (response.statusCode() >= FIRST_ERROR_STATUS) {
             shell.printErr(live + ": " + last);
-            return ExitCode.FAILED;
+            boolean isBadInput = response.statusCode() == HttpURLConnection.HTTP_BAD_REQUEST
+                    && TestOperation.named(operation).isPresent();
+            return isBadInput ? ExitCode.BAD_INPUT : ExitCode.FAILED;
         }
         shell.out().println(last);
         var outcome = stringFields(last);
@@ -126,8 +164,15 @@ public final class AdminCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Adds an option for each distinct field of the {@link RequestForms}. */
+    /** Adds an option for each distinct field of the {@link RequestForms}, and for each parameter of the test operations. */
     public static void addFields(CommandSpec spec) {
+        for (var parameter : TEST_PARAMETERS) {
+            spec.addOption(OptionSpec.builder("--" + parameter.name())
+                    .type(String.class)
+                    .paramLabel(parameter.label())
+                    .description(parameter.description())
+                    .build());
+        }
         for (var form : RequestForms.ALL) {
             for (var field : form.fields()) {
                 if (spec.findOption(field.option()) == null) {
@@ -141,15 +186,20 @@ public final class AdminCommand implements Callable<Integer> {
 
     private String query() {
         var form = RequestForms.named(operation);
-        if (form.isEmpty() && !NODE_OPERATIONS.contains(operation) && !HOST_OPERATIONS.contains(operation)) {
-            throw BadInput.in(
-                    "OPERATION",
-                    "unknown operation " + operation,
-                    "use one of " + NODE_OPERATIONS + ", " + RequestForms.names() + " or " + HOST_OPERATIONS);
+        var test = TestOperation.named(operation);
+        if (form.isEmpty() && test.isEmpty() && !HOST_OPERATIONS.contains(operation)) {
+            var names = new TreeSet<>(HOST_OPERATIONS);
+            names.addAll(RequestForms.names());
+            Arrays.stream(TestOperation.values()).forEach(each -> names.add(each.toString()));
+            throw BadInput.in("OPERATION", "unknown operation " + operation, "use one of " + String.join(", ", names));
+        }
+        if (!dead.isEmpty() && !node.isEmpty()) {
+            throw BadInput.in("--node", "the node " + dead + " is already given", "specify only one of them");
         }
         var subject = dead.isEmpty() ? node : dead;
         boolean isHostWide = HOST_OPERATIONS.contains(operation) || (operation.equals("remove") && force);
-        if (subject.isEmpty() && !isHostWide) {
+        // Whether a test operation needs a node depends on the kind of host, so the host checks it.
+        if (subject.isEmpty() && !isHostWide && test.isEmpty()) {
             throw form.filter(RequestForm::isRunByAnotherNode).isPresent()
                     ? BadInput.in(
                             "NODE",
@@ -158,7 +208,17 @@ public final class AdminCommand implements Callable<Integer> {
                     : BadInput.in("--node", "no node was given", "specify the node to " + operation);
         }
         rejectUnusedOptions(form.map(RequestForm::fields).orElse(List.of()), subject);
-        var query = new StringBuilder("?" + FORCE + "=" + force);
+        var query = new StringBuilder(force ? "?" + FORCE + "=true" : "?");
+        for (var parameter : TEST_PARAMETERS) {
+            String value = spec.findOption(parameter.name()).getValue();
+            if (value == null) {
+                continue;
+            }
+            if (test.filter(own -> own.parameters().contains(parameter.name())).isEmpty()) {
+                throw BadInput.in("--" + parameter.name(), operation + " does not have this option", "omit it");
+            }
+            query.append('&').append(parameter.name()).append('=').append(HostAdminClient.encoded(value));
+        }
         if (!subject.isEmpty()) {
             query.append("&node=").append(HostAdminClient.encoded(subject));
         }
@@ -175,7 +235,7 @@ public final class AdminCommand implements Callable<Integer> {
 
     /** An option that is ignored would widen the operation: to all keyspaces, or to the whole host. */
     private void rejectUnusedOptions(List<RequestForm.Field> own, String subject) {
-        if (!subject.isEmpty() && List.of("init", "leave", "stop").contains(operation)) {
+        if (!subject.isEmpty() && List.of("init", "leave").contains(operation)) {
             throw BadInput.in("--node", operation + " applies to the whole host", "omit the node");
         }
         for (var form : RequestForms.ALL) {
@@ -190,23 +250,34 @@ public final class AdminCommand implements Callable<Integer> {
         }
     }
 
+    private Path generatedTokenFile() {
+        return Optional.of(LOOPBACK.matcher(live))
+                .filter(Matcher::matches)
+                .map(address -> LoopbackAdmin.generatedTokenFile(Integer.parseInt(address.group(1))))
+                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                .orElseThrow(() -> BadInput.in(
+                        "--token-file",
+                        "no file was given, and ringsim up has generated no token for " + live,
+                        "start ringsim up, or specify the file that contains the host's admin token"));
+    }
+
     private String token() {
+        var file = tokenFile == null ? generatedTokenFile() : tokenFile;
         try {
-            return Source.text(tokenFile, Source.MAX_SETTINGS_BYTES).strip();
+            return Source.text(file, Source.MAX_SETTINGS_BYTES).strip();
         } catch (IOException unreadable) {
             throw BadInput.in(
-                    "--token-file",
-                    tokenFile + " cannot be read",
-                    "specify the file that contains the host's admin token");
+                    "--token-file", file + " cannot be read", "specify the file that contains the host's admin token");
         }
     }
 
-    /** Returns the string-valued fields of a JSON object. */
+    /** Returns the top-level string-valued fields of a JSON object. */
     private static Map<String, String> stringFields(String line) {
         var stringFields = new TreeMap<String, String>();
         try (var json = new JsonFactory().createParser(line)) {
             while (json.nextToken() != null) {
-                if (json.currentToken() == JsonToken.VALUE_STRING) {
+                if (json.currentToken() == JsonToken.VALUE_STRING
+                        && json.getParsingContext().getParent().inRoot()) {
                     stringFields.put(String.valueOf(json.currentName()), json.getText());
                 }
             }

@@ -1,6 +1,7 @@
 package io.ringsim.cli.host;
 
 import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cql.server.Passwords;
@@ -8,10 +9,18 @@ import io.ringsim.host.DataFormat;
 import io.ringsim.host.UsersFile;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
+import io.ringsim.report.Json;
+import io.ringsim.server.LoopbackAdmin;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -26,24 +35,78 @@ import picocli.CommandLine.Option;
         description = "Starts a local development ring that Cassandra drivers and tools can connect to.",
         footer = {
             "",
-            "The nodes listen on the loopback address only, on consecutive ports starting at PORT. Data is kept in memory"
+            "The nodes n1, n2, ... listen on 127.0.0.1, 127.0.0.2, ... at PORT. Where only 127.0.0.1 exists, as on macOS, they"
+                    + " use consecutive ports. The first line of output appears when the ring is ready. Use ringsim admin to"
+                    + " inject faults. Data is kept in memory"
                     + " unless --directory is given. Press Ctrl-C to stop the ring; nodes with a directory flush first.",
             "",
             "Examples:",
             "  ringsim up",
-            "  ringsim up --nodes 1 --port 19042 --directory data"
+            "  ringsim up --nodes 1 --port 19042 --directory data",
+            "  ringsim up --datacenters dc1,dc2 --racks 3 --vnodes 16"
         })
 public final class UpCommand implements Callable<Integer> {
+    private static final int CQL_PORT = 9042;
+    private static final int ADMIN_PORT = 7180;
+    private static final int PORT_MAX = 65_535;
+    private static final int NODES_PER_DATACENTER = 3;
+    private static final int NODES_MAX = 100;
+
+    /** The limit of Cassandra's {@code num_tokens} ({@code DatabaseDescriptor#applyTokensConfig}). */
+    private static final int VNODES_MAX = 1536;
+
     private final Shell shell;
 
-    @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "The number of nodes (default: 3).")
-    private int nodes;
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "The total number of nodes (default: 3 for each datacenter).")
+    private @Nullable Integer nodes;
+
+    @Option(
+            names = "--datacenters",
+            paramLabel = "NAME",
+            split = ",",
+            defaultValue = "datacenter1",
+            description = "The datacenters, to which the nodes are assigned in turn (default: datacenter1).")
+    private List<String> datacenters = new ArrayList<>();
+
+    @Option(names = "--racks", paramLabel = "N", description = "The number of racks in each datacenter (default: 1).")
+    private int racks = 1;
+
+    @Option(names = "--vnodes", paramLabel = "N", description = "The number of tokens of each node (default: 1).")
+    private int vnodes = 1;
+
+    @Option(
+            names = "--schema",
+            paramLabel = "FILE",
+            description = "A CQL script to run at each start, as cqlsh -f does. Repeat it to run several in order.")
+    private List<Path> schemas = new ArrayList<>();
+
+    @Option(
+            names = "--admin-port",
+            paramLabel = "PORT",
+            description =
+                    "The port of the admin API and the live page (default: 7180 if the CQL port is 9042, otherwise any free port).")
+    private @Nullable Integer adminPort;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "A file with the admin token (default: a generated one, which ringsim admin finds).")
+    private @Nullable Path tokenFile;
+
+    @Option(
+            names = {"-F", "--format"},
+            paramLabel = "FORMAT",
+            description = "The format of the addresses: text, or json on one line (default: text).")
+    private Format format = Format.TEXT;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "9042",
-            description = "The CQL port of the first node (default: 9042).")
+            description = "The CQL port of the first node, or 0 for any free port (default: 9042).")
     private int port;
 
     @Option(names = "--directory", paramLabel = "DIRECTORY", description = "The data directory of the nodes.")
@@ -63,26 +126,39 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (nodes < 1 || nodes > 100 || port < 0 || port + nodes > 65_536) {
-            shell.printErr(
-                    "ringsim up: --nodes must be between 1 and 100, and the port of each node must be at most 65535");
-            return ExitCode.BAD_INPUT;
+        var layout = layout();
+        checkRange("--port", port, 0, PORT_MAX);
+        checkRange("--admin-port", adminPort(), 0, PORT_MAX);
+        if (format == Format.CSV) {
+            throw BadInput.in("--format", "up supports only text and json", "use --format json");
         }
+        var scripts = schemas.stream().map(Source::read).toList();
+        var admin = admin();
         if (directory != null) {
             NodeCommand.checkFormat(directory);
         }
         LoggerFactory.getLogger(UpCommand.class)
-                .debug("Starting {} nodes", nodes); // initializes logging before several threads use it
+                .debug("Starting {} nodes", layout.nodes()); // initializes logging before several threads use it
         try (var interrupt = Interrupt.watch();
                 var ring = EmbeddedRing.start(
-                        RingLayout.ofNodes(nodes),
+                        layout,
                         port,
                         Optional.ofNullable(directory),
-                        users == null ? Passwords.NONE : UsersFile.read(users))) {
+                        users == null ? Passwords.NONE : UsersFile.read(users),
+                        admin.requests());
+                admin) {
             var end = new CountDownLatch(1);
             interrupt.onInterrupt(end::countDown);
             var unused = ring.whenTerminated().whenComplete((done, failure) -> end.countDown());
-            printContactPoints(ring);
+            try {
+                scripts.forEach(script -> ring.runScript(script.name(), script.text(), ""));
+            } catch (IllegalArgumentException rejected) {
+                shell.printErr(String.valueOf(rejected.getMessage()));
+                return ExitCode.BAD_INPUT;
+            }
+            serve(admin, ring);
+            shell.out().println(format == Format.TEXT ? text(ring, admin) : json(ring, admin));
+            shell.out().flush();
             end.await();
             if (!interrupt.isRequested()) {
                 shell.printErr("ringsim up: the ring has terminated unexpectedly; the cause is in the log above");
@@ -103,6 +179,57 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
+    private RingLayout layout() {
+        int count = nodes == null ? NODES_PER_DATACENTER * datacenters.size() : nodes;
+        checkRange("--nodes", count, 1, NODES_MAX);
+        checkRange("--racks", racks, 1, NODES_MAX);
+        checkRange("--vnodes", vnodes, 1, VNODES_MAX);
+        for (var name : datacenters) {
+            if (!name.matches("[^\\s:=]+")) {
+                throw BadInput.in(
+                        "--datacenters",
+                        "'" + name + "' is not a name",
+                        "use for example --datacenters dc1,dc2 --nodes 6");
+            }
+        }
+        try {
+            return RingLayout.ofNodes(count)
+                    .withDatacenters(datacenters.toArray(String[]::new))
+                    .withRacks(racks)
+                    .withVnodes(vnodes);
+        } catch (IllegalArgumentException invalid) {
+            throw BadInput.in("--datacenters", String.valueOf(invalid.getMessage()), "change the names or --nodes");
+        }
+    }
+
+    private static void checkRange(String option, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw BadInput.in(option, value + " is out of range", "use a number between " + min + " and " + max);
+        }
+    }
+
+    /** Rings on different CQL ports must not compete for the default admin port. */
+    private int adminPort() {
+        return Objects.requireNonNullElse(adminPort, port == CQL_PORT ? ADMIN_PORT : 0);
+    }
+
+    private LoopbackAdmin admin() {
+        try {
+            return new LoopbackAdmin(Optional.ofNullable(tokenFile));
+        } catch (IOException unusable) {
+            throw BadInput.in(
+                    "--token-file", "cannot use " + unusable.getMessage(), "omit the option to generate a token");
+        }
+    }
+
+    private void serve(LoopbackAdmin admin, EmbeddedRing ring) {
+        try {
+            admin.serve(ring, adminPort());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed.getMessage() + "; choose another --admin-port", failed);
+        }
+    }
+
     private String remedy(IOException failure) {
         if (failure instanceof BindException) {
             return "choose another --port, or stop the process that uses the port";
@@ -113,18 +240,57 @@ public final class UpCommand implements Callable<Integer> {
                         + " another --directory";
     }
 
-    private void printContactPoints(EmbeddedRing ring) {
-        var first = ring.contactPoints().get(0).getPort();
-        shell.out()
-                .println(nodes + (nodes == 1 ? " node serves" : " nodes serve") + " CQL at 127.0.0.1:" + first
-                        + (nodes == 1 ? "" : " to " + (first + nodes - 1)) + ", datacenter datacenter1");
-        shell.out().println();
-        shell.out()
-                .println("Java    CqlSession.builder().addContactPoint(new InetSocketAddress(\"127.0.0.1\", " + first
-                        + ")).withLocalDatacenter(\"datacenter1\").build()");
-        shell.out().println("Spring  spring.cassandra.contact-points=127.0.0.1:" + first);
-        shell.out().println("        spring.cassandra.local-datacenter=datacenter1");
-        shell.out().println("Python  Cluster([\"127.0.0.1\"], port=" + first + ").connect()");
-        shell.out().flush();
+    private static String hostAndPort(InetSocketAddress address) {
+        return address.getAddress().getHostAddress() + ":" + address.getPort();
+    }
+
+    private String json(EmbeddedRing ring, LoopbackAdmin admin) {
+        record ContactPoint(String host, int port, String datacenter) {}
+        record Ready(String schema, List<ContactPoint> contactPoints, String admin, String tokenFile) {}
+        var points = ring.contactPoints().stream()
+                .map(point -> new ContactPoint(
+                        point.getAddress().getHostAddress(), point.getPort(), datacenterOf(ring, point)))
+                .toList();
+        return Json.compact(new Ready(
+                "ringsim/up/1",
+                points,
+                hostAndPort(admin.address()),
+                admin.tokenFile().toString()));
+    }
+
+    private String datacenterOf(EmbeddedRing ring, InetSocketAddress point) {
+        return datacenters.stream()
+                .filter(name -> ring.contactPoints(name).contains(point))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String text(EmbeddedRing ring, LoopbackAdmin admin) {
+        var points = ring.contactPoints();
+        var first = points.get(0);
+        var headline = points.size() == 1
+                ? "1 node serves CQL at " + hostAndPort(first)
+                : points.size() + " nodes serve CQL at " + hostAndPort(first) + " to "
+                        + hostAndPort(points.get(points.size() - 1));
+        return headline
+                + (datacenters.size() == 1 ? ", datacenter " : ", datacenters ")
+                + String.join(", ", datacenters)
+                + """
+
+
+    Java    CqlSession.builder().addContactPoint(new InetSocketAddress("%1$s", %2$s)).withLocalDatacenter("%3$s").build()
+    Spring  spring.cassandra.contact-points=%1$s:%2$s
+            spring.cassandra.local-datacenter=%3$s
+    Python  Cluster(["%1$s"], port=%2$s).connect()
+
+    Page    http://%4$s/
+    Admin   ringsim admin stop n1 --live %4$s%6$s
+    Token   %5$s""".formatted(
+                                first.getAddress().getHostAddress(),
+                                first.getPort(),
+                                datacenterOf(ring, first),
+                                hostAndPort(admin.address()),
+                                admin.tokenFile(),
+                                tokenFile == null ? "" : " --token-file " + tokenFile);
     }
 }

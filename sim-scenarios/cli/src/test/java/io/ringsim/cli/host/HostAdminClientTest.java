@@ -267,6 +267,15 @@ class HostAdminClientTest {
     }
 
     @Test
+    void aDeployedHostRejectsTheOperationsForTests() {
+        var crash = admin("token", "crash", "h1-1");
+
+        assertThat(crash.err()).contains("crash is for tests, and this is a deployed host");
+        assertThat(crash.exitCode()).isEqualTo(2);
+        assertThat(admin("token", "flush").err()).contains("no node was given");
+    }
+
+    @Test
     @Order(2)
     void onlyAJoinIsCancelledOrResumed() {
         assertThat(admin("token", "cancel").err()).contains("cancel refused: no node of this host is joining");

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.RequestListener;
 import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
@@ -134,14 +135,19 @@ public final class EmbeddedRing implements AutoCloseable {
     private final StatementRules statements = new StatementRules();
     private int lastNumber;
 
-    private EmbeddedRing(RingLayout layout, LoopbackAddresses loopback, Optional<Path> directory, Passwords passwords)
+    private EmbeddedRing(
+            RingLayout layout,
+            LoopbackAddresses loopback,
+            Optional<Path> directory,
+            Passwords passwords,
+            RequestListener requests)
             throws IOException {
         this.layout = layout;
         this.loopback = loopback;
         var users = List.copyOf(passwords.byUser().keySet());
         this.login = users.stream().findFirst().map(user -> new Login(user, users, 0));
         var disks = directory.map(HostDisks::in).orElseGet(HostDisks::inMemory);
-        var parts = faults.decorate(disks, statements);
+        var parts = faults.decorate(disks, requests, statements);
         var ports = new HostSettings.ClientPorts(
                 InetAddress.getLoopbackAddress().getHostAddress(), 0, CqlAccessSettings.of(passwords));
         this.settings = settings(layout, directory.orElse(Path.of("memory")), ports);
@@ -238,22 +244,30 @@ public final class EmbeddedRing implements AutoCloseable {
      */
     public static EmbeddedRing start(RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords)
             throws IOException {
-        return start(
-                layout,
-                new LoopbackAddresses(firstPort, LoopbackAddresses.supportsAddressPerNode()),
-                directory,
-                passwords);
+        return start(layout, firstPort, directory, passwords, RequestListener.NONE);
+    }
+
+    /** Starts a ring that reports the outcome and latency of each client request to a listener. */
+    public static EmbeddedRing start(
+            RingLayout layout, int firstPort, Optional<Path> directory, Passwords passwords, RequestListener requests)
+            throws IOException {
+        var loopback = new LoopbackAddresses(firstPort, LoopbackAddresses.supportsAddressPerNode());
+        return start(layout, loopback, directory, passwords, requests);
     }
 
     static EmbeddedRing start(
-            RingLayout layout, LoopbackAddresses loopback, Optional<Path> directory, Passwords passwords)
+            RingLayout layout,
+            LoopbackAddresses loopback,
+            Optional<Path> directory,
+            Passwords passwords,
+            RequestListener requests)
             throws IOException {
         if (directory.isPresent()) {
             DataFormat.claim(directory.get());
         }
         EmbeddedRing ring;
         try {
-            ring = new EmbeddedRing(layout, loopback, directory, passwords);
+            ring = new EmbeddedRing(layout, loopback, directory, passwords, requests);
         } catch (IOException | RuntimeException failed) {
             loopback.close();
             throw failed;
@@ -717,9 +731,14 @@ public final class EmbeddedRing implements AutoCloseable {
      *
      * @throws IllegalStateException if the decommission is refused or fails
      */
-    public synchronized void decommission(int number) {
+    public void decommission(int number) {
+        decommission(number, false);
+    }
+
+    /** Decommissions a node; with {@code force}, even if fewer nodes than a replication factor remain. */
+    public synchronized void decommission(int number, boolean force) {
         var node = node(number);
-        operate(new Decommission(node, false));
+        operate(new Decommission(node, force));
         nodes.remove(node);
         running.remove(node);
         departed.add(node);
@@ -727,6 +746,16 @@ public final class EmbeddedRing implements AutoCloseable {
         awaitClosed(node);
         awaitSides(side -> side.pendingVoter(settings.name()));
         awaitConvergence();
+    }
+
+    /** Returns the host, for monitoring. Only the methods of this class may start, stop, add or remove its nodes. */
+    public ActorSystem<RingHost.Command> host() {
+        return host;
+    }
+
+    /** Returns the cluster name and the partitioner. */
+    public HostSettings.RingSettings ringSettings() {
+        return settings.ring();
     }
 
     /** Returns the wall-clock time of the nodes: the real time plus all advances. */

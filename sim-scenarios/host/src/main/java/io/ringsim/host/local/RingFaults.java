@@ -25,10 +25,10 @@ final class RingFaults {
     private List<NodeId> side = List.of();
 
     /** Returns the parts of a host that is subject to these faults. The host's actor system must not use Artery. */
-    HostParts decorate(HostDisks disks, Interceptor interceptor) {
+    HostParts decorate(HostDisks disks, RequestListener requests, Interceptor interceptor) {
         return new HostParts(
                 disks,
-                RequestListener.NONE,
+                requests,
                 this::decorate,
                 this::decorate,
                 (request, node) ->

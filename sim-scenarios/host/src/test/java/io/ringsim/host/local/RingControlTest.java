@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.ringsim.client.RequestListener;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.ring.NodeId;
 import java.io.IOException;
@@ -63,7 +64,11 @@ class RingControlTest {
         assumeThat(!isAddressPerNode || LoopbackAddresses.supportsAddressPerNode())
                 .isTrue();
         try (var ring = EmbeddedRing.start(
-                RingLayout.ofNodes(3), new LoopbackAddresses(0, isAddressPerNode), Optional.empty(), Passwords.NONE)) {
+                RingLayout.ofNodes(3),
+                new LoopbackAddresses(0, isAddressPerNode),
+                Optional.empty(),
+                Passwords.NONE,
+                RequestListener.NONE)) {
             var points = ring.contactPoints();
             ring.crash(2);
             assertThatThrownBy(() ->
@@ -123,6 +128,7 @@ class RingControlTest {
                     "test",
                     "ALTER KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}",
                     "");
+            ring.execute("UPDATE t SET v = 1 WHERE id IN (1, 2, 3, 4, 5, 6, 7, 8, 9)", "k");
             ring.stop(2);
             assertThatThrownBy(() -> ring.decommission(3)).hasMessageContaining("Stream failed");
 

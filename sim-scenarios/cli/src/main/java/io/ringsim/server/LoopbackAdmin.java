@@ -1,0 +1,84 @@
+package io.ringsim.server;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ringsim.client.RequestListener;
+import io.ringsim.host.local.EmbeddedRing;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The admin server of {@code ringsim up}, on 127.0.0.1. Create it before the ring, whose requests it counts. Not thread-safe. */
+public final class LoopbackAdmin implements Closeable {
+    private final RequestMetrics requests = new RequestMetrics();
+    private final Optional<Path> givenTokenFile;
+    private final AdminToken token;
+    private @Nullable AdminServer server;
+
+    /**
+     * Reads the token from a file, or else generates one.
+     *
+     * @throws IOException if the file cannot be read, if other users can read it, or if the token is too short
+     */
+    public LoopbackAdmin(Optional<Path> tokenFile) throws IOException {
+        this.givenTokenFile = tokenFile;
+        this.token = AdminToken.read(tokenFile).orElseGet(AdminToken::random);
+    }
+
+    /** Returns the file that holds the generated token while this user's server listens on a port. */
+    public static Path generatedTokenFile(int port) {
+        var user = System.getProperty("user.name").replaceAll("\\W", "_");
+        return Path.of(System.getProperty("java.io.tmpdir"), "ringsim-" + user + "-" + port + ".token")
+                .toAbsolutePath();
+    }
+
+    /** Returns the listener that feeds {@code /metrics}. */
+    public RequestListener requests() {
+        return requests;
+    }
+
+    /** Starts to serve a ring on a port, or on any free port for 0. */
+    @SuppressWarnings("AddressSelection") // --live does not accept the IPv6 loopback address
+    public void serve(EmbeddedRing ring, int port) throws IOException {
+        var subject =
+                new AdminServer.Subject(ring.host(), "ringsim up", ring.ringSettings(), requests, Optional.of(ring));
+        server = new AdminServer(
+                new InetSocketAddress("127.0.0.1", port),
+                Optional.empty(),
+                new AdminGuard(),
+                Optional.of(token),
+                subject);
+        if (givenTokenFile.isEmpty()) {
+            try {
+                token.write(tokenFile());
+            } catch (IOException failed) {
+                throw new UncheckedIOException(
+                        "cannot write " + tokenFile() + "; supply a token with --token-file", failed);
+            }
+        }
+    }
+
+    /** Returns the address of the server, after {@link #serve}. */
+    public InetSocketAddress address() {
+        return requireNonNull(server).address();
+    }
+
+    /** Returns the file of the token, after {@link #serve}. */
+    public Path tokenFile() {
+        return givenTokenFile.orElseGet(() -> generatedTokenFile(address().getPort()));
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (var started = server) {
+            if (started != null && givenTokenFile.isEmpty()) {
+                Files.deleteIfExists(tokenFile());
+            }
+        }
+    }
+}

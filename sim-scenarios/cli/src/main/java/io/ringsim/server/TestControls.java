@@ -1,0 +1,224 @@
+package io.ringsim.server;
+
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.ringsim.cql.type.JsonValues;
+import io.ringsim.host.local.EmbeddedRing;
+import io.ringsim.host.local.StatementRule;
+import io.ringsim.host.local.StatementRules;
+import io.ringsim.input.MalformedText;
+import io.ringsim.input.Units;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** Runs one {@link TestOperation} on an embedded ring. The response is sent when all nodes have seen the effect. */
+final class TestControls {
+    /** The operations of a deployed host that apply too. The others would change the members without the ring's knowledge. */
+    private static final List<String> HOST_OPERATIONS = List.of("repair", "cleanup", "rebuild", "flush", "compact");
+
+    private record RuleJson(
+            String statements, String effect, Optional<String> node, OptionalInt times, Duration delay, int fired) {}
+
+    private record RequestJson(
+            String node,
+            String cql,
+            String consistency,
+            String serialConsistency,
+            boolean batch,
+            List<ValueJson> values) {}
+
+    /** A bound value as {@code toJson} prints it. The value is absent if it is unset. */
+    private record ValueJson(String name, Optional<RawValue> value) {}
+
+    private final EmbeddedRing ring;
+    private final Map<String, String> arguments;
+    private final Map<String, Object> results = new LinkedHashMap<>();
+
+    TestControls(EmbeddedRing ring, Map<String, String> arguments) {
+        this.ring = ring;
+        this.arguments = arguments;
+    }
+
+    /** Returns whether a request runs as it does on a deployed host. */
+    static boolean isForHost(String name, Map<String, String> arguments) {
+        return HOST_OPERATIONS.contains(name)
+                && (arguments.containsKey("node") || TestOperation.named(name).isEmpty());
+    }
+
+    /** Runs the operation, and blocks until it has ended. */
+    void respond(HttpResponder response, String name) {
+        var operation = TestOperation.named(name);
+        if (operation.isEmpty()) {
+            var names = Stream.concat(
+                            Arrays.stream(TestOperation.values()).map(Object::toString), HOST_OPERATIONS.stream())
+                    .distinct()
+                    .toList();
+            response.sendText(404, "ringsim up has no operation " + name + "; use one of " + String.join(", ", names));
+            return;
+        }
+        try {
+            run(operation.get());
+            response.sendJson(200, Outcomes.json("completed", "", results) + "\n");
+        } catch (MalformedText invalid) {
+            response.sendText(400, invalid.description() + "; " + invalid.remedy());
+        } catch (IllegalArgumentException invalid) {
+            response.sendText(400, String.valueOf(invalid.getMessage()));
+        } catch (IllegalStateException | IOException failed) {
+            response.sendJson(200, Outcomes.json("failed", String.valueOf(failed.getMessage())) + "\n");
+        }
+    }
+
+    private void run(TestOperation operation) throws IOException {
+        for (var name : arguments.keySet()) {
+            if (!operation.parameters().contains(name)) {
+                throw new MalformedText(
+                        operation + " has no parameter '" + name + "'",
+                        operation.parameters().isEmpty()
+                                ? "omit it"
+                                : "use " + String.join(", ", operation.parameters()));
+            }
+        }
+        switch (operation) {
+            case STOP -> nodes().forEach(ring::stop);
+            case CRASH -> nodes().forEach(ring::crash);
+            case START -> start();
+            case PAUSE -> nodes().forEach(ring::pause);
+            case SLOW -> nodes().forEach(node -> ring.slow(node, Units.time(required("delay", "200ms"))));
+            case RESUME -> nodes().forEach(ring::resume);
+            case PARTITION -> ring.partition(nodes());
+            case HEAL -> ring.heal();
+            case RECOVER -> ring.recover();
+            case ADD -> results.put("node", "n" + ring.add());
+            case DECOMMISSION -> ring.decommission(number(required("node", "n2")), isForced());
+            case ADD_RULE -> ring.statements().add(rule());
+            case RULES ->
+                results.put(
+                        "rules",
+                        ring.statements().rules().stream()
+                                .map(TestControls::ruleJson)
+                                .toList());
+            case CLEAR_RULES -> clearRules();
+            case REQUESTS -> results.put("requests", requests());
+            case CLEAR_REQUESTS -> ring.statements().clearRecorded();
+            case TRUNCATE_ALL -> ring.truncateAll();
+            case FLUSH -> ring.flush();
+            case COMPACT -> ring.compact();
+            case CLOCK -> clock();
+        }
+    }
+
+    private void start() throws IOException {
+        for (int node : nodes()) {
+            ring.restart(node);
+        }
+    }
+
+    private void clock() {
+        optional("advance").map(Units::time).ifPresent(ring::advanceClock);
+        results.put("now", ring.now().toString());
+    }
+
+    private void clearRules() {
+        var neverFired = ring.statements().clear();
+        if (!neverFired.isEmpty()) {
+            throw new IllegalStateException(String.join("\n", neverFired));
+        }
+    }
+
+    private StatementRule rule() {
+        var name = required("effect", "timeout");
+        var effects = List.of(StatementRule.Effect.values());
+        var effect = effects.stream()
+                .filter(each -> each.toString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new MalformedText("unknown effect '" + name + "'", "use one of " + effects));
+        return new StatementRule(
+                required("statements", "'INSERT INTO shop.orders'"),
+                coordinator(),
+                optional("times").stream().mapToInt(TestControls::times).findFirst(),
+                effect,
+                optional("delay").map(Units::time).orElse(Duration.ZERO));
+    }
+
+    private static RuleJson ruleJson(StatementRules.Status status) {
+        var rule = status.rule();
+        var node = rule.node().stream().mapToObj(number -> "n" + number).findFirst();
+        return new RuleJson(
+                rule.statements(), rule.effect().toString(), node, rule.times(), rule.delay(), status.fired());
+    }
+
+    private List<RequestJson> requests() {
+        return ring.statements().recorded(optional("statements").orElse("*"), coordinator()).stream()
+                .map(TestControls::requestJson)
+                .toList();
+    }
+
+    private static RequestJson requestJson(StatementRules.Recorded request) {
+        var values = new ArrayList<ValueJson>();
+        for (var variable : request.variables()) {
+            var value = request.values().get(values.size());
+            var json = value.isPresent() ? JsonValues.print(variable.type(), value.bytes()) : "null";
+            values.add(new ValueJson(
+                    variable.name(), value.isUnset() ? Optional.empty() : Optional.of(new RawValue(json))));
+        }
+        return new RequestJson(
+                "n" + request.node(),
+                request.cql(),
+                request.level().name(),
+                request.serialLevel().name(),
+                request.isInBatch(),
+                values);
+    }
+
+    private List<Integer> nodes() {
+        return Arrays.stream(required("node", "n2 or n2,n3").split(",", -1))
+                .map(this::number)
+                .distinct()
+                .toList();
+    }
+
+    private OptionalInt coordinator() {
+        return optional("node").stream().mapToInt(this::number).findFirst();
+    }
+
+    private int number(String node) {
+        if (!node.matches("n\\d{1,9}")) {
+            throw new MalformedText("'" + node + "' is not the name of a node", "use for example n2");
+        }
+        int number = Integer.parseInt(node.substring(1));
+        ring.check(number);
+        return number;
+    }
+
+    private static int times(String text) {
+        if (!text.matches("\\d{1,9}")) {
+            throw new MalformedText("times is '" + text + "'", "use a positive number");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private boolean isForced() {
+        var text = optional("force").orElse("false");
+        if (!text.matches("(?i)true|false")) {
+            throw new MalformedText("force is '" + text + "'", "use true or false");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    private Optional<String> optional(String name) {
+        return Optional.ofNullable(arguments.get(name));
+    }
+
+    private String required(String name, String example) {
+        return optional(name)
+                .orElseThrow(() ->
+                        new MalformedText("the parameter '" + name + "' is missing", "use for example " + example));
+    }
+}
