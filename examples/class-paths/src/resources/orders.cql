@@ -1,0 +1,1 @@
+CREATE TABLE orders (customer text PRIMARY KEY, item text);
