@@ -67,7 +67,13 @@ record Incarnations(Schema schema, boolean resolvesNames) {
         return table.equals(query.table())
                 ? query
                 : new PartitionQuery(
-                        table, query.key(), query.slices(), query.columns(), query.reversed(), query.limit());
+                        table,
+                        query.key(),
+                        query.slices(),
+                        query.columns(),
+                        query.reversed(),
+                        query.limit(),
+                        query.nowSeconds());
     }
 
     private RangeQuery bind(RangeQuery query) {
@@ -79,7 +85,8 @@ record Incarnations(Schema schema, boolean resolvesNames) {
                 query.columns(),
                 query.perPartition(),
                 query.limit(),
-                query.candidates());
+                query.candidates(),
+                query.nowSeconds());
     }
 
     /** Returns a mutation without its updates to obsolete incarnations, or empty if no update remains. */

@@ -29,6 +29,11 @@ record PartitionRound(ResponseResolver resolver, int limit) implements ReadRound
     }
 
     @Override
+    public Optional<Long> nowSeconds() {
+        return resolver.query().nowSeconds();
+    }
+
+    @Override
     public ReadRound with(NodeId replica, StorageMessage.Response response) {
         if (response instanceof Rows rows) {
             return new PartitionRound(resolver.with(replica, rows.partition()), limit);

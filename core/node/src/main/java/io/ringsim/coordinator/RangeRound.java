@@ -53,6 +53,11 @@ record RangeRound(
     }
 
     @Override
+    public Optional<Long> nowSeconds() {
+        return query.nowSeconds();
+    }
+
+    @Override
     public ReadRound with(NodeId replica, StorageMessage.Response response) {
         if (response instanceof Page page) {
             var more = new TreeMap<>(byReplica);

@@ -159,7 +159,8 @@ final class ReadCoordinator {
     }
 
     private Behavior<Replicas.Event> resolve(ReadRound round, Progress progress) {
-        long nowSeconds = Clock.of(context.getSystem()).instant().getEpochSecond();
+        long nowSeconds = round.nowSeconds()
+                .orElseGet(() -> Clock.of(context.getSystem()).instant().getEpochSecond());
         var retry = round.shortReadRetry(nowSeconds);
         if (retry.isPresent()) {
             return ask(retry.get(), progress);

@@ -12,6 +12,9 @@ import java.util.SortedMap;
 interface ReadRound {
     StorageMessage.Request request(long id);
 
+    /** Returns the time that the query names, in seconds since the epoch. */
+    Optional<Long> nowSeconds();
+
     /** Returns a copy that includes the replica's response. */
     ReadRound with(NodeId replica, StorageMessage.Response response);
 

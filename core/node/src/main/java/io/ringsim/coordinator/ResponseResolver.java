@@ -102,9 +102,7 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
     /** Returns an empty resolver for the same query with the limit doubled, to retry a short read. */
     ResponseResolver withDoubledLimit() {
         int limit = query.limit() > Integer.MAX_VALUE / 2 ? Integer.MAX_VALUE : 2 * query.limit();
-        var more = new PartitionQuery(
-                query.table(), query.key(), query.slices(), query.columns(), query.reversed(), limit);
-        return empty(more, table);
+        return empty(query.withLimit(limit), table);
     }
 
     /** Returns a read repair mutation for each replica that is missing some of the merged data. */

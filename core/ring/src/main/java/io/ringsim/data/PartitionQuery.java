@@ -12,9 +12,16 @@ import java.util.Optional;
  * @param columns the columns to read; empty for all
  * @param reversed whether to read in reverse clustering order
  * @param limit the maximum number of live rows; at least 1
+ * @param nowSeconds the time by which TTLs expire, in seconds since the epoch; empty to use each node's clock
  */
 public record PartitionQuery(
-        TableId table, Key key, List<Slice> slices, List<Bytes> columns, boolean reversed, int limit) {
+        TableId table,
+        Key key,
+        List<Slice> slices,
+        List<Bytes> columns,
+        boolean reversed,
+        int limit,
+        Optional<Long> nowSeconds) {
     /**
      * Validates the query and copies the lists.
      *
@@ -24,6 +31,7 @@ public record PartitionQuery(
      * @param columns the columns to read; empty for all
      * @param reversed whether to read in reverse clustering order
      * @param limit the maximum number of live rows; at least 1
+     * @param nowSeconds the time by which TTLs expire, in seconds since the epoch; empty to use each node's clock
      * @throws IllegalArgumentException if there are no slices or the limit is less than 1
      */
     public PartitionQuery {
@@ -32,6 +40,21 @@ public record PartitionQuery(
         if (slices.isEmpty() || limit < 1) {
             throw new IllegalArgumentException("a query needs at least one slice and a positive limit");
         }
+    }
+
+    /**
+     * Creates a query that each node evaluates at its current time.
+     *
+     * @param table the table to read
+     * @param key the partition key
+     * @param slices the rows to read, sorted and non-overlapping; not empty
+     * @param columns the columns to read; empty for all
+     * @param reversed whether to read in reverse clustering order
+     * @param limit the maximum number of live rows; at least 1
+     */
+    public PartitionQuery(
+            TableId table, Key key, List<Slice> slices, List<Bytes> columns, boolean reversed, int limit) {
+        this(table, key, slices, columns, reversed, limit, Optional.empty());
     }
 
     /**
@@ -74,12 +97,12 @@ public record PartitionQuery(
      * @param selected the column names; empty for all
      */
     public PartitionQuery of(List<Bytes> selected) {
-        return new PartitionQuery(table, key, slices, selected, reversed, limit);
+        return new PartitionQuery(table, key, slices, selected, reversed, limit, nowSeconds);
     }
 
     /** {@return a copy that reads in the opposite direction} */
     public PartitionQuery backwards() {
-        return new PartitionQuery(table, key, slices, columns, !reversed, limit);
+        return new PartitionQuery(table, key, slices, columns, !reversed, limit, nowSeconds);
     }
 
     /**
@@ -93,7 +116,7 @@ public record PartitionQuery(
         var remaining = reversed ? Slice.before(slices, clustering, order) : Slice.after(slices, clustering, order);
         return remaining.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PartitionQuery(table, key, remaining, columns, reversed, limit));
+                : Optional.of(new PartitionQuery(table, key, remaining, columns, reversed, limit, nowSeconds));
     }
 
     /** {@return whether every slice selects a single row by its clustering} */
@@ -102,5 +125,23 @@ public record PartitionQuery(
                 .allMatch(slice -> slice.from().side() == -1
                         && slice.to().side() == 1
                         && slice.from().clustering().equals(slice.to().clustering()));
+    }
+
+    /**
+     * {@return a copy that all nodes evaluate at the same given time}
+     *
+     * @param seconds the time by which TTLs expire, in seconds since the epoch
+     */
+    public PartitionQuery at(long seconds) {
+        return new PartitionQuery(table, key, slices, columns, reversed, limit, Optional.of(seconds));
+    }
+
+    /**
+     * {@return a copy with a different row limit}
+     *
+     * @param rows the maximum number of live rows; at least 1
+     */
+    public PartitionQuery withLimit(int rows) {
+        return new PartitionQuery(table, key, slices, columns, reversed, rows, nowSeconds);
     }
 }

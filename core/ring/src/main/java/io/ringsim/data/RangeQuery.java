@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param limit the maximum number of live rows in the page; at least 1. A partition with only a live static row counts
  *     as one row
  * @param candidates the partitions that an indexed query must read; empty to read all partitions
+ * @param nowSeconds the time by which TTLs expire, in seconds since the epoch; empty to use each node's clock
  */
 public record RangeQuery(
         TableId table,
@@ -27,7 +28,8 @@ public record RangeQuery(
         List<Bytes> columns,
         int perPartition,
         int limit,
-        Optional<Candidates> candidates) {
+        Optional<Candidates> candidates,
+        Optional<Long> nowSeconds) {
     /**
      * The position at which a page ended.
      *
@@ -72,6 +74,7 @@ public record RangeQuery(
      * @param limit the maximum number of live rows in the page; at least 1. A partition with only a live static row
      *     counts as one row
      * @param candidates the partitions that an indexed query must read; empty to read all partitions
+     * @param nowSeconds the time by which TTLs expire, in seconds since the epoch; empty to use each node's clock
      * @throws IllegalArgumentException if there are no slices or a limit is less than 1
      */
     public RangeQuery {
@@ -101,7 +104,7 @@ public record RangeQuery(
             List<Bytes> columns,
             int perPartition,
             int limit) {
-        this(table, range, after, slices, columns, perPartition, limit, Optional.empty());
+        this(table, range, after, slices, columns, perPartition, limit, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -110,7 +113,18 @@ public record RangeQuery(
      * @param wanted the partitions
      */
     public RangeQuery among(Candidates wanted) {
-        return new RangeQuery(table, range, after, slices, columns, perPartition, limit, Optional.of(wanted));
+        return new RangeQuery(
+                table, range, after, slices, columns, perPartition, limit, Optional.of(wanted), nowSeconds);
+    }
+
+    /**
+     * {@return a copy that all nodes evaluate at the same given time}
+     *
+     * @param seconds the time by which TTLs expire, in seconds since the epoch
+     */
+    public RangeQuery at(long seconds) {
+        return new RangeQuery(
+                table, range, after, slices, columns, perPartition, limit, candidates, Optional.of(seconds));
     }
 
     /**
@@ -131,7 +145,8 @@ public record RangeQuery(
      * @param position the position at which the previous page ended
      */
     public RangeQuery from(PagingPosition position) {
-        return new RangeQuery(table, range, Optional.of(position), slices, columns, perPartition, limit, candidates);
+        return new RangeQuery(
+                table, range, Optional.of(position), slices, columns, perPartition, limit, candidates, nowSeconds);
     }
 
     /**
@@ -140,7 +155,7 @@ public record RangeQuery(
      * @param rows the maximum number of live rows in the page; at least 1
      */
     public RangeQuery withLimit(int rows) {
-        return new RangeQuery(table, range, after, slices, columns, perPartition, rows, candidates);
+        return new RangeQuery(table, range, after, slices, columns, perPartition, rows, candidates, nowSeconds);
     }
 
     /**
@@ -150,12 +165,12 @@ public record RangeQuery(
      */
     public RangeQuery within(TokenRange part) {
         var within = after.filter(position -> part.contains(position.key().token()));
-        return new RangeQuery(table, part, within, slices, columns, perPartition, limit, candidates);
+        return new RangeQuery(table, part, within, slices, columns, perPartition, limit, candidates, nowSeconds);
     }
 
     /** {@return a copy without the per-partition limit} */
     public RangeQuery wholePartitions() {
-        return new RangeQuery(table, range, after, slices, columns, Integer.MAX_VALUE, limit, candidates);
+        return new RangeQuery(table, range, after, slices, columns, Integer.MAX_VALUE, limit, candidates, nowSeconds);
     }
 
     /** {@return the non-wrapping parts of the range that earlier pages have not finished, in reading order} */

@@ -52,7 +52,7 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
                             : " for the index matches of all replicas"));
         }
         var reads = new IndexedReads(store, query, candidates, trace);
-        var page = RangePage.of(reads, query, store.table(), store.nowSeconds());
+        var page = RangePage.of(reads, query, store.table(), query.nowSeconds().orElseGet(store::nowSeconds));
         if (reads.isIndexMissing) {
             trace.step("Index is not built yet; scanning the range");
             return RangeReads.read(store, query);
@@ -111,7 +111,8 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
             throw new NoSuchElementException();
         }
         var key = keys.remove();
-        var whole = new PartitionQuery(query.table(), key, query.slices(), query.columns(), false, query.limit());
+        var whole = new PartitionQuery(
+                query.table(), key, query.slices(), query.columns(), false, query.limit(), query.nowSeconds());
         var rest = query.after()
                 .filter(position -> position.key().equals(key))
                 .flatMap(RangeQuery.PagingPosition::clustering)

@@ -1,6 +1,5 @@
 package io.ringsim.storage.table;
 
-import io.ringsim.data.Cell;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
 import io.ringsim.data.LimitedPartition;
@@ -91,8 +90,8 @@ final class PartitionReads {
     }
 
     private Partition applyLimits(UnfilteredRows rows, PartitionQuery query, Tracing trace) {
-        var limited =
-                LimitedPartition.of(rows.purge(store.readPurge()), query.columns(), query.limit(), store.nowSeconds());
+        long now = nowSeconds(query);
+        var limited = LimitedPartition.of(rows.purge(store.readPurge(now)), query.columns(), query.limit(), now);
         if (trace.isEnabled()) {
             trace.step("Read " + limited.liveRows() + " live rows and " + limited.tombstones() + " tombstone cells");
         }
@@ -217,13 +216,13 @@ final class PartitionReads {
             if (cell.isEmpty() || cell.get().isElement() || cell.get().timestamp() <= timestamp) {
                 return false;
             }
-            known |= isLive(cell.get());
+            known |= cell.get().isLive(nowSeconds(query));
         }
         return known;
     }
 
-    private boolean isLive(Cell cell) {
-        return cell.isLive(store.nowSeconds());
+    private long nowSeconds(PartitionQuery query) {
+        return query.nowSeconds().orElseGet(store::nowSeconds);
     }
 
     /** Merges the sources and removes shadowed data, even if there is only one source. */

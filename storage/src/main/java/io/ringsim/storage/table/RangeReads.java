@@ -4,6 +4,7 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.LimitedPartition;
 import io.ringsim.data.Partition;
+import io.ringsim.data.Purge;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Slice;
@@ -52,7 +53,8 @@ final class RangeReads {
                         .map(last -> new Start(last.key(), last.clustering().isPresent()));
                 parts.add(partitions(store, snapshot, List.of(range), from));
             }
-            return RangePage.of(new PurgingIterator(parts.iterator(), store), query, store.table(), store.nowSeconds());
+            long now = query.nowSeconds().orElseGet(store::nowSeconds);
+            return RangePage.of(new PurgingIterator(parts.iterator(), store.readPurge(now)), query, store.table(), now);
         }
     }
 
@@ -186,12 +188,12 @@ final class RangeReads {
     /** An iterator that concatenates several scans and removes purgeable tombstones. */
     private static final class PurgingIterator implements Iterator<UnfilteredRows> {
         private final Iterator<Iterator<UnfilteredRows>> parts;
-        private final TableStore store;
+        private final Purge purge;
         private Iterator<UnfilteredRows> current = Collections.emptyIterator();
 
-        private PurgingIterator(Iterator<Iterator<UnfilteredRows>> parts, TableStore store) {
+        private PurgingIterator(Iterator<Iterator<UnfilteredRows>> parts, Purge purge) {
             this.parts = parts;
-            this.store = store;
+            this.purge = purge;
         }
 
         @Override
@@ -207,7 +209,7 @@ final class RangeReads {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            return current.next().purge(store.readPurge());
+            return current.next().purge(purge);
         }
     }
 }

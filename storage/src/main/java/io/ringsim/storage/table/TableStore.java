@@ -155,7 +155,10 @@ public final class TableStore {
 
     /** Returns the purge rule for reads, which omits tombstones older than {@code gc_grace_seconds}. */
     public Purge readPurge() {
-        long now = nowSeconds();
+        return readPurge(nowSeconds());
+    }
+
+    Purge readPurge(long now) {
         return new Purge(now, now - table.gcGrace().toSeconds(), Long.MAX_VALUE);
     }
 

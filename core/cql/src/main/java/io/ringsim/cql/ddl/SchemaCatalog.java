@@ -5,6 +5,7 @@ import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
 import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.CqlStatementParser;
+import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.ComparatorType;
 import io.ringsim.data.CompositeType;
@@ -66,6 +67,20 @@ public final class SchemaCatalog {
         var found = schema.table(id).map(ConfiguredTables::forClients).map(this::tableOf);
         found.ifPresent(table -> tables.put(id, table));
         return found;
+    }
+
+    /** Returns true unless a user-defined type that a table uses is defined differently in another catalog. */
+    public boolean hasSameColumnTypes(TableId id, SchemaCatalog other) {
+        return schema.described(UserTypeDefinitions.KIND, id.keyspace())
+                        .equals(other.schema.described(UserTypeDefinitions.KIND, id.keyspace()))
+                || columnTypes(id).equals(other.columnTypes(id));
+    }
+
+    private List<CqlType> columnTypes(TableId id) {
+        return table(id).stream()
+                .flatMap(table -> table.columns().stream())
+                .map(Column::type)
+                .toList();
     }
 
     private CqlTable tableOf(TableDefinition definition) {

@@ -5,6 +5,7 @@ import com.datastax.oss.protocol.internal.response.result.Void;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A response to a CQL client: a native protocol message and its client warnings.
@@ -29,5 +30,13 @@ public record CqlResponse(Message message, List<String> warnings, Optional<UUID>
 
     public static CqlResponse of(Message message) {
         return new CqlResponse(message, List.of());
+    }
+
+    /** Returns a copy of this response with further warnings. */
+    public CqlResponse withWarnings(List<String> more) {
+        return more.isEmpty()
+                ? this
+                : new CqlResponse(
+                        message, Stream.concat(warnings.stream(), more.stream()).toList(), trace);
     }
 }

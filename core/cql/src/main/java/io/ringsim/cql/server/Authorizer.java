@@ -45,6 +45,10 @@ final class Authorizer {
         return roles().isActive(login);
     }
 
+    boolean isSuperuser(Login login) {
+        return roles().isSuperuser(login.user());
+    }
+
     /**
      * Checks that a user may prepare a statement. As in Cassandra, that needs no grant. {@code access.properties} hides
      * keyspaces completely, as in Cassandra 0.6, so it also restricts PREPARE and USE.

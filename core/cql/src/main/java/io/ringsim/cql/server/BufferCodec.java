@@ -5,7 +5,9 @@ import io.ringsim.cql.response.CqlError;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("NullAway") // the native-protocol library represents a CQL null as null
 final class BufferCodec implements PrimitiveCodec<WireBuffer> {
-    private static final int UNSET = -2;
+    private static final int MAX_QUOTED_BYTES = 1024;
 
     @Override
     public WireBuffer allocate(int size) {
@@ -86,11 +88,8 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
 
     @Override
     public @Nullable ByteBuffer readBytes(WireBuffer source) {
-        source.countValue();
         int length = readInt(source);
-        return length == UNSET
-                ? com.datastax.oss.protocol.internal.ProtocolConstants.UNSET_VALUE
-                : length < 0 ? null : ByteBuffer.wrap(source.read(length));
+        return length < 0 ? null : ByteBuffer.wrap(source.read(length));
     }
 
     @Override
@@ -100,12 +99,24 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
 
     @Override
     public String readString(WireBuffer source) {
-        return new String(readShortBytes(source), StandardCharsets.UTF_8);
+        return utf8(readShortBytes(source));
     }
 
     @Override
     public String readLongString(WireBuffer source) {
-        return new String(source.read(readInt(source)), StandardCharsets.UTF_8);
+        return utf8(source.read(readInt(source)));
+    }
+
+    private static String utf8(byte[] bytes) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            var start = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, MAX_QUOTED_BYTES));
+            throw CqlError.protocol("Cannot decode string as UTF8: '" + start + "'; " + e);
+        }
     }
 
     @Override

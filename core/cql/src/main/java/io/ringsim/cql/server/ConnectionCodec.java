@@ -26,8 +26,8 @@ final class ConnectionCodec {
 
     /** The codec of compressed connections, loaded on first use. Codecs are shared because each uses 140 KiB of heap. */
     private static final class Lz4 {
-        private static final FrameCodec<WireBuffer> CODEC =
-                FrameCodec.defaultServer(new BufferCodec(), new Lz4FrameCompressor());
+        private static final Compressor<WireBuffer> COMPRESSOR = new Lz4FrameCompressor();
+        private static final FrameCodec<WireBuffer> CODEC = FrameCodec.defaultServer(new BufferCodec(), COMPRESSOR);
     }
 
     private final int maxFrameSize;
@@ -108,12 +108,10 @@ final class ConnectionCodec {
                     "Request is too big: length " + length + " exceeds maximum allowed length " + maxFrameSize + ".");
         }
         try {
-            return codec.decode(WireBuffer.of(frame.toArray()));
+            return RequestDecoder.decode(
+                    WireBuffer.of(frame.toArray()), codec == PLAIN ? Compressor.none() : Lz4.COMPRESSOR);
         } catch (BufferUnderflowException e) {
             throw CqlError.protocol("Not enough bytes to read the message");
-        } catch (IllegalArgumentException e) { // the native-protocol library throws this for a malformed frame
-
-            throw CqlError.protocol(String.valueOf(e.getMessage()));
         }
     }
 

@@ -2,7 +2,6 @@ package io.ringsim.cql.server;
 
 import akka.util.ByteString;
 import com.datastax.oss.protocol.internal.Frame;
-import com.datastax.oss.protocol.internal.Message;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import com.datastax.oss.protocol.internal.ProtocolConstants.Opcode;
 import com.datastax.oss.protocol.internal.request.AuthResponse;
@@ -211,18 +210,18 @@ final class CqlConnection {
 
     private CompletionStage<CqlResponse> respond(Frame frame) {
         var message = frame.message;
-        if (message instanceof Options) {
+        if (message instanceof Options && state != State.AUTHENTICATING) {
             return completed(CqlResponse.of(supported()));
         } else if (message instanceof Startup startup) {
             return completed(
                     error(ErrorCode.PROTOCOL_ERROR, rejectionReason(startup).orElseThrow()));
-        } else if (message instanceof AuthResponse response) {
+        } else if (message instanceof AuthResponse response && state != State.NEW) {
             return logIn(response);
         }
         if (state != State.READY) {
             return completed(error(
                     ErrorCode.PROTOCOL_ERROR,
-                    "Unexpected message " + nameOf(message) + ", expecting " + state.expected));
+                    "Unexpected message " + RequestDecoder.nameOf(message.opcode) + ", expecting " + state.expected));
         }
         if (message instanceof Register register) {
             events.register(register.eventTypes, frame.protocolVersion, requests::hasAccess);
@@ -230,13 +229,14 @@ final class CqlConnection {
         } else if (message instanceof Query query) {
             return traced(frame, query.query, trace -> requests.query(query, trace));
         } else if (message instanceof Prepare prepare) {
-            return requests.prepare(prepare);
+            return traced(frame, prepare.cqlQuery, trace -> requests.prepare(prepare));
         } else if (message instanceof Execute execute) {
             return traced(frame, requests.textOf(execute.queryId), trace -> requests.execute(execute, trace));
         } else if (message instanceof Batch batch) {
             return traced(frame, "", trace -> requests.batch(batch, trace));
         }
-        return completed(error(ErrorCode.PROTOCOL_ERROR, "Unexpected message " + nameOf(message)));
+        return completed(
+                error(ErrorCode.PROTOCOL_ERROR, "Unexpected message " + RequestDecoder.nameOf(message.opcode)));
     }
 
     private CompletionStage<CqlResponse> traced(
@@ -247,10 +247,6 @@ final class CqlConnection {
                         text,
                         trace -> execution.apply(Optional.of(trace)).exceptionally(CqlConnection::errorResponse))
                 : execution.apply(Optional.empty());
-    }
-
-    private static String nameOf(Message message) {
-        return message.getClass().getSimpleName().toUpperCase(Locale.ROOT);
     }
 
     private static Supported supported() {

@@ -7,7 +7,9 @@ import com.datastax.oss.protocol.internal.response.Event;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Pushes the server events that one client registered for. Events are dropped if the client does not read them and the
@@ -29,16 +31,19 @@ final class EventSubscription {
         this.framing = framing;
     }
 
-    /** Subscribes to events, which are sent only while {@code access} returns true. */
+    /** Adds event types to the subscription. Events are sent only while {@code access} returns true. */
     void register(List<String> eventTypes, int protocolVersion, BooleanSupplier access) {
         for (var kind : eventTypes) {
-            if (!KINDS.contains(kind)) {
+            if (!KINDS.contains(kind.toUpperCase(Locale.ROOT))) {
                 throw CqlError.protocol("Invalid value '" + kind + "' for Type");
             }
         }
         version = protocolVersion;
         hasAccess = access;
-        kinds = List.copyOf(eventTypes);
+        kinds = Stream.concat(kinds.stream(), eventTypes.stream())
+                .map(kind -> kind.toUpperCase(Locale.ROOT))
+                .distinct()
+                .toList();
     }
 
     void publish(Event event) {

@@ -3,7 +3,6 @@ package io.ringsim.cql.server;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.data.Bytes;
-import io.ringsim.schema.Schema;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -18,7 +17,7 @@ final class PreparedCache {
     /**
      * A cached prepared statement.
      *
-     * @param schema the schema that the statement was prepared against
+     * @param schemaVersion the {@linkplain SchemaVersions number} of the schema that the statement was prepared against
      * @param resultId the result metadata id, used to detect that a client's column metadata is stale
      */
     record Entry(
@@ -26,7 +25,7 @@ final class PreparedCache {
             Statement parsed,
             Optional<String> currentKeyspace,
             Prepared prepared,
-            Schema schema,
+            long schemaVersion,
             Bytes resultId) {}
 
     private final ConcurrentSkipListMap<Bytes, Entry> byId = new ConcurrentSkipListMap<>();

@@ -45,16 +45,26 @@ final class QueryProcessor {
     private final ActorSystem<?> system;
     private final ActorRef<Node.Command> node;
     private final StatementPreparer statements;
+    private final CqlClusterInfo clusterInfo;
     private CompletableFuture<Boolean> catchingUp = CompletableFuture.completedFuture(true);
 
     QueryProcessor(ActorSystem<?> system, ActorRef<Node.Command> node, CqlClusterInfo clusterInfo, Node.State state) {
         this.system = system;
         this.node = node;
+        this.clusterInfo = clusterInfo;
         this.statements = new StatementPreparer(clusterInfo, state);
     }
 
     void updateState(Node.State state) {
         statements.updateState(state);
+    }
+
+    CqlClusterInfo clusterInfo() {
+        return clusterInfo;
+    }
+
+    SchemaVersions schemaVersions() {
+        return statements.schemaVersions();
     }
 
     Node.State state() {

@@ -7,9 +7,6 @@ import com.datastax.oss.protocol.internal.request.Prepare;
 import com.datastax.oss.protocol.internal.request.Query;
 import com.datastax.oss.protocol.internal.request.query.QueryOptions;
 import com.datastax.oss.protocol.internal.response.error.Unprepared;
-import com.datastax.oss.protocol.internal.response.result.DefaultRows;
-import com.datastax.oss.protocol.internal.response.result.Rows;
-import com.datastax.oss.protocol.internal.response.result.RowsMetadata;
 import com.datastax.oss.protocol.internal.response.result.SchemaChange;
 import com.datastax.oss.protocol.internal.response.result.SetKeyspace;
 import io.ringsim.client.RequestTrace;
@@ -21,7 +18,6 @@ import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.ProtocolBatch;
-import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.CqlSecrets;
 import io.ringsim.cql.syntax.Statement;
@@ -29,11 +25,8 @@ import io.ringsim.cql.syntax.Statement.BatchKind;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.term.Variables;
 import io.ringsim.data.Bytes;
-import io.ringsim.schema.Schema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * logged-in user.
  */
 final class RequestExecutor {
+    private static final int MAX_MARKERS = 0xFFFF;
 
     private final QueryProcessor node;
     private final PreparedCache cache;
@@ -99,16 +93,26 @@ final class RequestExecutor {
     }
 
     /** Prepares a statement for immediate execution. */
-    private CompletionStage<Prepared> preparedAndAuthorized(Statement statement) {
-        var keyspace = currentKeyspace;
-        return prepared(statement, keyspace).thenCompose(prepared -> authorized(statement, keyspace, prepared));
+    private CompletionStage<Prepared> preparedAndAuthorized(Statement statement, @Nullable String requestKeyspace) {
+        return keyspace(requestKeyspace)
+                .thenCompose(keyspace -> prepared(statement, keyspace)
+                        .thenCompose(prepared -> authorized(statement, keyspace, prepared)));
+    }
+
+    /** Returns the keyspace that a request names, which must be valid for USE, or else that of the connection. */
+    private CompletionStage<Optional<String>> keyspace(@Nullable String ofRequest) {
+        return ofRequest == null
+                ? CompletableFuture.completedFuture(currentKeyspace)
+                : prepared(new Statement.Use(ofRequest), Optional.empty()).thenApply(valid -> Optional.of(ofRequest));
     }
 
     CompletionStage<CqlResponse> query(Query query, Optional<RequestTrace> trace) {
         trace.ifPresent(steps -> steps.step("Parsing " + CqlSecrets.masked(query.query)));
         return intercepted(List.of(query.query), query.options.consistency, () -> {
             var parsed = node.parse(query.query);
-            return preparedAndAuthorized(parsed).thenCompose(statement -> run(parsed, statement, query.options, trace));
+            return preparedAndAuthorized(parsed, query.options.keyspace)
+                    .thenCompose(statement -> run(parsed, statement, query.options, trace))
+                    .thenApply(response -> query.options.skipMetadata ? ResultMetadata.omitted(response) : response);
         });
     }
 
@@ -123,16 +127,17 @@ final class RequestExecutor {
         return cache.get(Bytes.of(queryId)).map(PreparedCache.Entry::text).orElse("");
     }
 
-    /**
-     * Prepares a statement. If the statement is invalid, lets the node catch up and retries once, because the schema
-     * may have just changed.
-     */
     private CompletionStage<Prepared> prepared(Statement statement, Optional<String> keyspace) {
         login.ifPresent(user -> authorizer.checkPrepare(user, statement, keyspace));
+        return retried(() -> node.prepare(statement, keyspace));
+    }
+
+    /** If a statement is invalid, lets the node catch up and retries once, because the schema may have just changed. */
+    private <T> CompletionStage<T> retried(Supplier<T> preparation) {
         try {
-            return CompletableFuture.completedFuture(node.prepare(statement, keyspace));
+            return CompletableFuture.completedFuture(preparation.get());
         } catch (InvalidRequestException e) {
-            return node.catchUp().thenApply(state -> node.prepare(statement, keyspace));
+            return node.catchUp().thenApply(state -> preparation.get());
         }
     }
 
@@ -146,7 +151,18 @@ final class RequestExecutor {
             Statement parsed, Prepared statement, QueryOptions options, Optional<RequestTrace> trace) {
         var values = values(statement.variables(), options.positionalValues, options.namedValues);
         return node.run(traced(() -> statement.execute(request(options, values)), trace))
-                .thenCompose(response -> applySideEffects(parsed, response));
+                .thenCompose(response ->
+                        applySideEffects(parsed, response.withWarnings(warnings(parsed, statement, options))));
+    }
+
+    /** Superusers are exempt from guardrails, and so are all clients without authentication ({@code ClientState#isSuper}). */
+    private List<String> warnings(Statement parsed, Prepared statement, QueryOptions options) {
+        var warnings = Guardrails.warnings(
+                parsed,
+                statement,
+                ConsistencyCodes.of(options.consistency),
+                node.state().schema());
+        return warnings.isEmpty() || login.map(authorizer::isSuperuser).orElse(true) ? List.of() : warnings;
     }
 
     /**
@@ -173,7 +189,30 @@ final class RequestExecutor {
                         ? Optional.empty()
                         : Optional.of(options.defaultTimestamp),
                 timestamps,
-                login);
+                login,
+                nowSeconds(options.flags, options.nowInSeconds),
+                node.clusterInfo().addresses());
+    }
+
+    private long nowSeconds(int flags, int ofRequest) {
+        return (flags & ProtocolConstants.QueryFlag.NOW_IN_SECONDS) == 0
+                ? timestamps.seconds()
+                : Integer.toUnsignedLong(ofRequest);
+    }
+
+    /** Rejects a wrong number of values. Cassandra's messages for EXECUTE and BATCH differ in their first word. */
+    private static void checkCount(
+            String firstWord, Prepared statement, List<ByteBuffer> positional, Map<String, ByteBuffer> named) {
+        var variables = statement.variables();
+        long count = named.isEmpty()
+                ? positional.size()
+                : variables.stream()
+                        .filter(variable -> named.containsKey(variable.name()))
+                        .count();
+        if (count != variables.size()) {
+            throw CqlError.invalid(
+                    firstWord + " were " + variables.size() + " markers(?) in CQL but " + count + " bound variables");
+        }
     }
 
     private static List<Value> values(
@@ -182,8 +221,10 @@ final class RequestExecutor {
         if (named.isEmpty()) {
             positional.forEach(value -> values.add(value(value)));
         } else {
-            variables.forEach(variable ->
-                    values.add(named.containsKey(variable.name()) ? value(named.get(variable.name())) : Value.UNSET));
+            variables.stream()
+                    .map(Variables.Variable::name)
+                    .filter(named::containsKey)
+                    .forEach(name -> values.add(value(named.get(name))));
         }
         return Variables.bound(variables, values);
     }
@@ -199,79 +240,30 @@ final class RequestExecutor {
 
     CompletionStage<CqlResponse> prepare(Prepare prepare) {
         var text = prepare.cqlQuery;
-        var keyspace = Optional.ofNullable((@Nullable String) prepare.keyspace).or(() -> currentKeyspace);
-        var schema = node.state().schema(); // read first, so that a concurrent schema change invalidates the entry
-        var parsed = node.parse(text);
-        return prepared(parsed, keyspace).thenApply(statement -> {
-            var id = md5(node.isFullyQualified(text) ? text : keyspace.orElse("") + text);
-            var entry = entry(text, parsed, keyspace, statement, schema);
-            cache.put(id, entry);
-            return CqlResponse.of(new com.datastax.oss.protocol.internal.response.result.Prepared(
-                    id.toArray(), entry.resultId().toArray(), variables(statement), columns(statement)));
+        return keyspace(prepare.keyspace).thenCompose(keyspace -> {
+            var key = node.isFullyQualified(text) ? text : keyspace.orElse("") + text;
+            var id = ResultMetadata.md5(key.getBytes(StandardCharsets.UTF_8));
+            return cached(id, text, node.parse(text), keyspace)
+                    .thenApply(entry -> CqlResponse.of(new com.datastax.oss.protocol.internal.response.result.Prepared(
+                            id.toArray(),
+                            entry.resultId().toArray(),
+                            ResultMetadata.variables(entry.prepared()),
+                            ResultMetadata.columns(entry.prepared()))));
         });
-    }
-
-    private static PreparedCache.Entry entry(
-            String text, Statement parsed, Optional<String> keyspace, Prepared statement, Schema schema) {
-        return new PreparedCache.Entry(
-                text,
-                parsed,
-                keyspace,
-                statement,
-                schema,
-                md5(statement.columns().toString()));
-    }
-
-    /** Adds the new result metadata id to a response if the client's id is stale (protocol v5 and later). */
-    @SuppressWarnings("NullAway") // the native-protocol library uses null for absent metadata fields
-    private static CqlResponse withChangedMetadata(CqlResponse response, Bytes id, byte @Nullable [] clientId) {
-        if (clientId == null || id.equals(Bytes.of(clientId)) || !(response.message() instanceof Rows rows)) {
-            return response;
-        }
-        var metadata = rows.getMetadata();
-        return new CqlResponse(
-                new DefaultRows(
-                        new RowsMetadata(metadata.columnSpecs, metadata.pagingState, null, id.toArray()),
-                        rows.getData()),
-                response.warnings());
-    }
-
-    private static Bytes md5(String text) {
-        try {
-            return Bytes.wrap(MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException(missing);
-        }
-    }
-
-    @SuppressWarnings("NullAway") // the native-protocol library uses null for absent metadata fields
-    private static RowsMetadata variables(Prepared statement) {
-        var columns = new ArrayList<ResultColumn>();
-        for (var variable : statement.variables()) {
-            columns.add(new ResultColumn(statement.tableOf(columns.size()), variable.name(), variable.type()));
-        }
-        return new RowsMetadata(
-                ResultColumn.specs(columns),
-                null,
-                statement.partitionKey().stream().mapToInt(Integer::intValue).toArray(),
-                null);
-    }
-
-    @SuppressWarnings("NullAway") // the native-protocol library uses null for absent metadata fields
-    private static RowsMetadata columns(Prepared statement) {
-        return statement.columns().isEmpty()
-                ? new RowsMetadata(0, null, null, null)
-                : new RowsMetadata(ResultColumn.specs(statement.columns()), null, null, null);
     }
 
     CompletionStage<CqlResponse> execute(Execute execute, Optional<RequestTrace> trace) {
         return intercepted(
                 List.of(textOf(execute.queryId)),
                 execute.options.consistency,
-                () -> lookUpPrepared(execute.queryId)
-                        .thenCompose(entry -> run(entry.parsed(), entry.prepared(), execute.options, trace)
-                                .thenApply(response ->
-                                        withChangedMetadata(response, entry.resultId(), execute.resultMetadataId))));
+                () -> lookUpPrepared(execute.queryId).thenCompose(entry -> execute(entry, execute, trace)));
+    }
+
+    private CompletionStage<CqlResponse> execute(
+            PreparedCache.Entry entry, Execute execute, Optional<RequestTrace> trace) {
+        checkCount("there", entry.prepared(), execute.options.positionalValues, execute.options.namedValues);
+        return run(entry.parsed(), entry.prepared(), execute.options, trace)
+                .thenApply(response -> ResultMetadata.forClient(response, entry, execute));
     }
 
     /** Executes a statement that is cached under its text, with options that depend on its bind variables. */
@@ -298,20 +290,27 @@ final class RequestExecutor {
     private CompletionStage<PreparedCache.Entry> lookUpPrepared(byte[] queryId) {
         var id = Bytes.of(queryId);
         var entry = cache.get(id);
-        if (entry.isEmpty()) {
-            return CompletableFuture.failedFuture(new CqlError(new Unprepared(
-                    "Prepared query with ID " + id + " not found (either the query was not prepared on this host (maybe"
-                            + " the host has been restarted?) or you have prepared too many queries and it has been"
-                            + " evicted from the internal cache)",
-                    queryId)));
+        if (entry.isEmpty() || node.schemaVersions().invalidates(entry.get())) {
+            return unprepared(id);
         }
+        // The second check covers a schema change that arrives during the renewal.
         return renewed(id, entry.get())
-                .thenCompose(current -> authorized(current.parsed(), current.currentKeyspace(), current));
+                .thenCompose(current -> node.schemaVersions().invalidates(entry.get())
+                        ? unprepared(id)
+                        : authorized(current.parsed(), current.currentKeyspace(), current));
+    }
+
+    private static CompletionStage<PreparedCache.Entry> unprepared(Bytes id) {
+        return CompletableFuture.failedFuture(new CqlError(new Unprepared(
+                "Prepared query with ID " + id + " not found (either the query was not prepared on this host (maybe"
+                        + " the host has been restarted?) or you have prepared too many queries and it has been"
+                        + " evicted from the internal cache)",
+                id.toArray())));
     }
 
     /** Prepares a cached statement again if the schema has changed since. */
     private CompletionStage<PreparedCache.Entry> renewed(Bytes id, PreparedCache.Entry entry) {
-        if (entry.schema().equals(node.state().schema())) {
+        if (entry.schemaVersion() == node.schemaVersions().current()) {
             login.ifPresent(user -> authorizer.checkPrepare(user, entry.parsed(), entry.currentKeyspace()));
             return CompletableFuture.completedFuture(entry);
         }
@@ -320,9 +319,17 @@ final class RequestExecutor {
 
     private CompletionStage<PreparedCache.Entry> cached(
             Bytes id, String text, Statement parsed, Optional<String> keyspace) {
-        var schema = node.state().schema();
-        return prepared(parsed, keyspace).thenApply(statement -> {
-            var entry = entry(text, parsed, keyspace, statement, schema);
+        login.ifPresent(user -> authorizer.checkPrepare(user, parsed, keyspace));
+        return retried(() -> {
+            // Read first, so that a concurrent schema change invalidates the entry.
+            long version = node.schemaVersions().current();
+            var statement = node.prepare(parsed, keyspace);
+            int markers = statement.variables().size();
+            CqlError.check(
+                    markers <= MAX_MARKERS,
+                    "Too many markers(?). " + markers + " markers exceed the allowed maximum of " + MAX_MARKERS);
+            var entry =
+                    new PreparedCache.Entry(text, parsed, keyspace, statement, version, ResultMetadata.idOf(statement));
             cache.put(id, entry);
             return entry;
         });
@@ -346,15 +353,18 @@ final class RequestExecutor {
                         ? Optional.empty()
                         : Optional.of(batch.defaultTimestamp),
                 timestamps,
-                login);
+                login,
+                nowSeconds(batch.flags, batch.nowInSeconds),
+                node.clusterInfo().addresses());
         CompletionStage<List<ProtocolBatch.Entry>> entries = CompletableFuture.completedFuture(new ArrayList<>());
         for (int i = 0; i < batch.queriesOrIds.size(); i++) {
             var given = batch.queriesOrIds.get(i);
             var values = batch.values.get(i);
             var statement = given instanceof String text
-                    ? preparedAndAuthorized(node.parse(text))
+                    ? preparedAndAuthorized(node.parse(text), batch.keyspace)
                     : lookUpPrepared((byte[]) given).thenApply(PreparedCache.Entry::prepared);
             entries = entries.thenCombine(statement, (all, next) -> {
+                checkCount("There", next, values, Collections.emptyMap());
                 var bound = values(next.variables(), values, Collections.emptyMap());
 
                 all.add(new ProtocolBatch.Entry(next, request.withValues(bound)));

@@ -42,12 +42,13 @@ public final class StatementPreparer {
     private volatile Snapshot latest;
 
     /** The node's latest state and the catalog for its schema. */
-    private record Snapshot(Node.State state, SchemaCatalog schema) {}
+    private record Snapshot(Node.State state, SchemaCatalog schema, SchemaVersions versions) {}
 
     public StatementPreparer(CqlClusterInfo clusterInfo, Node.State state) {
         this.systemTables = new SystemTables(clusterInfo);
         this.clusterName = clusterInfo.clusterName();
-        this.latest = new Snapshot(state, catalog(state));
+        var catalog = catalog(state);
+        this.latest = new Snapshot(state, catalog, SchemaVersions.of(catalog));
     }
 
     private static SchemaCatalog catalog(Node.State state) {
@@ -61,7 +62,16 @@ public final class StatementPreparer {
                 < before.state().record().metadata().epoch()) {
             return;
         }
-        latest = new Snapshot(state, before.state().schema().equals(state.schema()) ? before.schema() : catalog(state));
+        if (before.state().schema().equals(state.schema())) {
+            latest = new Snapshot(state, before.schema(), before.versions());
+        } else {
+            var catalog = catalog(state);
+            latest = new Snapshot(state, catalog, before.versions().next(before.schema(), catalog));
+        }
+    }
+
+    SchemaVersions schemaVersions() {
+        return latest.versions();
     }
 
     /** Returns the node's latest state. */

@@ -48,6 +48,11 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
     }
 
     @Override
+    public long seconds() {
+        return Math.floorDiv(now(), 1_000_000);
+    }
+
+    @Override
     public synchronized UUID randomUuid() {
         return new UUID((random.nextLong() & ~0xF000L) | 0x4000, VARIANT | random.nextLong() >>> 2);
     }

@@ -3,6 +3,7 @@ package io.ringsim.cql.server;
 import com.datastax.oss.protocol.internal.Message;
 import com.datastax.oss.protocol.internal.request.Batch;
 import com.datastax.oss.protocol.internal.request.Execute;
+import com.datastax.oss.protocol.internal.request.Prepare;
 import com.datastax.oss.protocol.internal.request.Query;
 import com.datastax.oss.protocol.internal.request.query.QueryOptions;
 import io.ringsim.client.RequestTrace;
@@ -48,6 +49,9 @@ final class Tracer {
     }
 
     private static String kindOf(Message message) {
+        if (message instanceof Prepare) {
+            return "Preparing CQL3 query";
+        }
         return message instanceof Query
                 ? "Execute CQL3 query"
                 : message instanceof Execute ? "Execute CQL3 prepared query" : "Execute batch of CQL3 queries";
@@ -56,6 +60,8 @@ final class Tracer {
     private static List<Parameter> parameters(Message message, String text) {
         if (message instanceof Batch batch) {
             return levels(batch.consistency, batch.serialConsistency);
+        } else if (message instanceof Prepare) {
+            return List.of(new Parameter("query", CqlSecrets.masked(text)));
         }
         QueryOptions options = message instanceof Query query ? query.options : ((Execute) message).options;
         var parameters = new ArrayList<>(levels(options.consistency, options.serialConsistency));

@@ -72,7 +72,7 @@ final class ConditionalWriteExecution {
         parts.forEach(part -> checkOneRow(part.modification()));
         check(keys.size() == 1, "Batch with conditions cannot span multiple partitions");
         checkNoContradiction();
-        var read = read(keys.iterator().next());
+        var read = read(keys.iterator().next()).at(request.nowSeconds());
         return new StatementStep.Ask<>(
                 ConditionalOutcome.class,
                 replyTo -> new ClientCommand.WriteIf(
@@ -207,8 +207,8 @@ final class ConditionalWriteExecution {
         }
         if (!(outcome instanceof ConditionalOutcome.Decided decided)) {
             throw outcome instanceof WriteOutcome write
-                    ? ConsistencyCodes.error(write)
-                    : ConsistencyCodes.error((ReadOutcome) outcome);
+                    ? ConsistencyCodes.error(write, request)
+                    : ConsistencyCodes.error((ReadOutcome) outcome, request);
         }
         var columns = new LinkedHashSet<Column>();
         var rows = new ArrayList<List<Value>>();

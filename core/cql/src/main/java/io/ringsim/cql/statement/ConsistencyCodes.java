@@ -12,6 +12,7 @@ import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.Unavailable;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.ring.NodeId;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -46,10 +47,15 @@ public final class ConsistencyCodes {
         return ConsistencyLevel.valueOf(name(code));
     }
 
-    private static String name(int code) {
+    /** Rejects a code that no consistency level has. */
+    public static void check(int code) {
         if (code < 0 || code >= NAMES.size()) {
             throw CqlError.protocol("Unknown code " + code + " for a consistency level");
         }
+    }
+
+    private static String name(int code) {
+        check(code);
         return NAMES.get(code);
     }
 
@@ -57,7 +63,7 @@ public final class ConsistencyCodes {
         return NAMES.indexOf(level.name());
     }
 
-    static CqlError error(ReadOutcome outcome) {
+    static CqlError error(ReadOutcome outcome, ExecutionOptions request) {
         if (outcome instanceof ReadOutcome.ReadTimedOut timeout) {
             return new CqlError(new ReadTimeout(
                     timeoutMessage(timeout.received()),
@@ -72,13 +78,13 @@ public final class ConsistencyCodes {
                     failed.received(),
                     failed.required(),
                     failed.reasons().size(),
-                    reasons(failed.reasons().size()),
+                    reasons(failed.reasons().keySet(), request),
                     false));
         }
         return rejectionError(outcome);
     }
 
-    static CqlError error(WriteOutcome outcome) {
+    static CqlError error(WriteOutcome outcome, ExecutionOptions request) {
         if (outcome instanceof WriteOutcome.WriteTimedOut timeout) {
             return new CqlError(new WriteTimeout(
                     timeoutMessage(timeout.received()),
@@ -93,7 +99,7 @@ public final class ConsistencyCodes {
                     failed.received(),
                     failed.required(),
                     failed.reasons().size(),
-                    reasons(failed.reasons().size()),
+                    reasons(failed.reasons().keySet(), request),
                     failed.type().name()));
         }
         return rejectionError(outcome);
@@ -122,15 +128,10 @@ public final class ConsistencyCodes {
                 + String.join("; ", reasons);
     }
 
-    /**
-     * Builds the failure reason map that protocol v5 requires, keyed by replica address. Replicas have no IP address
-     * here, so the map has one entry for the loopback address.
-     */
-    private static Map<InetAddress, Integer> reasons(int count) {
+    /** Builds the map from replica address to failure code that protocol v5 requires. The code 0 is UNKNOWN. */
+    private static Map<InetAddress, Integer> reasons(Collection<NodeId> replicas, ExecutionOptions request) {
         var reasons = new LinkedHashMap<InetAddress, Integer>();
-        if (count > 0) {
-            reasons.put(InetAddress.getLoopbackAddress(), 0);
-        }
+        replicas.forEach(replica -> reasons.put(request.addressOf(replica), 0));
         return reasons;
     }
 }

@@ -2,9 +2,13 @@ package io.ringsim.cql.statement;
 
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Value;
+import io.ringsim.ring.NodeId;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The bound values and query options for one execution of a statement.
@@ -14,6 +18,8 @@ import java.util.Optional;
  * @param pageSize the maximum number of rows per page, or {@link Integer#MAX_VALUE} for no paging
  * @param timestamp the client's default write timestamp in microseconds; USING TIMESTAMP overrides it
  * @param login the authenticated user; empty for an anonymous client
+ * @param nowSeconds the time of the request in seconds since the epoch, from which TTLs count and by which they expire
+ * @param addresses returns the CQL address of a node, for errors that name replicas
  */
 public record ExecutionOptions(
         List<Value> values,
@@ -23,9 +29,34 @@ public record ExecutionOptions(
         Optional<ByteBuffer> pagingState,
         Optional<Long> timestamp,
         EvaluationScope.TimeSource moment,
-        Optional<Login> login) {
+        Optional<Login> login,
+        long nowSeconds,
+        Function<NodeId, Optional<InetSocketAddress>> addresses) {
     public ExecutionOptions {
         values = List.copyOf(values);
+    }
+
+    /** Creates options for the current time, for a client that does not know nodes by their addresses. */
+    public ExecutionOptions(
+            List<Value> values,
+            int level,
+            int serial,
+            int pageSize,
+            Optional<ByteBuffer> pagingState,
+            Optional<Long> timestamp,
+            EvaluationScope.TimeSource moment,
+            Optional<Login> login) {
+        this(
+                values,
+                level,
+                serial,
+                pageSize,
+                pagingState,
+                timestamp,
+                moment,
+                login,
+                moment.seconds(),
+                node -> Optional.empty());
     }
 
     EvaluationScope scope() {
@@ -34,19 +65,30 @@ public record ExecutionOptions(
 
     /** Returns a copy with a different default write timestamp, in microseconds. */
     ExecutionOptions withTimestamp(long micros) {
-        return new ExecutionOptions(values, level, serial, pageSize, pagingState, Optional.of(micros), moment, login);
+        return new ExecutionOptions(
+                values,
+                level,
+                serial,
+                pageSize,
+                pagingState,
+                Optional.of(micros),
+                moment,
+                login,
+                nowSeconds,
+                addresses);
     }
 
     /** Returns a copy with different bound values. */
     public ExecutionOptions withValues(List<Value> others) {
-        return new ExecutionOptions(others, level, serial, pageSize, pagingState, timestamp, moment, login);
+        return new ExecutionOptions(
+                others, level, serial, pageSize, pagingState, timestamp, moment, login, nowSeconds, addresses);
     }
 
     long timestampOrNow() {
         return timestamp.orElseGet(moment::micros);
     }
 
-    long nowSeconds() {
-        return Math.floorDiv(moment.micros(), 1_000_000);
+    InetAddress addressOf(NodeId node) {
+        return addresses.apply(node).map(InetSocketAddress::getAddress).orElseGet(InetAddress::getLoopbackAddress);
     }
 }

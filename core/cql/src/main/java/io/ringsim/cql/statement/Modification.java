@@ -83,7 +83,7 @@ record Modification(
             return List.of();
         }
         return keys(request).stream()
-                .map(key -> PartitionQuery.all(table.id(), key))
+                .map(key -> PartitionQuery.all(table.id(), key).at(request.nowSeconds()))
                 .toList();
     }
 
@@ -103,11 +103,14 @@ record Modification(
      */
     List<Partition> changes(ExecutionOptions request, long defaultTimestamp, SortedMap<Key, Partition> current) {
         var scope = request.scope();
+        check(
+                request.nowSeconds() < Integer.MAX_VALUE,
+                "The time of a write must not be after 2038-01-19T03:14:06+00:00; use a lower now_in_seconds");
         var time = new WriteTime(
                 timestamp
                         .map(given -> resolveTimestamp(given, scope, defaultTimestamp))
                         .orElse(defaultTimestamp),
-                timeToLive(scope),
+                timeToLive(scope, request.nowSeconds()),
                 request.nowSeconds());
         return keys(request).stream()
                 .map(key -> change(key, scope, time, Optional.ofNullable(current.get(key))))
@@ -124,23 +127,23 @@ record Modification(
         return micros;
     }
 
-    private int timeToLive(EvaluationScope scope) {
+    private int timeToLive(EvaluationScope scope, long nowSeconds) {
         int defaultValue = table.metadata().options().defaultTtl();
         var value = ttl.map(given -> given.compute(scope)).filter(given -> !given.isUnset());
         if (value.isEmpty()) {
-            checkExpiration("default ttl", defaultValue, scope);
+            checkExpiration("default ttl", defaultValue, nowSeconds);
             return defaultValue;
         }
         int seconds = value.get().isNull() ? 0 : ValueText.intOf(value.get().bytes());
         check(seconds >= 0, "A TTL must be greater or equal to 0, but was " + seconds);
         check(seconds <= Cell.MAX_TTL, "ttl is too large. requested (" + seconds + ") maximum (" + Cell.MAX_TTL + ")");
-        checkExpiration("ttl", seconds, scope);
+        checkExpiration("ttl", seconds, nowSeconds);
         return seconds;
     }
 
     /** Rejects a TTL that would overflow the expiration time, which cells store as 31-bit seconds since the epoch. */
-    private void checkExpiration(String what, int seconds, EvaluationScope scope) {
-        if (seconds > 0 && Math.floorDiv(scope.moment().micros(), 1_000_000) + seconds >= Integer.MAX_VALUE) {
+    private void checkExpiration(String what, int seconds, long nowSeconds) {
+        if (seconds > 0 && nowSeconds + seconds >= Integer.MAX_VALUE) {
             throw CqlError.invalid(
                     "Request on table " + table.id() + " with " + what + " of " + seconds
                             + " seconds exceeds maximum supported expiration date of 2038-01-19T03:14:06+00:00."

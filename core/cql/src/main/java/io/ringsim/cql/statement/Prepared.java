@@ -35,5 +35,10 @@ public interface Prepared {
         return List.of();
     }
 
+    /** Returns true if this is a query whose filter combines columns that can be updated separately. */
+    default boolean filtersSeveralMutableColumns() {
+        return false;
+    }
+
     StatementStep execute(ExecutionOptions request);
 }

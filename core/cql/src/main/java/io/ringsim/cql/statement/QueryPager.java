@@ -189,15 +189,8 @@ final class QueryPager {
         if (partitions.isEmpty() || isFull()) {
             return done(!partitions.isEmpty() || mayHaveMore());
         }
-        var nextQuery = partitions.element();
         int limit = chunk();
-        var query = new PartitionQuery(
-                nextQuery.table(),
-                nextQuery.key(),
-                nextQuery.slices(),
-                nextQuery.columns(),
-                nextQuery.reversed(),
-                limit);
+        var query = partitions.element().withLimit(limit).at(request.nowSeconds());
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
                 replyTo -> new ClientCommand.Read(query, ConsistencyCodes.of(request.level()), replyTo),
@@ -206,7 +199,7 @@ final class QueryPager {
 
     private StatementStep onRead(ReadOutcome outcome, int limit) {
         if (!(outcome instanceof ReadOutcome.Found found)) {
-            throw ConsistencyCodes.error(outcome);
+            throw ConsistencyCodes.error(outcome, request);
         }
         var partition = found.partition();
         if (!consume(partition)) {
@@ -228,13 +221,14 @@ final class QueryPager {
     private StatementStep read(RangeQuery query) {
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
-                replyTo -> new ClientCommand.ReadRange(query, ConsistencyCodes.of(request.level()), replyTo),
+                replyTo -> new ClientCommand.ReadRange(
+                        query.at(request.nowSeconds()), ConsistencyCodes.of(request.level()), replyTo),
                 this::onPage);
     }
 
     private StatementStep onPage(ReadOutcome outcome) {
         if (!(outcome instanceof ReadOutcome.Page page)) {
-            throw ConsistencyCodes.error(outcome);
+            throw ConsistencyCodes.error(outcome, request);
         }
         for (var partition : page.partitions()) {
             if (!consume(partition)) {

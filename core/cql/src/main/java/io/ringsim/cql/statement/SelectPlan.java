@@ -43,6 +43,11 @@ record SelectPlan(
     }
 
     @Override
+    public boolean filtersSeveralMutableColumns() {
+        return where.rules().filtersSeveralMutableColumns();
+    }
+
+    @Override
     public Optional<TableId> tableId() {
         return Optional.of(table.id());
     }

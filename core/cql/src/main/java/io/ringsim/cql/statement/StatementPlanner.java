@@ -62,7 +62,7 @@ public final class StatementPlanner {
         return request -> new StatementStep.Ask<>(
                 WriteOutcome.class, replyTo -> new ClientCommand.Truncate(table.id(), replyTo), outcome -> {
                     if (!(outcome instanceof WriteOutcome.Written)) {
-                        throw ConsistencyCodes.error(outcome);
+                        throw ConsistencyCodes.error(outcome, request);
                     }
                     return new StatementStep.Done(CqlResponse.VOID);
                 });

@@ -58,6 +58,10 @@ final class WhereClause {
         return Optional.ofNullable(byColumn.get(column.name()));
     }
 
+    WhereRules rules() {
+        return rules;
+    }
+
     List<Restriction> all() {
         return List.copyOf(byColumn.values());
     }

@@ -163,6 +163,14 @@ final class WhereRules {
         return of(Kind.PARTITION_KEY).isEmpty() || filtersPartitions();
     }
 
+    /** Follows {@code RowFilter#isMutableIntersection}, for a query that its indexes alone cannot answer. */
+    boolean filtersSeveralMutableColumns() {
+        return allowsFiltering
+                && (columns(Kind.STATIC, Kind.REGULAR).size() > 1
+                        || of(Kind.STATIC).size() > 1)
+                && !areServedByIndexes(of(Kind.STATIC, Kind.REGULAR));
+    }
+
     boolean usesIndex() {
         return indexesKeys()
                 || (relations.stream().anyMatch(this::isIndexed)

@@ -65,7 +65,7 @@ final class WriteExecution {
                 replyTo -> new ClientCommand.Read(query, ConsistencyCodes.of(request.level()), replyTo),
                 outcome -> {
                     if (!(outcome instanceof ReadOutcome.Found found)) {
-                        throw ConsistencyCodes.error(outcome);
+                        throw ConsistencyCodes.error(outcome, request);
                     }
                     current.computeIfAbsent(query.table(), any -> new TreeMap<>())
                             .put(query.key(), found.partition());
@@ -125,9 +125,9 @@ final class WriteExecution {
                 .orElseThrow();
     }
 
-    private static void checkWritten(WriteOutcome outcome) {
+    private void checkWritten(WriteOutcome outcome) {
         if (!(outcome instanceof WriteOutcome.Written)) {
-            throw ConsistencyCodes.error(outcome);
+            throw ConsistencyCodes.error(outcome, request);
         }
     }
 

@@ -35,6 +35,11 @@ public interface EvaluationScope {
         /** Returns the current time in microseconds since the Unix epoch. */
         long micros();
 
+        /** Returns the current time in seconds since the Unix epoch. */
+        default long seconds() {
+            return Math.floorDiv(micros(), 1_000_000);
+        }
+
         UUID randomUuid();
 
         /** Returns a version 1 UUID that is greater than all UUIDs previously returned by this method. */

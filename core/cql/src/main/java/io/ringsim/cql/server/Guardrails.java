@@ -1,0 +1,57 @@
+package io.ringsim.cql.server;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.statement.Prepared;
+import io.ringsim.cql.syntax.Statement;
+import io.ringsim.schema.Schema;
+import java.util.List;
+
+/** The members of Cassandra 5.0's {@code Guardrails} that warn about a statement by default.  */
+final class Guardrails {
+    private static final String ZERO_TTL = "Guardrail zero_ttl_on_twcs violated: 0 default_time_to_live on a table with"
+            + " TimeWindowCompactionStrategy compaction strategy is not recommended. It is suspicious to use"
+            + " default_time_to_live set to 0 with such compaction strategy. Please keep in mind that data will not"
+            + " start to automatically expire after they are older than a respective compaction window unit of a"
+            + " certain size. Please set TTL for your INSERT or UPDATE statements if you expect data to be expired as"
+            + " table settings will not do it. ";
+    private static final String INTERSECTION = "Guardrail intersect_filtering_query violated: Filtering query with"
+            + " intersection on mutable columns at consistency level requiring coordinator reconciliation is not"
+            + " recommended. Filtering queries involving an intersection on multiple mutable (i.e. non-key) columns"
+            + " over unrepaired data at read consistency levels that would require coordinator reconciliation may"
+            + " violate the guarantees of those consistency levels.";
+
+    private Guardrails() {}
+
+    static List<String> warnings(Statement statement, Prepared prepared, ConsistencyLevel level, Schema schema) {
+        if (statement instanceof Statement.CreateTable create) {
+            return warnings(create.properties());
+        } else if (statement instanceof Statement.AlterTable alter
+                && alter.alteration() instanceof Statement.ChangeProperties change) {
+            return warnings(change.properties());
+        }
+        return prepared.filtersSeveralMutableColumns() && needsReconciliation(prepared, level, schema)
+                ? List.of(INTERSECTION)
+                : List.of();
+    }
+
+    /** Considers only the statement's own options, as {@code AlterSchemaStatement#validateDefaultTimeToLive} does. */
+    private static List<String> warnings(Statement.Properties given) {
+        var compaction = given.maps().get("compaction");
+        return compaction != null
+                        && compaction.getOrDefault("class", "").endsWith("TimeWindowCompactionStrategy")
+                        && given.texts()
+                                .getOrDefault("default_time_to_live", "0")
+                                .equals("0")
+                ? List.of(ZERO_TTL)
+                : List.of();
+    }
+
+    private static boolean needsReconciliation(Prepared select, ConsistencyLevel level, Schema schema) {
+        return level != ConsistencyLevel.ONE
+                && level != ConsistencyLevel.LOCAL_ONE
+                && select.tableId()
+                        .flatMap(table -> schema.keyspace(table.keyspace()))
+                        .filter(found -> found.keyspace().replication().replicationFactor() > 1)
+                        .isPresent();
+    }
+}
