@@ -66,16 +66,16 @@ final class TableChanges {
         }
         var columns = TableColumns.of(create, UserTypeDefinitions.of(schema, id.keyspace()));
         var properties = TableProperties.with(TableProperties.defaults(), create.properties());
-        check(
-                columns.stream().noneMatch(column -> column.type() == SimpleType.COUNTER)
-                        || properties.getOrDefault("default_time_to_live", "0").equals("0"),
-                "Cannot set default_time_to_live on a table with counters");
         return SchemaChange.of(
                 schema.with(define(id, columns, List.of(), properties)), "CREATED", TARGET, id.keyspace(), id.table());
     }
 
     private static TableDefinition define(
             TableId id, List<Column> columns, List<IndexDefinition> indexes, SortedMap<String, String> properties) {
+        check(
+                columns.stream().noneMatch(column -> column.type() == SimpleType.COUNTER)
+                        || properties.getOrDefault("default_time_to_live", "0").equals("0"),
+                "Cannot set default_time_to_live on a table with counters");
         var metadata = TableMetadata.standard(id, TableColumns.orderOf(columns))
                 .with(TableProperties.options(properties))
                 .indexing(IndexChanges.stored(indexes, columns));

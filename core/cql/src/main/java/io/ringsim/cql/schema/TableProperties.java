@@ -12,6 +12,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.DoublePredicate;
@@ -28,8 +29,6 @@ public final class TableProperties {
     private static final int ROWS_CACHED = 1_000;
 
     private static final List<String> MAPS = List.of("caching", "compaction", "compression", "extensions");
-    private static final String COMPACTION = "org.apache.cassandra.db.compaction.";
-    private static final String COMPRESSION = "org.apache.cassandra.io.compress.";
 
     static {
         for (var property : List.of(
@@ -38,11 +37,11 @@ public final class TableProperties {
                 "caching/keys=ALL",
                 "caching/rows_per_partition=NONE",
                 "comment=",
-                "compaction/class=" + COMPACTION + "SizeTieredCompactionStrategy",
+                "compaction/class=" + CompactionOptions.PACKAGE + "SizeTieredCompactionStrategy",
                 "compaction/max_threshold=32",
                 "compaction/min_threshold=4",
                 "compression/chunk_length_in_kb=16",
-                "compression/class=" + COMPRESSION + "LZ4Compressor",
+                "compression/class=" + CompressionOptions.PACKAGE + "LZ4Compressor",
                 "crc_check_chance=1.0",
                 "default_time_to_live=0",
                 "gc_grace_seconds=864000",
@@ -67,27 +66,9 @@ public final class TableProperties {
             "memtable_flush_period_in_ms",
             "min_index_interval");
 
-    private static final List<String> STRATEGIES = List.of(
-            "SizeTieredCompactionStrategy",
-            "LeveledCompactionStrategy",
-            "TimeWindowCompactionStrategy",
-            "UnifiedCompactionStrategy");
-    private static final List<String> COMPRESSORS =
-            List.of("LZ4Compressor", "SnappyCompressor", "DeflateCompressor", "ZstdCompressor", "NoopCompressor");
-    private static final List<String> TIERED = List.of(
-            "bucket_high",
-            "bucket_low",
-            "class",
-            "enabled",
-            "log_all",
-            "max_threshold",
-            "min_sstable_size",
-            "min_threshold",
-            "only_purge_repaired_tombstones",
-            "provide_overlapping_tombstones",
-            "tombstone_compaction_interval",
-            "tombstone_threshold",
-            "unchecked_tombstone_compaction");
+    /** The memtable configurations that Cassandra 5.0's {@code cassandra.yaml} defines. */
+    private static final List<String> MEMTABLES = List.of("default", "skiplist", "trie");
+
     private static final int MAX_TTL = 630_720_000;
 
     private TableProperties() {}
@@ -109,7 +90,8 @@ public final class TableProperties {
             properties.put("compression/enabled", "false");
         } else {
             boolean isZstd = options.compression() == TableOptions.Compression.ZSTD;
-            properties.put("compression/class", COMPRESSION + (isZstd ? "ZstdCompressor" : "LZ4Compressor"));
+            properties.put(
+                    "compression/class", CompressionOptions.PACKAGE + (isZstd ? "ZstdCompressor" : "LZ4Compressor"));
             properties.put("compression/chunk_length_in_kb", Integer.toString(options.chunkLength() >> 10));
         }
         return properties;
@@ -120,32 +102,18 @@ public final class TableProperties {
         var properties = new TreeMap<>(before);
         given.texts().forEach((name, value) -> {
             check(name, false);
-            if (NUMBERS.contains(name) && !value.matches("-?[0-9.]+([eE][-+]?\\d+)?")) {
-                throw CqlError.syntax("Invalid value '" + value + "' for option '" + name + "'");
+            if (name.endsWith("_chance") && !value.matches("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?")) {
+                throw CqlError.syntax("Invalid double value " + value + " for '" + name + "'");
             }
             if (NUMBERS.contains(name) && !name.endsWith("_chance") && !isInt(value)) {
                 throw CqlError.syntax("Invalid integer value " + value + " for '" + name + "'");
             }
-            boolean isPercentile = name.equals("speculative_retry") || name.equals("additional_write_policy");
-            properties.put(name, isPercentile ? policy(name, value) : stored(name, value));
+            properties.put(name, stored(name, value));
         });
         given.maps().forEach((name, map) -> {
             check(name, true);
-            if (name.equals("extensions")) {
-                map.values().forEach(value -> parse(name, SimpleType.BLOB, value));
-            }
             properties.keySet().removeIf(key -> key.startsWith(name + "/"));
-            map.forEach((key, value) -> properties.put(name + "/" + key, className(name, key, value)));
-            if (name.equals("caching")) {
-                properties.putIfAbsent("caching/keys", "NONE");
-            }
-            if (name.equals("compression") && map.containsKey("class")) {
-                properties.remove("compression/enabled", "true");
-                properties.putIfAbsent("compression/chunk_length_in_kb", "16");
-            }
-            if ((name.equals("compaction") && map.containsKey("class")) || name.equals("caching")) {
-                DEFAULTS.subMap(name + "/", name + "0").forEach(properties::putIfAbsent);
-            }
+            stored(name, map).forEach((key, value) -> properties.put(name + "/" + key, value));
         });
         if (!given.texts().containsKey(BLOOM) && given.maps().containsKey("compaction")) {
             boolean isLeveled = properties.getOrDefault("compaction/class", "").endsWith(".LeveledCompactionStrategy");
@@ -157,12 +125,6 @@ public final class TableProperties {
 
     private static boolean isInt(String value) {
         return value.matches("-?\\d+") && new BigInteger(value).bitLength() < Integer.SIZE;
-    }
-
-    private static String className(String name, String key, String value) {
-        return !key.equals("class") || value.contains(".")
-                ? value
-                : (name.equals("compaction") ? COMPACTION : COMPRESSION) + value;
     }
 
     /** Returns the entries of a map-valued property, such as {@code compaction}. */
@@ -182,7 +144,7 @@ public final class TableProperties {
         var caching = map(properties, "caching");
         var compressor = map(properties, "compression").getOrDefault("class", "");
         var compression = Arrays.stream(TableOptions.Compression.values())
-                .filter(each -> compressor.toUpperCase(java.util.Locale.ROOT).contains(each.name()))
+                .filter(each -> compressor.toUpperCase(Locale.ROOT).contains(each.name()))
                 .findFirst()
                 .orElse(TableOptions.Compression.NONE);
         return new TableOptions(
@@ -203,8 +165,8 @@ public final class TableProperties {
             throw CqlError.syntax("Unknown property '" + name + "'");
         }
         if (MAPS.contains(name) != isMap) {
-            throw CqlError.syntax("Invalid value for property '" + name + "'. It should be a "
-                    + (isMap ? "string" : "map of key/values") + ".");
+            throw CqlError.syntax(
+                    "Invalid value for property '" + name + "'. It should be a " + (isMap ? "string" : "map."));
         }
     }
 
@@ -216,7 +178,24 @@ public final class TableProperties {
         return switch (name) {
             case "cdc", "incremental_backups", "allow_auto_snapshot" -> String.valueOf(parseBoolean(name, value));
             case "id" -> parse(name, SimpleType.UUID, value);
+            case "speculative_retry", "additional_write_policy" -> RetryPolicies.stored(value);
+            case "memtable" -> {
+                SubOptions.require(MEMTABLES.contains(value), "Memtable configuration \"" + value + "\" not found.");
+                yield value;
+            }
             default -> value;
+        };
+    }
+
+    private static SortedMap<String, String> stored(String name, SortedMap<String, String> map) {
+        return switch (name) {
+            case "compaction" -> CompactionOptions.stored(map);
+            case "compression" -> CompressionOptions.stored(map);
+            case "caching" -> caching(map);
+            default -> {
+                map.values().forEach(value -> parse(name, SimpleType.BLOB, value));
+                yield map;
+            }
         };
     }
 
@@ -232,24 +211,10 @@ public final class TableProperties {
     /** Returns the value of a boolean property, and rejects any other text as a syntax error. */
     public static boolean parseBoolean(String name, String value) {
         if (!value.matches("(?i)true|false|yes|no|0|1")) {
-            throw CqlError.syntax("Invalid value '" + value + "' for boolean property '" + name + "'");
+            throw CqlError.syntax("Invalid boolean value " + value + " for '" + name
+                    + "'. Positive values can be '1', 'true' or 'yes'. Negative values can be '0', 'false' or 'no'.");
         }
         return value.matches("(?i)true|yes|1");
-    }
-
-    /**
-     * Validates a {@code speculative_retry} or {@code additional_write_policy} value and returns its normalized form.
-     */
-    private static String policy(String name, String value) {
-        if (!value.matches("(?i)none|never|always|\\d+(\\.\\d*)?(ms|p|percentile)|(min|max)\\(.+,.+\\)")) {
-            throw config("Invalid value " + value + " for option '" + name + "'");
-        }
-        var normalized = value.replaceFirst("(?i)(\\.0+)?p(ercentile)?$", "p");
-        if (normalized.matches("(0+|0*[1-9]\\d{2,}(\\.\\d*)?)p")) {
-            throw config("Invalid value " + value + " for PERCENTILE option '" + name
-                    + "': must be between (0.0 and 100.0)");
-        }
-        return normalized;
     }
 
     /** Rejects property values that are out of range. */
@@ -288,28 +253,18 @@ public final class TableProperties {
             throw config(
                     "Invalid value " + repair + " for option 'read_repair': only 'NONE' and 'BLOCKING' are allowed");
         }
-        caching(map(properties, "caching"));
-        compaction(map(properties, "compaction"));
-        compression(map(properties, "compression"));
     }
 
     private static void range(
             SortedMap<String, String> properties, String name, DoublePredicate isAllowed, String rule, boolean isReal) {
         var text = properties.get(name);
-        if (text != null && !isAllowed.test(number(text))) {
-            throw config(name + " " + rule + " (got " + (isReal ? Double.toString(number(text)) : text) + ")");
+        if (text != null && !isAllowed.test(Double.parseDouble(text))) {
+            throw config(
+                    name + " " + rule + " (got " + (isReal ? Double.toString(Double.parseDouble(text)) : text) + ")");
         }
     }
 
-    private static double number(String text) {
-        try {
-            return Double.parseDouble(text);
-        } catch (NumberFormatException e) {
-            throw CqlError.invalid(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static void caching(SortedMap<String, String> caching) {
+    private static SortedMap<String, String> caching(SortedMap<String, String> caching) {
         caching.forEach((name, value) -> {
             boolean isKeysOption = name.equals("keys");
             if (!isKeysOption && !name.equals("rows_per_partition")) {
@@ -321,55 +276,10 @@ public final class TableProperties {
                         + (isKeysOption ? " and 'NONE'" : ", 'NONE', and integer values") + " are allowed");
             }
         });
-    }
-
-    private static String simpleName(String className) {
-        return className.substring(className.lastIndexOf('.') + 1);
-    }
-
-    private static void compaction(SortedMap<String, String> compaction) {
-        var name = compaction.get("class");
-        if (name == null) {
-            throw config("Missing sub-option 'class' for the 'compaction' option");
-        } else if (!STRATEGIES.contains(simpleName(name))) {
-            throw config("Unable to find compaction strategy class '" + name + "'");
+        var stored = new TreeMap<String, String>();
+        for (var name : List.of("keys", "rows_per_partition")) {
+            stored.put(name, caching.getOrDefault(name, "NONE").toUpperCase(Locale.ROOT));
         }
-        var minimum = compaction.getOrDefault("min_threshold", "4");
-        if (!minimum.matches("\\d+") || new BigInteger(minimum).compareTo(BigInteger.TWO) < 0) {
-            throw config("Min compaction threshold cannot be less than 2 (got " + minimum + ")");
-        }
-        if (simpleName(name).equals("SizeTieredCompactionStrategy")) {
-            var unknown = compaction.keySet().stream()
-                    .filter(key -> !TIERED.contains(key))
-                    .toList();
-            if (!unknown.isEmpty()) {
-                throw config("Properties specified " + unknown + " are not understood by " + simpleName(name));
-            }
-        }
-    }
-
-    private static void compression(SortedMap<String, String> compression) {
-        var name = compression.get("class");
-        if (compression.isEmpty()) {
-            return;
-        } else if (compression.getOrDefault("enabled", "true").equals("false")) {
-            if (compression.size() > 1) {
-                throw config("If the 'enabled' option is set to false no other options must be specified");
-            }
-            return;
-        } else if (name == null) {
-            throw config("Missing sub-option 'class' for the 'compression' option.");
-        } else if (!COMPRESSORS.contains(simpleName(name))) {
-            throw config("Could not create Compression for type " + name);
-        }
-        for (var option : compression.keySet()) {
-            if (!option.matches("class|enabled|chunk_length_in_kb|min_compress_ratio|compression_level|lz4_.*")) {
-                throw config("Unknown compression options " + option);
-            }
-        }
-        var length = compression.getOrDefault("chunk_length_in_kb", "16");
-        if (!length.matches("\\d{1,6}") || Integer.bitCount(Integer.parseInt(length)) != 1) {
-            throw config("chunk_length_in_kb must be a power of 2");
-        }
+        return stored;
     }
 }
