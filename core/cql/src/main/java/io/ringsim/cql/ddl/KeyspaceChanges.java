@@ -9,6 +9,7 @@ import io.ringsim.cql.syntax.Statement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,12 +37,30 @@ final class KeyspaceChanges {
         return SchemaChange.of(schema.with(definition), "CREATED", TARGET, name, "", warnings(definition, ring));
     }
 
+    /** Follows {@code maybeWarnOnOptions} of Cassandra's replication strategies. */
     private static List<String> warnings(KeyspaceDefinition definition, TopologySummary ring) {
-        var factor = definition.replication().getOrDefault("replication_factor", "0");
-        return Integer.parseInt(factor) > ring.nodes()
-                ? List.of("Your replication factor " + factor + " for keyspace "
-                        + definition.keyspace().name() + " is higher than the number of nodes " + ring.nodes())
-                : List.of();
+        var warnings = new ArrayList<String>();
+        definition.replication().forEach((option, factor) -> {
+            boolean isTotal = option.equals("replication_factor");
+            int nodes = isTotal ? ring.nodes() : ring.nodes(option);
+            if (!option.equals("class") && nodes > 0 && Integer.parseInt(factor) > nodes) {
+                warnings.add("Your replication factor " + factor + " for keyspace "
+                        + definition.keyspace().name() + " is higher than the number of nodes " + nodes
+                        + (isTotal ? "" : " for datacenter " + option));
+            }
+        });
+        return warnings;
+    }
+
+    /** Follows {@code AlterKeyspaceStatement#clientWarnings}. */
+    private static List<String> warnings(KeyspaceDefinition before, KeyspaceDefinition after, TopologySummary ring) {
+        var warnings = new ArrayList<>(warnings(after, ring));
+        if (after.keyspace().replication().replicationFactor()
+                > before.keyspace().replication().replicationFactor()) {
+            warnings.add(
+                    "When increasing replication factor you need to run a full (-full) repair to distribute the data.");
+        }
+        return warnings;
     }
 
     private static KeyspaceDefinition define(
@@ -91,7 +110,8 @@ final class KeyspaceChanges {
         }
         return definition.equals(before.get())
                 ? SchemaChange.NO_CHANGE
-                : SchemaChange.of(schema.with(definition), "UPDATED", TARGET, name, "");
+                : SchemaChange.of(
+                        schema.with(definition), "UPDATED", TARGET, name, "", warnings(before.get(), definition, ring));
     }
 
     static SchemaChange drop(Schema schema, Statement.DropKeyspace drop) {

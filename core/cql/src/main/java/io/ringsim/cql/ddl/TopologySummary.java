@@ -1,10 +1,23 @@
 package io.ringsim.cql.ddl;
 
+import java.util.Collections;
 import java.util.List;
 
-/** The node count and datacenter names against which a keyspace's replication settings are validated. */
-public record TopologySummary(int nodes, List<String> datacenters) {
+/** The datacenter of each node, against which a keyspace's replication settings are validated. */
+public record TopologySummary(List<String> datacenterOfNodes) {
     public TopologySummary {
-        datacenters = List.copyOf(datacenters);
+        datacenterOfNodes = List.copyOf(datacenterOfNodes);
+    }
+
+    int nodes() {
+        return datacenterOfNodes.size();
+    }
+
+    int nodes(String datacenter) {
+        return Collections.frequency(datacenterOfNodes, datacenter);
+    }
+
+    List<String> datacenters() {
+        return datacenterOfNodes.stream().distinct().toList();
     }
 }

@@ -146,8 +146,7 @@ public final class StatementPreparer {
     private TopologySummary topologySummary() {
         var members = latest.state().knowledge().view().members();
         return new TopologySummary(
-                members.size(),
-                members.stream().map(StatementPreparer::datacenter).distinct().toList());
+                members.stream().map(StatementPreparer::datacenter).toList());
     }
 
     private static String datacenter(Endpoint member) {

@@ -3,11 +3,15 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.TermCompiler;
 import io.ringsim.cql.term.Value;
+import io.ringsim.cql.type.JsonValues;
+import io.ringsim.cql.type.SimpleType;
+import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.CompositeType;
 import io.ringsim.data.Key;
@@ -54,6 +58,15 @@ final class KeyTokens {
 
     static List<Bytes> partsOf(Bytes key, CqlTable table) {
         return table.partitionKey().size() == 1 ? List.of(key) : CompositeType.split(key);
+    }
+
+    /** Returns the value of a key column as text, for messages. */
+    static String text(Column column, Bytes value) {
+        return value.isEmpty()
+                ? ""
+                : column.type() instanceof SimpleType simple
+                        ? ValueText.print(simple, value)
+                        : JsonValues.print(column.type(), value);
     }
 
     /** Prepares a {@code token(...)} call, which takes one argument per partition key column. */

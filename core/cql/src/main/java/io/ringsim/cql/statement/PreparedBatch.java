@@ -68,6 +68,6 @@ record PreparedBatch(
         var parts = modifications.stream()
                 .map(each -> new WriteExecution.Part(each, timed))
                 .toList();
-        return WriteExecution.of(parts, timed, kind == BatchKind.LOGGED);
+        return WriteExecution.of(parts, timed, Optional.of(kind));
     }
 }

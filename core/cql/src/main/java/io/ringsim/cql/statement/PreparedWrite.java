@@ -2,6 +2,7 @@ package io.ringsim.cql.statement;
 
 import static io.ringsim.cql.response.CqlError.check;
 
+import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.term.Variables.Variable;
 import io.ringsim.data.TableId;
 import java.util.List;
@@ -21,7 +22,14 @@ record PreparedWrite(Modification modification, List<Variable> variables, List<I
             return ConditionalWriteExecution.of(
                     List.of(new WriteExecution.Part(modification, request)), request, false);
         }
+        if (modification.table().isCounter()) {
+            check(
+                    ConsistencyCodes.of(request.level()) != ConsistencyLevel.ANY,
+                    "Consistency level ANY is not yet supported for counter table "
+                            + modification.table().id().table());
+            check(!ConsistencyCodes.isSerial(request.level()), "Counter operations are inherently non-serializable");
+        }
         check(!ConsistencyCodes.isSerial(request.level()), "You must use conditional updates for serializable writes");
-        return WriteExecution.of(List.of(new WriteExecution.Part(modification, request)), request, false);
+        return WriteExecution.of(List.of(new WriteExecution.Part(modification, request)), request, Optional.empty());
     }
 }

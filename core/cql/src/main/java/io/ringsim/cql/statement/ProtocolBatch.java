@@ -4,6 +4,7 @@ import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.syntax.Statement.BatchKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Executes a native protocol BATCH request, which combines separately prepared writes. */
 public final class ProtocolBatch {
@@ -25,6 +26,6 @@ public final class ProtocolBatch {
                 parts.stream().map(WriteExecution.Part::modification).toList(), kind);
         return parts.isEmpty()
                 ? new StatementStep.Done(io.ringsim.cql.response.CqlResponse.VOID)
-                : WriteExecution.of(parts, request, kind == BatchKind.LOGGED);
+                : WriteExecution.of(parts, request, Optional.of(kind));
     }
 }

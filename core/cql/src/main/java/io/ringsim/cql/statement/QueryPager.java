@@ -13,6 +13,7 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.Row;
 import io.ringsim.node.ClientCommand;
+import io.ringsim.ring.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -34,6 +35,7 @@ final class QueryPager {
     private final ExecutionOptions request;
     private final EvaluationScope scope;
     private final ResultSetBuilder groups;
+    private final TombstoneCount tombstones;
     private final Deque<PartitionQuery> partitions = new ArrayDeque<>();
     private final int perPartition;
     private final int limit;
@@ -42,6 +44,9 @@ final class QueryPager {
     private int inPartition;
     /** The row limit of the last indexed read, or 0 before the first. */
     private int indexedChunk;
+
+    /** The clustering of the last row that was added to the result from the partition being consumed. */
+    private Optional<Bytes> lastTaken = Optional.empty();
 
     /** The position of the last row that was examined. */
     private record Cursor(Bytes key, Optional<Bytes> clustering) {}
@@ -66,6 +71,7 @@ final class QueryPager {
                 plan.sorting().isEmpty() ? last.map(PagingState::remaining).orElse(limit) : Integer.MAX_VALUE;
         this.cursor = last.map(state -> new Cursor(state.key(), state.clustering()));
         this.inPartition = last.map(PagingState::inPartition).orElse(0);
+        this.tombstones = new TombstoneCount(plan, request, remaining);
     }
 
     private int limit(Optional<Expression> limit) {
@@ -202,7 +208,7 @@ final class QueryPager {
             throw ConsistencyCodes.error(outcome, request);
         }
         var partition = found.partition();
-        if (!consume(partition)) {
+        if (!consumeStored(partition, found.replicas())) {
             return done(true);
         }
         long live = partition.rows().stream()
@@ -231,7 +237,7 @@ final class QueryPager {
             throw ConsistencyCodes.error(outcome, request);
         }
         for (var partition : page.partitions()) {
-            if (!consume(partition)) {
+            if (!consumeStored(partition, page.replicas())) {
                 return done(true);
             }
         }
@@ -252,6 +258,18 @@ final class QueryPager {
     private boolean isFull() {
         boolean isWhole = plan.selection().isAggregate() && plan.groupBy().isEmpty();
         return !isWhole && (groups.size() >= request.pageSize() || remaining <= 0);
+    }
+
+    /** Consumes a partition, and counts its tombstones as far as Cassandra would have scanned it. */
+    private boolean consumeStored(Partition partition, List<NodeId> replicas) {
+        lastTaken = Optional.empty();
+        boolean isConsumed = consume(partition);
+        boolean isAtLimit = isFull() || (isCurrentPartition(partition) && inPartition >= perPartition);
+        // Through an index, Cassandra reads only the matching rows, not the tombstones between them.
+        if (plan.where().search().isEmpty() && (!isAtLimit || lastTaken.isPresent())) {
+            tombstones.add(partition, isAtLimit ? lastTaken : Optional.empty(), replicas);
+        }
+        return isConsumed;
     }
 
     /** Adds the rows of a partition to the page. Returns false if the page filled up before all rows were consumed. */
@@ -308,6 +326,7 @@ final class QueryPager {
             boolean isTaken = plan.isDistinct() ? inPartition == 0 : !begins || inPartition < perPartition;
             if (isTaken) {
                 groups.add(read);
+                lastTaken = Optional.of(row.clustering());
                 inPartition += begins || plan.isDistinct() ? 1 : 0;
                 remaining -= begins ? 1 : 0;
             }
@@ -325,7 +344,8 @@ final class QueryPager {
                 : Optional.<ByteBuffer>empty();
         var rows = groups.rows(scope);
         return new StatementStep.Done(
-                RowsResponse.of(plan.columns(), plan.sorting().isEmpty() ? rows : sorted(rows), next, plan.warnings()));
+                RowsResponse.of(plan.columns(), plan.sorting().isEmpty() ? rows : sorted(rows), next, plan.warnings())
+                        .withWarnings(tombstones.finish()));
     }
 
     /**

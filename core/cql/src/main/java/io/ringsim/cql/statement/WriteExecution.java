@@ -4,6 +4,7 @@ import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.schema.CqlTable;
+import io.ringsim.cql.syntax.Statement.BatchKind;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
@@ -16,6 +17,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,15 +31,16 @@ final class WriteExecution {
 
     private final List<Part> parts;
     private final ExecutionOptions request;
-    private final boolean isLogged;
+    private final Optional<BatchKind> batch;
     private final Deque<PartitionQuery> reads = new ArrayDeque<>();
     private final Map<TableId, SortedMap<Key, Partition>> current = new LinkedHashMap<>();
+    private CqlResponse response = CqlResponse.VOID;
     private int counterStatementsStarted;
 
-    private WriteExecution(List<Part> parts, ExecutionOptions request, boolean isLogged) {
+    private WriteExecution(List<Part> parts, ExecutionOptions request, Optional<BatchKind> batch) {
         this.parts = parts;
         this.request = request;
-        this.isLogged = isLogged;
+        this.batch = batch;
         parts.forEach(part -> reads.addAll(part.modification().reads(part.request())));
     }
 
@@ -45,14 +48,14 @@ final class WriteExecution {
      * Returns the first step of the execution.
      *
      * @param request the options of the request as a whole
-     * @param isLogged whether this is a logged batch, which is eventually applied completely or not at all
+     * @param batch the kind of the batch; empty for a single statement
      */
-    static StatementStep of(List<Part> parts, ExecutionOptions request, boolean isLogged) {
+    static StatementStep of(List<Part> parts, ExecutionOptions request, Optional<BatchKind> batch) {
         boolean isConditional = parts.stream()
                 .anyMatch(part -> !part.modification().conditions().isNone());
         return isConditional
                 ? ConditionalWriteExecution.of(parts, request, true)
-                : new WriteExecution(parts, request, isLogged).readNext();
+                : new WriteExecution(parts, request, batch).readNext();
     }
 
     private StatementStep readNext() {
@@ -97,20 +100,23 @@ final class WriteExecution {
     }
 
     private StatementStep write() {
+        var all = mutations();
+        all.forEach(mutation -> WriteLimits.checkSize(mutation, this::table));
+        batch.ifPresent(kind -> response = response.withWarnings(WriteLimits.checkBatch(all, kind, this::table)));
         if (parts.stream().anyMatch(part -> part.modification().table().isCounter())) {
             return countNext();
         }
-        var all = mutations();
+
         if (all.isEmpty()) {
-            return new StatementStep.Done(CqlResponse.VOID);
+            return new StatementStep.Done(response);
         }
-        var response = new CqlResponse(CqlResponse.VOID.message(), BatchSize.warnings(all, this::table));
         var level = ConsistencyCodes.of(request.level());
         return new StatementStep.Ask<>(
                 WriteOutcome.class,
                 replyTo -> all.size() == 1
                         ? new ClientCommand.Write(all.get(0), level, replyTo)
-                        : new ClientCommand.WriteBatch(all, isLogged, level, replyTo),
+                        : new ClientCommand.WriteBatch(
+                                all, batch.equals(Optional.of(BatchKind.LOGGED)), level, replyTo),
                 outcome -> {
                     checkWritten(outcome);
                     return new StatementStep.Done(response);
@@ -137,7 +143,7 @@ final class WriteExecution {
      */
     private StatementStep countNext() {
         if (counterStatementsStarted == parts.size()) {
-            return new StatementStep.Done(CqlResponse.VOID);
+            return new StatementStep.Done(response);
         }
         var part = parts.get(counterStatementsStarted++);
         var table = part.modification().table().id();

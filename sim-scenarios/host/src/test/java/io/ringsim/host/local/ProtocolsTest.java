@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ProtocolsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static CqlSession open(EmbeddedRing ring, String password, String version, String compression) {
+    static CqlSession open(EmbeddedRing ring, String user, String password, String version, String compression) {
         var config = DriverConfigLoader.programmaticBuilder()
                 .withString(DefaultDriverOption.PROTOCOL_VERSION, version)
                 .withString(DefaultDriverOption.PROTOCOL_COMPRESSION, compression)
@@ -35,7 +35,7 @@ class ProtocolsTest {
         return CqlSession.builder()
                 .addContactPoints(ring.contactPoints())
                 .withLocalDatacenter("datacenter1")
-                .withAuthCredentials("alice", password)
+                .withAuthCredentials(user, password)
                 .withConfigLoader(config)
                 .build();
     }
@@ -49,7 +49,7 @@ class ProtocolsTest {
         try (var ring = EmbeddedRing.start(RingLayout.ofNodes(1), 0, Optional.empty(), passwords)) {
             for (var version : new String[] {"V3", "V4", "V5"}) {
                 for (var compression : new String[] {"none", "lz4"}) {
-                    try (var session = open(ring, "secret", version, compression)) {
+                    try (var session = open(ring, "alice", "secret", version, compression)) {
                         session.execute("CREATE KEYSPACE IF NOT EXISTS k WITH replication = {'class': 'SimpleStrategy',"
                                 + " 'replication_factor': 1}");
                         session.execute("CREATE TABLE IF NOT EXISTS k.t (a int PRIMARY KEY, b text)");
@@ -68,7 +68,7 @@ class ProtocolsTest {
                 }
             }
 
-            assertThatThrownBy(() -> open(ring, "guess", "V5", "none").close())
+            assertThatThrownBy(() -> open(ring, "alice", "guess", "V5", "none").close())
                     .isInstanceOf(AllNodesFailedException.class)
                     .hasMessageContaining("Provided username alice and/or password are incorrect");
         }
