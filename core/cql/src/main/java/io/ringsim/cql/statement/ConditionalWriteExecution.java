@@ -207,8 +207,8 @@ final class ConditionalWriteExecution {
         }
         if (!(outcome instanceof ConditionalOutcome.Decided decided)) {
             throw outcome instanceof WriteOutcome write
-                    ? ConsistencyCodes.error(write, request)
-                    : ConsistencyCodes.error((ReadOutcome) outcome, request);
+                    ? ConsistencyCodes.error(write, request::addressOf)
+                    : ConsistencyCodes.error((ReadOutcome) outcome, request::addressOf);
         }
         var columns = new LinkedHashSet<Column>();
         var rows = new ArrayList<List<Value>>();

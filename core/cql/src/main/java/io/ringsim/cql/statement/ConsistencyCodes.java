@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Maps consistency levels to and from their native protocol codes, and converts failed read and write outcomes to
@@ -63,7 +64,11 @@ public final class ConsistencyCodes {
         return NAMES.indexOf(level.name());
     }
 
-    static CqlError error(ReadOutcome outcome, ExecutionOptions request) {
+    public static CqlError error(ReadOutcome outcome) {
+        return error(outcome, replica -> InetAddress.getLoopbackAddress());
+    }
+
+    static CqlError error(ReadOutcome outcome, Function<NodeId, InetAddress> addresses) {
         if (outcome instanceof ReadOutcome.ReadTimedOut timeout) {
             return new CqlError(new ReadTimeout(
                     timeoutMessage(timeout.received()),
@@ -78,13 +83,17 @@ public final class ConsistencyCodes {
                     failed.received(),
                     failed.required(),
                     failed.reasons().size(),
-                    reasons(failed.reasons().keySet(), request),
+                    reasons(failed.reasons().keySet(), addresses),
                     false));
         }
         return rejectionError(outcome);
     }
 
-    static CqlError error(WriteOutcome outcome, ExecutionOptions request) {
+    public static CqlError error(WriteOutcome outcome) {
+        return error(outcome, replica -> InetAddress.getLoopbackAddress());
+    }
+
+    static CqlError error(WriteOutcome outcome, Function<NodeId, InetAddress> addresses) {
         if (outcome instanceof WriteOutcome.WriteTimedOut timeout) {
             return new CqlError(new WriteTimeout(
                     timeoutMessage(timeout.received()),
@@ -99,7 +108,7 @@ public final class ConsistencyCodes {
                     failed.received(),
                     failed.required(),
                     failed.reasons().size(),
-                    reasons(failed.reasons().keySet(), request),
+                    reasons(failed.reasons().keySet(), addresses),
                     failed.type().name()));
         }
         return rejectionError(outcome);
@@ -129,9 +138,10 @@ public final class ConsistencyCodes {
     }
 
     /** Builds the map from replica address to failure code that protocol v5 requires. The code 0 is UNKNOWN. */
-    private static Map<InetAddress, Integer> reasons(Collection<NodeId> replicas, ExecutionOptions request) {
+    private static Map<InetAddress, Integer> reasons(
+            Collection<NodeId> replicas, Function<NodeId, InetAddress> addresses) {
         var reasons = new LinkedHashMap<InetAddress, Integer>();
-        replicas.forEach(replica -> reasons.put(request.addressOf(replica), 0));
+        replicas.forEach(replica -> reasons.put(addresses.apply(replica), 0));
         return reasons;
     }
 }

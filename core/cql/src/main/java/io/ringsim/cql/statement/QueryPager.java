@@ -205,7 +205,7 @@ final class QueryPager {
 
     private StatementStep onRead(ReadOutcome outcome, int limit) {
         if (!(outcome instanceof ReadOutcome.Found found)) {
-            throw ConsistencyCodes.error(outcome, request);
+            throw ConsistencyCodes.error(outcome, request::addressOf);
         }
         var partition = found.partition();
         if (!consumeStored(partition, found.replicas())) {
@@ -234,7 +234,7 @@ final class QueryPager {
 
     private StatementStep onPage(ReadOutcome outcome) {
         if (!(outcome instanceof ReadOutcome.Page page)) {
-            throw ConsistencyCodes.error(outcome, request);
+            throw ConsistencyCodes.error(outcome, request::addressOf);
         }
         for (var partition : page.partitions()) {
             if (!consumeStored(partition, page.replicas())) {

@@ -68,7 +68,7 @@ final class WriteExecution {
                 replyTo -> new ClientCommand.Read(query, ConsistencyCodes.of(request.level()), replyTo),
                 outcome -> {
                     if (!(outcome instanceof ReadOutcome.Found found)) {
-                        throw ConsistencyCodes.error(outcome, request);
+                        throw ConsistencyCodes.error(outcome, request::addressOf);
                     }
                     current.computeIfAbsent(query.table(), any -> new TreeMap<>())
                             .put(query.key(), found.partition());
@@ -133,7 +133,7 @@ final class WriteExecution {
 
     private void checkWritten(WriteOutcome outcome) {
         if (!(outcome instanceof WriteOutcome.Written)) {
-            throw ConsistencyCodes.error(outcome, request);
+            throw ConsistencyCodes.error(outcome, request::addressOf);
         }
     }
 
