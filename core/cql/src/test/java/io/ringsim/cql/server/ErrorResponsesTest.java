@@ -104,7 +104,6 @@ class ErrorResponsesTest {
             SELECT * FROM t WHERE k = 'a' AND c > 'LONG'                   | a key value must not be longer than 65535 bytes, got 70000
             CREATE TYPE "LONG" (a int)                                     | A name is longer than 65535 bytes
             ALTER TABLE t DROP d USING TIMESTAMP 99999999999999999999      | For input string: "99999999999999999999"
-            ALTER TABLE t WITH crc_check_chance = '1.2.3'                  | multiple points
             INSERT INTO t (k, c, d) VALUES ('a', 'b', cast(NaN AS decimal)) | A NaN cannot be converted into a decimal
             INSERT INTO t (k, c) VALUES ('a', blob_as_varchar(0xff))       | not a valid binary representation for type text
             INSERT INTO t (k, c, d) VALUES ('a', 'b', 'LONG')              | ... (truncated)
@@ -116,6 +115,16 @@ class ErrorResponsesTest {
 
         assertThat(error.code).isEqualTo(ErrorCode.INVALID);
         assertThat(error.message).endsWith(message);
+        assertThat(log.list).isEmpty();
+    }
+
+    /** See Cassandra's {@code PropertyDefinitions#parseDouble}. */
+    @Test
+    void aMalformedNumberInAnOptionIsASyntaxErrorAndNotLogged() {
+        var error = client.error("CREATE TABLE t (k int PRIMARY KEY) WITH crc_check_chance = '1.2.3'");
+
+        assertThat(error.code).isEqualTo(ErrorCode.SYNTAX_ERROR);
+        assertThat(error.message).isEqualTo("Invalid double value 1.2.3 for 'crc_check_chance'");
         assertThat(log.list).isEmpty();
     }
 }
