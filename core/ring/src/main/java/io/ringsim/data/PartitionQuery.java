@@ -98,9 +98,13 @@ public record PartitionQuery(
 
     /** {@return whether every slice selects a single row by its clustering} */
     public boolean isNamed() {
-        return slices.stream()
-                .allMatch(slice -> slice.from().side() == -1
-                        && slice.to().side() == 1
-                        && slice.from().clustering().equals(slice.to().clustering()));
+        for (var slice : slices) {
+            if (slice.from().side() != -1
+                    || slice.to().side() != 1
+                    || !slice.from().clustering().equals(slice.to().clustering())) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -227,11 +227,20 @@ public final class Row implements Unfiltered {
      * @param columns the column names
      */
     public Row only(List<Bytes> columns) {
-        return of(
-                clustering,
-                liveness,
-                deletion,
-                cells().stream().filter(cell -> columns.contains(cell.column())).toList());
+        var kept = new ArrayList<Cell>(size());
+        int previous = 0;
+        for (int i = 0; i < size(); i++) {
+            // Searching from the previous match takes linear time if the columns are in the order of the cells.
+            for (int step = 0; step < columns.size(); step++) {
+                int index = (previous + step) % columns.size();
+                if (columns.get(index).equals(cell(i).column())) {
+                    kept.add(cell(i));
+                    previous = index;
+                    break;
+                }
+            }
+        }
+        return kept.size() == size() ? this : of(clustering, liveness, deletion, kept);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ringsim.storage.table;
 
 import io.ringsim.data.Cell;
+import io.ringsim.data.CompositeType;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
 import io.ringsim.data.LimitedPartition;
@@ -201,9 +202,13 @@ final class PartitionReads {
         if (query.columns().isEmpty()) {
             return query.slices();
         }
-        return query.slices().stream()
-                .filter(slice -> !isDecided(found, slice, query, timestamp))
-                .toList();
+        var undecided = new ArrayList<Slice>(query.slices().size());
+        for (var slice : query.slices()) {
+            if (!isDecided(found, slice, query, timestamp)) {
+                undecided.add(slice);
+            }
+        }
+        return undecided;
     }
 
     private boolean isDecided(Partition found, Slice slice, PartitionQuery query, long timestamp) {
@@ -212,6 +217,11 @@ final class PartitionReads {
             return false;
         }
         boolean known = row.get().liveness().timestamp() > timestamp;
+        // An older INSERT keeps a CQL row alive if another replica has deleted the cells
+        // (SinglePartitionReadCommand#isRowComplete).
+        if (!known && table.comparator() instanceof CompositeType) {
+            return false;
+        }
         for (var column : query.columns()) {
             var cell = row.get().cell(column);
             if (cell.isEmpty() || cell.get().isElement() || cell.get().timestamp() <= timestamp) {

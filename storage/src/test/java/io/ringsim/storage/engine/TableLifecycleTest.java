@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
+import io.ringsim.data.CompositeType;
 import io.ringsim.data.Deletion;
+import io.ringsim.data.Liveness;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
+import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.sstable.SSTableId;
@@ -393,5 +397,19 @@ class TableLifecycleTest extends TableWorld {
                         "Merged data from memtables and 1 sstables",
                         "Read 1 live rows and 0 tombstone cells",
                         "Key cache hit for sstable 1");
+    }
+
+    @Test
+    void aNamedReadOfAnUpdatedCqlRowReturnsItsOlderInsert() throws IOException {
+        var table = TableMetadata.standard(new TableId("shop", "users"), new CompositeType(List.of()));
+        settled(then -> engine.tables().define(() -> true, List.of(), List.of(table), then));
+        write(table.id(), Partition.of(key(1), Row.of(Bytes.EMPTY, Liveness.of(1), Deletion.LIVE, List.of())));
+        settled(then -> engine.tables().flush(FlushReason.USER_FORCED, then));
+        write(table.id(), Partition.of(key(1), Row.of(Bytes.EMPTY, Cell.live(COLUMN, 2, Bytes.utf8("v")))));
+
+        var found = engine.read(
+                PartitionQuery.named(table.id(), key(1), List.of(Bytes.EMPTY)).of(List.of(COLUMN)), step -> {});
+
+        assertThat(found.row(0).liveness()).isEqualTo(Liveness.of(1));
     }
 }

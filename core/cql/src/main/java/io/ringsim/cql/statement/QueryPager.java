@@ -146,8 +146,7 @@ final class QueryPager {
                 slices.isEmpty() ? List.<Bytes>of() : plan.restrictions().keys(scope)) {
             check(!bytes.isEmpty(), "Key may not be empty");
             var key = KeyTokens.decorate(plan.table(), bytes);
-            partitions.add(new PartitionQuery(
-                    plan.table().id(), key, slices, List.of(), plan.isReversed(), Integer.MAX_VALUE));
+            partitions.add(plan.partitionQuery(key, slices));
         }
         cursor.ifPresent(last -> {
             while (!partitions.isEmpty() && !partitions.element().key().bytes().equals(last.key())) {

@@ -4,8 +4,14 @@ import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Variables.Variable;
+import io.ringsim.cql.type.SimpleType;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
+import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Slice;
 import io.ringsim.data.TableId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -50,5 +56,24 @@ record SelectPlan(
     @Override
     public StatementStep execute(ExecutionOptions request) {
         return new QueryPager(this, request).next();
+    }
+
+    /**
+     * Returns the read of a partition. If the partition has a single row with a fixed set of cells, the read names the row
+     * and its columns, so that replicas can skip the SSTables with older versions. Cassandra does the same in
+     * {@code SinglePartitionReadCommand#queryMemtableAndDiskInternal}.
+     */
+    PartitionQuery partitionQuery(Key key, List<Slice> slices) {
+        var cells = new ArrayList<Bytes>();
+        for (var column : table.columns()) {
+            if (column.kind() == Column.Kind.CLUSTERING
+                    || column.type().isMultiCell()
+                    || column.type() == SimpleType.COUNTER) {
+                return new PartitionQuery(table.id(), key, slices, List.of(), isReversed, Integer.MAX_VALUE);
+            } else if (column.kind() != Column.Kind.PARTITION_KEY) {
+                cells.add(column.id());
+            }
+        }
+        return new PartitionQuery(table.id(), key, List.of(Slice.of(Bytes.EMPTY)), cells, false, Integer.MAX_VALUE);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.cql.TraceEvent;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.ring.NodeId;
 import java.io.IOException;
@@ -130,5 +131,35 @@ class EmbeddedRingTest {
 
             assertThat(ring.contactPoints()).isEqualTo(before);
         }
+    }
+
+    @Test
+    void aReadSkipsOnlyTheSSTablesThatCannotChangeItsRow() throws Exception {
+        try (var ring = EmbeddedRing.ofNodes(1)) {
+            ring.execute(KEYSPACE, "");
+            ring.execute("CREATE TABLE t (id int PRIMARY KEY, a int, b int)", "k");
+            ring.execute("INSERT INTO t (id, a, b) VALUES (1, 1, 1) USING TIMESTAMP 1", "k");
+            ring.stop(1);
+            ring.restart(1);
+            try (var session = CqlSession.builder()
+                    .addContactPoints(ring.contactPoints())
+                    .withLocalDatacenter("datacenter1")
+                    .build()) {
+                session.execute("INSERT INTO k.t (id, a) VALUES (1, 2)");
+                assertReads(session, "[a:2, b:1]", 1);
+
+                session.execute("INSERT INTO k.t (id, b) VALUES (1, 3)");
+                assertReads(session, "[a:2, b:3]", 0);
+            }
+        }
+    }
+
+    private static void assertReads(CqlSession session, String row, int sstables) {
+        var result = session.execute(
+                SimpleStatement.newInstance("SELECT a, b FROM k.t WHERE id = 1").setTracing(true));
+        assertThat(result.all().get(0).getFormattedContents()).isEqualTo(row);
+        assertThat(result.getExecutionInfo().getQueryTrace().getEvents())
+                .extracting(TraceEvent::getActivity)
+                .contains("Merged data from memtables and " + sstables + " sstables");
     }
 }
