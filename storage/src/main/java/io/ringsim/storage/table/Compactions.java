@@ -23,7 +23,10 @@ final class Compactions {
     private final TableStore store;
     private final TableContext context;
     private final TreeSet<Long> compacting = new TreeSet<>();
-    private final List<Compaction> running = new ArrayList<>();
+    /** The compactions that are between two steps. During a step, only the step may end its compaction. */
+    private final List<Compaction> paused = new ArrayList<>();
+
+    private volatile boolean closed;
 
     Compactions(TableStore store, TableContext context) {
         this.store = store;
@@ -147,7 +150,7 @@ final class Compactions {
     private Compaction begin(List<SSTableReader> inputs, Optional<List<TokenRange>> owned) throws IOException {
         var compaction = new Compaction(store, inputs, owned);
         synchronized (this) {
-            running.add(compaction);
+            paused.add(compaction);
         }
         return compaction;
     }
@@ -180,7 +183,7 @@ final class Compactions {
      */
     private long advance(Compaction compaction) throws IOException {
         synchronized (this) {
-            if (!running.contains(compaction)) {
+            if (!paused.remove(compaction)) {
                 throw new IOException(
                         "a compaction of " + store.table().id() + " was aborted because the table is closed");
             }
@@ -204,11 +207,19 @@ final class Compactions {
             throw failed;
         } finally {
             if (done) {
-                synchronized (this) {
-                    running.remove(compaction);
-                }
                 unclaim(compaction.inputs());
+            } else {
+                suspend(compaction);
             }
+        }
+    }
+
+    private void suspend(Compaction compaction) {
+        synchronized (this) {
+            paused.add(compaction);
+        }
+        if (closed) {
+            close();
         }
     }
 
@@ -222,12 +233,13 @@ final class Compactions {
         return Flush.bytes(inputs) - output.map(SSTableReader::onDiskBytes).orElse(0L);
     }
 
-    /** Aborts all compactions, which must be between two steps. */
+    /** Aborts all compactions. A compaction that is in the middle of a step ends after that step. */
     void close() {
+        closed = true;
         List<Compaction> left;
         synchronized (this) {
-            left = List.copyOf(running);
-            running.clear();
+            left = List.copyOf(paused);
+            paused.clear();
         }
         for (var compaction : left) {
             try {

@@ -22,6 +22,7 @@ import io.ringsim.storage.sstable.SSTableVerifier;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.TableObserver;
 import io.ringsim.storage.table.TableQuarantined;
 import java.io.IOException;
 import java.time.Duration;
@@ -397,6 +398,22 @@ class TableLifecycleTest extends TableWorld {
                         "Merged data from memtables and 1 sstables",
                         "Read 1 live rows and 0 tombstone cells",
                         "Key cache hit for sstable 1");
+    }
+
+    @Test
+    void closingATableDuringACompactionStepReleasesTheInputsOnce() {
+        write(0, 10, 1);
+        flush();
+        write(0, 10, 2);
+        flush();
+        orders.observe(new TableObserver() {
+            @Override
+            public void compacted(boolean isCleanup) {
+                orders.close();
+            }
+        });
+
+        assertThat(settled(orders::compactAll)).isPositive();
     }
 
     @Test
