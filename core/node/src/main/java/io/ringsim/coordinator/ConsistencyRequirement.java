@@ -23,7 +23,11 @@ record ConsistencyRequirement(List<Part> parts) {
         }
 
         private int of(Collection<NodeId> responders) {
-            return (int) among.stream().filter(responders::contains).count();
+            int responded = 0;
+            for (var node : among) {
+                responded += responders.contains(node) ? 1 : 0;
+            }
+            return responded;
         }
     }
 
@@ -72,10 +76,14 @@ record ConsistencyRequirement(List<Part> parts) {
     }
 
     private static Part part(int count, List<NodeId> natural, List<NodeId> pending, Predicate<NodeId> counts) {
-        var among = new ArrayList<NodeId>();
-        natural.stream().filter(counts).forEach(among::add);
+        var among = new ArrayList<>(natural);
+        among.removeIf(counts.negate());
         int replicas = among.size();
-        pending.stream().filter(counts).forEach(among::add);
+        for (var node : pending) {
+            if (counts.test(node)) {
+                among.add(node);
+            }
+        }
         return new Part(count + among.size() - replicas, among);
     }
 
@@ -98,9 +106,11 @@ record ConsistencyRequirement(List<Part> parts) {
 
     /** Returns the Unavailable error if the live nodes cannot satisfy the consistency level. */
     Optional<Unavailable> unavailable(ConsistencyLevel level, Collection<NodeId> alive) {
-        return parts.stream()
-                .filter(part -> part.of(alive) < part.count())
-                .findFirst()
-                .map(part -> new Unavailable(level, part.count(), part.of(alive)));
+        for (var part : parts) {
+            if (part.of(alive) < part.count()) {
+                return Optional.of(new Unavailable(level, part.count(), part.of(alive)));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -7,8 +7,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -47,7 +47,9 @@ record ReadPlan(ConsistencyLevel level, List<NodeId> alive, List<NodeId> contact
         var natural = keyspace.replication().replicas(view.ring(), token);
         var datacenter = view.location(self).datacenter();
         var requirement = ConsistencyRequirement.of(level, view, keyspace, datacenter, natural, List.of());
-        var alive = proximity.sorted(self, natural.stream().filter(isAlive).toList(), view::location);
+        var up = new ArrayList<>(natural);
+        up.removeIf(isAlive.negate());
+        var alive = proximity.sorted(self, up, view::location);
         return new ReadPlan(level, alive, nearest(alive, requirement), requirement);
     }
 
@@ -73,13 +75,17 @@ record ReadPlan(ConsistencyLevel level, List<NodeId> alive, List<NodeId> contact
     }
 
     private static Collection<NodeId> nearestOf(List<NodeId> alive, ConsistencyRequirement.Part part) {
-        return alive.stream().filter(part.among()::contains).limit(part.count()).toList();
+        var among = new ArrayList<>(alive);
+        among.retainAll(part.among());
+        return among.subList(0, Math.min(part.count(), among.size()));
     }
 
     private static List<NodeId> nearest(List<NodeId> alive, ConsistencyRequirement requirement) {
-        var contacts = new LinkedHashSet<NodeId>();
-        requirement.parts().forEach(part -> contacts.addAll(nearestOf(alive, part)));
-        return alive.stream().filter(contacts::contains).toList();
+        var chosen = new ArrayList<NodeId>();
+        requirement.parts().forEach(part -> chosen.addAll(nearestOf(alive, part)));
+        var contacts = new ArrayList<>(alive);
+        contacts.retainAll(chosen);
+        return contacts;
     }
 
     /** Returns the Unavailable error if fewer replicas are alive than the consistency level requires. */

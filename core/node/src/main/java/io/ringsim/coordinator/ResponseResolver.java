@@ -34,6 +34,9 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
 
     /** Returns the merged responses, without data that is shadowed by a tombstone. */
     Partition merged() {
+        if (byReplica.size() == 1) {
+            return byReplica.values().iterator().next();
+        }
         var sources = byReplica.values().stream()
                 .map(partition -> partition.read(table))
                 .toList();
@@ -46,6 +49,9 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
      * belong in the result. [service/reads/ShortReadProtection]
      */
     boolean isShortRead(long nowSeconds) {
+        if (byReplica.size() == 1) {
+            return false; // Only the tombstones of another replica can remove rows.
+        }
         var order = readOrder();
         var ends = byReplica.values().stream()
                 .map(response -> lastOfLimit(response, nowSeconds))
@@ -83,6 +89,9 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
 
     /** Returns the merged partition, trimmed to the client's limit of live rows. */
     Partition result(Partition merged, int limit, long nowSeconds) {
+        if (merged.rowCount() <= limit) {
+            return merged;
+        }
         var live = live(merged, nowSeconds);
         if (live.size() <= limit) {
             return merged;
@@ -109,6 +118,9 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
 
     /** Returns a read repair mutation for each replica that is missing some of the merged data. */
     SortedMap<NodeId, Mutation> repairs(Partition merged) {
+        if (byReplica.size() == 1) {
+            return Collections.emptySortedMap();
+        }
         var repairs = new TreeMap<NodeId, Mutation>();
         byReplica.forEach((replica, response) -> {
             var missing = ReadRepairDiff.of(merged, response, table);

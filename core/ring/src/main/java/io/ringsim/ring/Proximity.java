@@ -1,5 +1,6 @@
 package io.ringsim.ring;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -21,14 +22,14 @@ public interface Proximity {
      */
     Proximity BY_LOCATION = (from, peers, locations) -> {
         var here = locations.apply(from);
-        return peers.stream()
-                .sorted(Comparator.comparingInt(peer -> {
-                    var there = locations.apply(peer);
-                    int datacenter = there.datacenter().equals(here.datacenter()) ? 0 : 2;
-                    int rack = there.rack().equals(here.rack()) ? 0 : 1;
-                    return peer.equals(from) ? -1 : datacenter + rack;
-                }))
-                .toList();
+        var sorted = new ArrayList<>(peers);
+        sorted.sort(Comparator.comparingInt(peer -> {
+            var there = locations.apply(peer);
+            int datacenter = there.datacenter().equals(here.datacenter()) ? 0 : 2;
+            int rack = there.rack().equals(here.rack()) ? 0 : 1;
+            return peer.equals(from) ? -1 : datacenter + rack;
+        }));
+        return List.copyOf(sorted);
     };
 
     List<NodeId> sorted(NodeId from, Collection<NodeId> peers, Function<NodeId, Location> locations);
