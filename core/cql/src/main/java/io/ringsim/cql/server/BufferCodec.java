@@ -115,9 +115,7 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
 
     @Override
     public void updateCrc(WireBuffer source, CRC32 crc) {
-        source.mark();
-        crc.update(source.read(source.readable()));
-        source.reset();
+        source.addTo(crc);
     }
 
     @Override
@@ -168,9 +166,8 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
             writeInt(-1, target);
             return;
         }
-        var copy = new byte[bytes.remaining()];
-        bytes.duplicate().get(copy);
-        writeBytes(copy, target);
+        writeInt(bytes.remaining(), target);
+        target.writeRemaining(bytes);
     }
 
     @Override

@@ -69,11 +69,12 @@ final class SegmentFraming {
             codec.encode(
                     new Segment<>(frame.slice(Math.min(MAX_PAYLOAD_SIZE, frame.readable())), isSelfContained), parts);
         }
-        var all = ByteString.emptyByteString();
+        int size = 0;
         for (var part : parts) {
-            var buffer = (WireBuffer) part;
-            all = all.concat(ByteString.fromArrayUnsafe(buffer.read(buffer.readable())));
+            size += ((WireBuffer) part).readable();
         }
-        return all;
+        var all = WireBuffer.ofSize(size);
+        parts.forEach(part -> all.writeReadable((WireBuffer) part));
+        return ByteString.fromArrayUnsafe(all.array());
     }
 }

@@ -2,6 +2,8 @@ package io.ringsim.cql.server;
 
 import io.ringsim.cql.response.CqlError;
 import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.zip.Checksum;
 
 /** A fixed-size byte buffer with separate reader and writer indexes. */
 final class WireBuffer {
@@ -96,5 +98,16 @@ final class WireBuffer {
 
     void writeReadable(WireBuffer other) {
         write(other.bytes, other.readerIndex, other.readable());
+    }
+
+    /** Writes the remaining bytes of a buffer, whose position does not change. */
+    void writeRemaining(ByteBuffer value) {
+        value.get(value.position(), bytes, writerIndex, value.remaining());
+        writerIndex += value.remaining();
+    }
+
+    /** Adds the readable bytes to a checksum without consuming them. */
+    void addTo(Checksum checksum) {
+        checksum.update(bytes, readerIndex, readable());
     }
 }
