@@ -24,6 +24,9 @@ public final class CqlBench implements Bench {
     private static final int ROWS = BenchScale.of(30_000, 200);
     private static final List<Integer> IN_FLIGHT = List.of(1, 32, 128);
 
+    /** The requests per round of an indexed case. They run one at a time, and only their median is reported. */
+    private static final int LOOKUPS = BenchScale.of(500, 20);
+
     private static final int ROUNDS = BenchScale.of(3, 1);
     private static final int WARMUP_ROUNDS = BenchScale.of(4, 0);
 
@@ -87,8 +90,8 @@ public final class CqlBench implements Bench {
         var byIndex = new ArrayList<Double>();
         var byKey = new ArrayList<Double>();
         for (int round = 0; round < ROUNDS; round++) {
-            byIndex.add(CqlLoad.run(ROWS / 10, 1, lookups.byIndex()).quantileMillis(0.5));
-            byKey.add(CqlLoad.run(ROWS / 10, 1, lookups.byKey()).quantileMillis(0.5));
+            byIndex.add(CqlLoad.run(LOOKUPS, 1, lookups.byIndex()).quantileMillis(0.5));
+            byKey.add(CqlLoad.run(LOOKUPS, 1, lookups.byKey()).quantileMillis(0.5));
         }
         return new BenchResult(
                 name, "ms", new Percentiles<>(byIndex), new Percentiles<>(byKey), "lookup by primary key", false);
