@@ -6,6 +6,7 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.TableId;
+import io.ringsim.spi.BlockingIo;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
@@ -43,6 +44,7 @@ final class OpenStore {
     private final ExecutorIo io;
     private final DiskTime diskTime;
     private final Executor executor;
+    private final Executor pointReads;
     private final NodeRecordFile records;
     private final StorageEngine engine;
     private final StoreStreamingHandlers streams;
@@ -67,6 +69,7 @@ final class OpenStore {
         this.io = io;
         this.diskTime = diskTime;
         this.executor = executor;
+        this.pointReads = context.getSystem().dispatchers().lookup(BlockingIo.POINT_READS);
         this.records = records;
         this.engine = engine;
         this.record = record;
@@ -112,9 +115,9 @@ final class OpenStore {
         return Behaviors.same();
     }
 
-    private <T> void read(Io.Task<T> task, Io.Outcome<T> reply) {
-        reads.submit(ended -> io.run(
-                Io.TaskQueue.READ,
+    private <T> void read(Executor reader, Io.Task<T> task, Io.Outcome<T> reply) {
+        reads.submit(ended -> io.read(
+                reader,
                 task,
                 Io.Outcome.<T>of(
                         result -> {
@@ -141,6 +144,7 @@ final class OpenStore {
             return Behaviors.same();
         }
         read(
+                pointReads,
                 () -> {
                     diskTime.beginRead();
                     var partition = engine.read(read.query(), read.tracing().on(Tracing.Stage.READ));
@@ -156,6 +160,7 @@ final class OpenStore {
             return Behaviors.same();
         }
         read(
+                executor,
                 () -> engine.read(read.query(), read.tracing().on(Tracing.Stage.READ)),
                 DiskOutcomes.replyingTo(read.replyTo(), LocalStore.Page::new, LocalStore.Refused::new));
         return Behaviors.same();

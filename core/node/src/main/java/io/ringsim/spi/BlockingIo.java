@@ -6,5 +6,8 @@ import akka.actor.typed.DispatcherSelector;
 public final class BlockingIo {
     public static final DispatcherSelector DISPATCHER = DispatcherSelector.fromConfig("ringsim.blocking-io-dispatcher");
 
+    /** Runs single-partition reads. By default, this is the same dispatcher as {@link #DISPATCHER}. */
+    public static final DispatcherSelector POINT_READS = DispatcherSelector.fromConfig("ringsim.point-read-dispatcher");
+
     private BlockingIo() {}
 }

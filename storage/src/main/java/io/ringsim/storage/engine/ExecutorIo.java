@@ -77,11 +77,16 @@ public final class ExecutorIo implements Io {
     @Override
     public <T> void run(TaskQueue queue, Task<? extends T> task, Outcome<? super T> then) {
         switch (queue) {
-            case READ -> executor.execute(() -> perform(task, then, () -> {}));
+            case READ -> read(executor, task, then);
             case LOG -> log.run(task, then);
             case FLUSH -> flush.run(task, then);
             case COMPACTION -> compaction.run(task, then);
         }
+    }
+
+    /** Runs a task of the read queue on the given executor. */
+    public <T> void read(Executor reader, Task<? extends T> task, Outcome<? super T> then) {
+        reader.execute(() -> perform(task, then, () -> {}));
     }
 
     /** A queue whose tasks run one at a time, in submission order. */
