@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
+import io.ringsim.data.CompositeType;
 import io.ringsim.data.Deletion;
+import io.ringsim.data.Liveness;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
+import io.ringsim.data.TableId;
+import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.sstable.SSTableId;
@@ -18,6 +22,7 @@ import io.ringsim.storage.sstable.SSTableVerifier;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.TableObserver;
 import io.ringsim.storage.table.TableQuarantined;
 import java.io.IOException;
 import java.time.Duration;
@@ -393,5 +398,35 @@ class TableLifecycleTest extends TableWorld {
                         "Merged data from memtables and 1 sstables",
                         "Read 1 live rows and 0 tombstone cells",
                         "Key cache hit for sstable 1");
+    }
+
+    @Test
+    void closingATableDuringACompactionStepReleasesTheInputsOnce() {
+        write(0, 10, 1);
+        flush();
+        write(0, 10, 2);
+        flush();
+        orders.observe(new TableObserver() {
+            @Override
+            public void compacted(boolean isCleanup) {
+                orders.close();
+            }
+        });
+
+        assertThat(settled(orders::compactAll)).isPositive();
+    }
+
+    @Test
+    void aNamedReadOfAnUpdatedCqlRowReturnsItsOlderInsert() throws IOException {
+        var table = TableMetadata.standard(new TableId("shop", "users"), new CompositeType(List.of()));
+        settled(then -> engine.tables().define(() -> true, List.of(), List.of(table), then));
+        write(table.id(), Partition.of(key(1), Row.of(Bytes.EMPTY, Liveness.of(1), Deletion.LIVE, List.of())));
+        settled(then -> engine.tables().flush(FlushReason.USER_FORCED, then));
+        write(table.id(), Partition.of(key(1), Row.of(Bytes.EMPTY, Cell.live(COLUMN, 2, Bytes.utf8("v")))));
+
+        var found = engine.read(
+                PartitionQuery.named(table.id(), key(1), List.of(Bytes.EMPTY)).of(List.of(COLUMN)), step -> {});
+
+        assertThat(found.row(0).liveness()).isEqualTo(Liveness.of(1));
     }
 }
