@@ -31,7 +31,7 @@ statement
     | dropType
     | createIndex
     | dropIndex
-    | createView
+    | dropFunction
     | dropView
     | describe
     | role
@@ -184,7 +184,7 @@ column
     ;
 
 mask
-    : MASKED WITH (DEFAULT | name '(' (term (',' term)*)? ')')
+    : MASKED WITH (DEFAULT | qualifiedName '(' (term (',' term)*)? ')')
     ;
 
 tableProperty
@@ -248,8 +248,12 @@ dropIndex
     : DROP INDEX ifExists? qualifiedName
     ;
 
-createView
-    : CREATE MATERIALIZED VIEW ifNotExists? qualifiedName AS .*?
+dropFunction
+    : DROP (FUNCTION | AGGREGATE) ifExists? qualifiedName signature?
+    ;
+
+signature
+    : '(' (type (',' type)*)? ')'
     ;
 
 dropView
@@ -323,7 +327,7 @@ resource
     | ALL ROLES                                                                       # onAllRoles
     | ROLE roleName                                                                   # onRole
     // Functions and MBeans are parsed only to be rejected with an error that names them.
-    | (ALL FUNCTIONS (IN KEYSPACE name)? | FUNCTION qualifiedName '(' (type (',' type)*)? ')')  # onFunctions
+    | (ALL FUNCTIONS (IN KEYSPACE name)? | FUNCTION qualifiedName signature)  # onFunctions
     | (ALL MBEANS | (MBEAN | MBEANS) STRING)                                          # onMBeans
     ;
 
@@ -345,7 +349,8 @@ userOptions
 
 /* Statements that are parsed only to be rejected with an error that names the feature. */
 unsupported
-    : (CREATE | ALTER | DROP) (OR REPLACE)? (TRIGGER | FUNCTION | AGGREGATE | MATERIALIZED) .*?
+    : (CREATE | ALTER) (OR REPLACE)? feature = (TRIGGER | FUNCTION | AGGREGATE | MATERIALIZED) .*?
+    | DROP feature = TRIGGER .*?
     ;
 
 /* ---- Terms ---- */

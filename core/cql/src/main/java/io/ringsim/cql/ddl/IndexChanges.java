@@ -186,9 +186,7 @@ final class IndexChanges {
 
     private static void checkClass(Statement.CreateIndex create) {
         var name = create.isCustom() && create.using().isEmpty() ? "legacy_local_table" : create.using();
-        if (name.matches("(?i).*SASIIndex")) {
-            throw CqlError.invalid("SASI indexes are disabled. Enable in cassandra.yaml to use.");
-        } else if (!name.isEmpty() && !name.matches("(?i)sai|(.*\\.)?StorageAttachedIndex")) {
+        if (!name.isEmpty() && !name.matches("(?i)sai|(.*\\.)?StorageAttachedIndex")) {
             throw CqlError.config("Unable to find custom indexer class '" + name + "'");
         }
     }

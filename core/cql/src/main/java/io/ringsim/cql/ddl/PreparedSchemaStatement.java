@@ -115,9 +115,12 @@ public record PreparedSchemaStatement(
             return SchemaChange.NO_CHANGE;
         } else if (statement instanceof Statement.RoleStatement roles) {
             return RoleStatements.execute(roles, from, login, currentKeyspace, micros);
-        } else if (statement instanceof Statement.Unsupported other) {
-            return new UnsupportedStatements(currentKeyspace).execute(other);
+        } else if (statement instanceof Statement.DropFunction drop) {
+            var name = Catalog.keyspaceOf(drop.name(), currentKeyspace) + "."
+                    + drop.name().name() + drop.signature();
+            check(drop.ifExists(), (drop.isAggregate() ? "Aggregate '" : "Function '") + name + "' doesn't exist");
+            return SchemaChange.NO_CHANGE;
         }
-        throw CqlError.unsupported("This");
+        throw new IllegalStateException("not a schema statement: " + statement.getClass());
     }
 }

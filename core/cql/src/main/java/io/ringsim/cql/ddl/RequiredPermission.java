@@ -40,7 +40,7 @@ public record RequiredPermission(Permission permission, AuthResource resource, S
         } else if (statement instanceof Statement.Use
                 || statement instanceof Statement.Describe
                 || statement instanceof Statement.RoleStatement
-                || statement instanceof Statement.Unsupported) {
+                || statement instanceof Statement.DropFunction) {
             return List.of();
         }
         return List.of(ofChange(statement, current, schema));

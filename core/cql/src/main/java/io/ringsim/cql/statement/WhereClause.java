@@ -10,6 +10,7 @@ import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.Relation;
 import io.ringsim.cql.syntax.Relation.Comparison;
 import io.ringsim.cql.syntax.Term;
+import io.ringsim.cql.syntax.UnsupportedFeature;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Receiver;
@@ -129,7 +130,7 @@ final class WhereClause {
                                 : "Unsupported \"!=\" relation: " + relation);
             case LIKE ->
                 throw invalid("LIKE restriction is only supported on properly indexed columns. " + relation
-                        + " is not valid.");
+                        + " is not valid. " + UnsupportedFeature.SASI.message());
             case CONTAINS, CONTAINS_KEY -> contains(column, relation);
             default -> {
                 checkOrdered(column, relation.comparison());

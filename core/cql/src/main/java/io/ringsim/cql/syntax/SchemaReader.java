@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.antlr.v4.runtime.misc.Interval;
+import java.util.stream.Collectors;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +80,7 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
 
     private static Statement.ColumnSpec column(ColumnContext column) {
         if (column.mask() != null) {
-            throw new SyntaxError("MASKED WITH is not supported");
+            throw UnsupportedFeature.MASKS.error();
         }
         return new Statement.ColumnSpec(
                 NameReader.of(column.name()), NameReader.of(column.type()), column.STATIC() != null);
@@ -110,7 +110,9 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
         } else if (alteration instanceof CqlParser.AltersColumnContext alters && alters.TYPE() != null) {
             return new Statement.ChangeType();
         }
-        throw new SyntaxError("ALTER TABLE ... " + TermReader.words(alteration.getText(), 1) + " is not supported");
+        throw alteration instanceof CqlParser.AltersColumnContext
+                ? UnsupportedFeature.MASKS.error()
+                : CqlError.unsupported("ALTER TABLE ... DROP COMPACT STORAGE");
     }
 
     private static long timestamp(TerminalNode integer) {
@@ -176,7 +178,12 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitCreateIndex(CqlParser.CreateIndexContext create) {
-        if (create.indexTarget().size() != 1) {
+        var using = create.STRING() == null
+                ? ""
+                : NameReader.unquoted(create.STRING().getText());
+        if (using.matches("(?i)sasi|.*SASIIndex")) {
+            throw UnsupportedFeature.SASI.error();
+        } else if (create.indexTarget().size() != 1) {
             throw new SyntaxError("An index on multiple columns is not supported");
         }
         var target = create.indexTarget(0);
@@ -188,9 +195,7 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
                 NameReader.of(target.name()),
                 target.getChildCount() > 1 ? NameReader.lower(target.getChild(0)) : "",
                 create.CUSTOM() != null,
-                create.STRING() == null
-                        ? ""
-                        : NameReader.unquoted(create.STRING().getText()),
+                using,
                 NameReader.of(create.property()));
     }
 
@@ -200,8 +205,14 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
     }
 
     @Override
-    public Statement visitCreateView(CqlParser.CreateViewContext create) {
-        return new Statement.Unsupported("CREATE MATERIALIZED VIEW", "");
+    public Statement visitDropFunction(CqlParser.DropFunctionContext drop) {
+        var signature = drop.signature() == null
+                ? ""
+                : drop.signature().type().stream()
+                        .map(type -> NameReader.of(type).toString())
+                        .collect(Collectors.joining(", ", "(", ")"));
+        return new Statement.DropFunction(
+                NameReader.of(drop.qualifiedName()), signature, drop.AGGREGATE() != null, isPresent(drop.ifExists()));
     }
 
     @Override
@@ -232,12 +243,12 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitUnsupported(CqlParser.UnsupportedContext unsupported) {
-        var text = unsupported
-                .getStart()
-                .getInputStream()
-                .getText(Interval.of(
-                        unsupported.getStart().getStartIndex(),
-                        unsupported.getStop().getStopIndex()));
-        return new Statement.Unsupported(TermReader.words(text, 2), text);
+        var feature = switch (unsupported.feature.getType()) {
+            case CqlParser.TRIGGER -> UnsupportedFeature.TRIGGERS;
+            case CqlParser.FUNCTION -> UnsupportedFeature.FUNCTIONS;
+            case CqlParser.AGGREGATE -> UnsupportedFeature.AGGREGATES;
+            default -> UnsupportedFeature.VIEWS;
+        };
+        throw feature.error();
     }
 }

@@ -192,6 +192,14 @@ public sealed interface Statement {
 
     record DropView(QualifiedName name, boolean ifExists) implements Statement {}
 
+    /**
+     * A DROP FUNCTION or DROP AGGREGATE statement.
+     *
+     * @param signature the argument types in parentheses; empty if not specified
+     */
+    record DropFunction(QualifiedName name, String signature, boolean isAggregate, boolean ifExists)
+            implements Statement {}
+
     /** A statement that manages or lists roles and their permissions. */
     sealed interface RoleStatement extends Statement {}
 
@@ -237,9 +245,4 @@ public sealed interface Statement {
             return "a password";
         }
     }
-
-    /**
-     * A statement that the parser recognizes but RingSim does not support, with its leading keywords and its full text.
-     */
-    record Unsupported(String keywords, String text) implements Statement {}
 }

@@ -3,6 +3,7 @@ package io.ringsim.cql.syntax;
 import io.ringsim.cql.grammar.CqlBaseVisitor;
 import io.ringsim.cql.grammar.CqlParser;
 import io.ringsim.cql.grammar.CqlParser.StatementContext;
+import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.syntax.Statement.Change;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
     @Override
     public Statement visitSelect(CqlParser.SelectContext select) {
         if (select.ordering().stream().anyMatch(ordering -> ordering.ANN() != null)) {
-            return new Statement.Unsupported("ORDER BY ... ANN OF", "");
+            throw CqlError.unsupported("ORDER BY ... ANN OF");
         }
         return new Statement.Select(
                 NameReader.of(select.table),

@@ -7,7 +7,6 @@ import io.ringsim.cql.grammar.CqlParser.EntryContext;
 import io.ringsim.cql.grammar.CqlParser.MarkerContext;
 import io.ringsim.cql.grammar.CqlParser.TermContext;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
@@ -165,12 +164,5 @@ final class TermReader extends CqlBaseVisitor<Term> {
     @Override
     public Term visitTuple(CqlParser.TupleContext tuple) {
         return new Term.TupleLiteral(all(tuple.term()));
-    }
-
-    /** Returns the first {@code count} words of the text, in upper case. */
-    static String words(String text, int count) {
-        var words = text.strip().split("\\s+", count + 1);
-        return String.join(" ", List.of(words).subList(0, Math.min(count, words.length)))
-                .toUpperCase(Locale.ROOT);
     }
 }

@@ -32,7 +32,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One recorded case. Runs its steps in order, and reports the first response that differs. */
+/**
+ * One recorded case. Runs its steps in order, and reports the first response that differs. An error's
+ * {@code ringsim_message} replaces a recorded message whose remedy does not exist in RingSim.
+ */
 final class TruthCase {
     private static final List<String> LEVELS = List.of(
             "ANY",
@@ -200,7 +203,9 @@ final class TruthCase {
                 "error " + expected.get("code").asText()
                         + (expected.get("code").asText().equals("0x2000")
                                 ? ""
-                                : " " + expected.get("message").asText());
+                                : " "
+                                        + expected.path("ringsim_message")
+                                                .asText(expected.get("message").asText()));
             case "schema_change" ->
                 "schema_change " + expected.get("change").asText() + " "
                         + expected.get("target").asText() + " "
