@@ -3,6 +3,7 @@ package io.ringsim.cql.schema;
 import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.syntax.TypeName;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.ListType;
@@ -10,6 +11,7 @@ import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.TupleType;
+import io.ringsim.cql.type.TypeClassNames;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.cql.type.VectorType;
 import java.util.Optional;
@@ -87,7 +89,9 @@ public record CqlTypeResolver(String keyspace, Function<String, Optional<UserTyp
     }
 
     private CqlType element(TypeName collection, TypeName element) {
-        boolean isSimple = element.parts().isEmpty() && element.dimension() == 0;
+        boolean isSimple = element.parts().isEmpty()
+                && element.dimension() == 0
+                && !element.name().startsWith("'");
         check(
                 !isSimple || SimpleType.named(element.name()).isPresent(),
                 "Non-frozen UDTs are not allowed inside collections: " + collection);
@@ -99,17 +103,16 @@ public record CqlTypeResolver(String keyspace, Function<String, Optional<UserTyp
     }
 
     private CqlType vector(TypeName name) {
-        var type = new VectorType(of(part(name, 1, 0)).frozen(), name.dimension());
+        var type = new VectorType(of(part(name, 1, 0)), name.dimension());
         check(name.dimension() > 0, "vectors may only have positive dimensions; given " + name.dimension());
-        check(type.element() instanceof SimpleType, "A vector of " + type.element() + " is not supported");
         return type;
     }
 
     private CqlType simple(TypeName name) {
         if (name.name().startsWith("'")) {
-            return SimpleType.ofClass(name.name().replace("'", ""))
-                    .orElseThrow(() -> CqlError.syntax("Error setting type " + name.name()
-                            + ": Unable to find abstract-type class " + name.name()));
+            var type = TypeClassNames.parse(name.name().replace("'", ""));
+            // The schema stores the CQL name, so the rules for that name must hold too.
+            return type.parts().isEmpty() ? type : of(CqlStatementParser.parseType(type.toString()));
         }
         var simple = name.keyspace().isEmpty() ? SimpleType.named(name.name()) : Optional.<SimpleType>empty();
         if (simple.isPresent()) {

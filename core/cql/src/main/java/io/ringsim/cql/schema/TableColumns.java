@@ -6,6 +6,7 @@ import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.type.CqlType;
+import io.ringsim.cql.type.CustomType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.ComparatorType;
@@ -94,6 +95,9 @@ public final class TableColumns {
             }
             check(!statics.contains(name), "Static column '" + name + "' cannot be part of the PRIMARY KEY");
             checkKeyType(name, type);
+            check(
+                    kind != Kind.CLUSTERING || !CustomType.isOpaque(type),
+                    "RingSim does not support type " + type + " for clustering column '" + name + "'; use a tuple");
             boolean isDescending = create.clusteringOrder().stream()
                     .anyMatch(order -> order.column().equals(name) && order.isDescending());
             columns.add(new Column(name, kind, names.indexOf(name), isDescending, type));

@@ -8,10 +8,11 @@ import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.TupleType;
+import io.ringsim.cql.type.TypeClassNames;
 import io.ringsim.cql.type.UserType;
-import io.ringsim.cql.type.VectorType;
 import java.util.LinkedHashMap;
 import java.util.Objects;
+import java.util.UUID;
 
 /** Converts CQL types to native protocol type descriptors, which do not indicate whether a type is frozen. */
 final class WireTypes {
@@ -34,13 +35,7 @@ final class WireTypes {
             user.fields().forEach(field -> fields.put(field.name(), of(field.type())));
             return new RawType.RawUdt(user.keyspace(), user.name(), fields);
         }
-        var vector = (VectorType) type;
-        return new RawType.RawCustom("org.apache.cassandra.db.marshal.VectorType(" + className(vector.element()) + " , "
-                + vector.dimension() + ")");
-    }
-
-    private static String className(CqlType element) {
-        return "org.apache.cassandra.db.marshal." + element.order().className();
+        return new RawType.RawCustom(TypeClassNames.of(type));
     }
 
     private static int code(SimpleType type) {

@@ -4,6 +4,7 @@ import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.type.CqlType;
+import io.ringsim.cql.type.CustomType;
 import io.ringsim.cql.type.Elements;
 import io.ringsim.cql.type.JsonValues;
 import io.ringsim.cql.type.ListType;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -208,7 +210,7 @@ final class GenericFunctions {
                     .map(field -> Optional.of(defaultMask(field)))
                     .toList());
         }
-        if (!(type instanceof SimpleType simple)) {
+        if (!(CustomType.represented(type) instanceof SimpleType simple)) {
             return Elements.toCollection(List.of(), 1);
         }
         return Numbers.isNumeric(simple)

@@ -8,6 +8,7 @@ import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.schema.CqlTypeResolver;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.type.CqlType;
+import io.ringsim.cql.type.CustomType;
 import io.ringsim.cql.type.Elements;
 import io.ringsim.cql.type.InvalidValueException;
 import io.ringsim.cql.type.JsonValues;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Compiles terms to expressions: constants, bind markers, collection literals, function calls, casts and arithmetic.
@@ -184,7 +186,8 @@ public final class TermCompiler {
         if (literal.kind() == Term.Kind.NULL) {
             return Expression.of(receiver.type(), scope -> Value.NULL);
         }
-        if (!(receiver.type() instanceof SimpleType simple) || !isAssignable(literal.kind(), simple)) {
+        if (!(CustomType.represented(receiver.type()) instanceof SimpleType simple)
+                || !isAssignable(literal.kind(), simple)) {
             throw invalid("Invalid " + literal.kind() + " constant (" + literal.text() + ") for \"" + receiver.name()
                     + "\" of type " + receiver.type());
         }
@@ -198,7 +201,7 @@ public final class TermCompiler {
         } catch (InvalidValueException e) {
             throw invalid(String.valueOf(e.getMessage()));
         }
-        return Expression.of(simple, scope -> value);
+        return Expression.of(receiver.type(), scope -> value);
     }
 
     /** Returns true if a constant of the given kind is assignable to the type. */
@@ -255,7 +258,8 @@ public final class TermCompiler {
         }
         return type == defaultType(literal)
                 ? Assignability.EXACT
-                : Assignability.weakIf(type instanceof SimpleType simple && isAssignable(literal.kind(), simple));
+                : Assignability.weakIf(CustomType.represented(type) instanceof SimpleType simple
+                        && isAssignable(literal.kind(), simple));
     }
 
     /** Normalizes a function name to lower case. */

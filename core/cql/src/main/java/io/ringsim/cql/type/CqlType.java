@@ -12,7 +12,7 @@ import java.util.List;
  * first. Null is not a value of any type.
  */
 public sealed interface CqlType extends Comparator<Bytes>
-        permits SimpleType, ListType, SetType, MapType, TupleType, UserType, VectorType {
+        permits SimpleType, ListType, SetType, MapType, TupleType, UserType, VectorType, CustomType {
     /** Returns the storage engine's comparator for values of this type. */
     ComparatorType order();
 

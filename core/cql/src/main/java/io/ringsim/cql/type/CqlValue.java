@@ -101,7 +101,7 @@ public sealed interface CqlValue {
 
         @Override
         public Optional<Bytes> serialize(CqlType target) {
-            if (target == type
+            if (CustomType.represented(target) == type
                     || type == SimpleType.BLOB
                     || (type == SimpleType.UUID && target == SimpleType.TIMEUUID)) {
                 return Optional.of(bytes);
@@ -203,7 +203,7 @@ public sealed interface CqlValue {
             return new Mapping(deserializeAll(Elements.ofCollection(bytes, 2), type));
         } else if (cell.isEmpty()) {
             return new Null();
-        } else if (type instanceof SimpleType simple) {
+        } else if (CustomType.represented(type) instanceof SimpleType simple) {
             return new Scalar(simple, bytes);
         } else if (type instanceof VectorType vector) {
             return new Sequence(false, deserializeAll(vector.elementsOf(bytes), type));

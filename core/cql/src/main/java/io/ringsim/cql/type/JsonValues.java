@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Converts CQL values to and from JSON. */
@@ -92,7 +93,7 @@ public final class JsonValues {
      * @throws InvalidValueException if the JSON is not a valid value of the type
      */
     public static Bytes of(CqlType type, Object json) {
-        if (type instanceof SimpleType simple) {
+        if (CustomType.represented(type) instanceof SimpleType simple) {
             return simple(simple, json);
         }
         var given = json instanceof String text ? inner(text) : json;
@@ -235,7 +236,7 @@ public final class JsonValues {
 
     /** Formats a value as JSON. */
     public static String print(CqlType type, Bytes value) {
-        if (type instanceof SimpleType simple) {
+        if (CustomType.represented(type) instanceof SimpleType simple) {
             var text = ValueText.print(simple, value);
             return switch (simple) {
                 case BIGINT, BOOLEAN, COUNTER, DECIMAL, INT, SMALLINT, TINYINT, VARINT ->

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** The native CQL types, which have no elements or fields. */
@@ -59,10 +60,10 @@ public enum SimpleType implements CqlType {
                 : Arrays.stream(values()).filter(type -> type.cql.equals(lower)).findFirst();
     }
 
-    /** Looks up a type by the name of its Cassandra class, such as {@code UTF8Type}, with or without the package. */
-    public static Optional<SimpleType> ofClass(String name) {
+    /** Looks up a type by the name of its Cassandra class, such as {@code UTF8Type}, without the package. */
+    static Optional<SimpleType> ofClass(String name) {
         return Optional.ofNullable(
-                switch (name.replaceFirst("^org\\.apache\\.cassandra\\.db\\.marshal\\.", "")) {
+                switch (name) {
                     case "AsciiType" -> ASCII;
                     case "BooleanType" -> BOOLEAN;
                     case "BytesType" -> BLOB;
@@ -80,7 +81,7 @@ public enum SimpleType implements CqlType {
                     case "SimpleDateType" -> DATE;
                     case "TimeType" -> TIME;
                     case "TimeUUIDType" -> TIMEUUID;
-                    case "TimestampType" -> TIMESTAMP;
+                    case "TimestampType", "DateType" -> TIMESTAMP;
                     case "UTF8Type" -> TEXT;
                     case "UUIDType" -> UUID;
                     default -> null;

@@ -7,6 +7,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /** The CQL {@code vector} type: a fixed number of non-null elements of one type. Vectors are always frozen. */
 public record VectorType(CqlType element, int dimension) implements CqlType {
@@ -17,12 +18,12 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
      * @throws InvalidValueException if the value has too few or too many bytes
      */
     public List<Bytes> elementsOf(Bytes value) {
-        int size = sizeOf(element);
+        long size = sizeOf(element);
         ValueChecks.check(
                 size == 0 || value.size() == size * dimension,
                 "Invalid vector: expected " + size * dimension + " bytes, got " + value.size());
         var buffer = ByteBuffer.wrap(value.toArray());
-        var elements = new ArrayList<Bytes>(dimension);
+        var elements = new ArrayList<Bytes>();
         try {
             for (int i = 0; i < dimension; i++) {
                 long next = size > 0 ? size : VariableInts.read(buffer);
@@ -55,8 +56,11 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
     }
 
     /** Returns the serialized size of a fixed-size type in bytes, or 0 for a variable-size type. */
-    private static int sizeOf(CqlType type) {
-        if (!(type instanceof SimpleType simple)) {
+    private static long sizeOf(CqlType type) {
+        if (type instanceof VectorType vector) {
+            return sizeOf(vector.element) * vector.dimension;
+        }
+        if (!(CustomType.represented(type) instanceof SimpleType simple)) {
             return 0;
         }
         return switch (simple) {
@@ -76,6 +80,13 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
     @Override
     public void validate(Bytes value) {
         elementsOf(value).forEach(element::validate);
+    }
+
+    @Override
+    public Bytes sorted(Bytes value) {
+        return element.parts().isEmpty()
+                ? value
+                : toValue(elementsOf(value).stream().map(element::sorted).toList());
     }
 
     @Override
