@@ -78,7 +78,7 @@ public final class StatementPreparer {
         var snapshot = latest;
         if (statement instanceof Statement.Describe describe) {
             return request -> new StatementStep.Done(new DescribeExecution(describe, latest.schema(), currentKeyspace)
-                    .execute(clusterName, systemTables.owners(latest.state())));
+                    .execute(request, clusterName, systemTables.owners(latest.state())));
         }
         return new StatementPlanner(new Tables(snapshot, List.of()), currentKeyspace)
                 .plan(statement)

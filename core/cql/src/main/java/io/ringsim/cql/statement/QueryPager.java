@@ -55,7 +55,8 @@ final class QueryPager {
         check(
                 plan.sorting().isEmpty()
                         || request.pageSize() == Integer.MAX_VALUE
-                        || plan.restrictions().keys(scope).isEmpty(),
+                        || plan.restrictions().keys(scope).isEmpty()
+                        || plan.restrictions().slices(scope).isEmpty(),
                 "Cannot page queries with both ORDER BY and a IN restriction on the partition key; you must either"
                         + " remove the ORDER BY or the IN and sort client side, or disable paging for this query");
         this.groups = new ResultSetBuilder(plan.selection().withHiddenColumns(plan.sorting()), plan.groupBy());
@@ -83,10 +84,10 @@ final class QueryPager {
         if (plan.virtual().isPresent()) {
             for (var partition : remainingPartitions(plan.virtual().get().get())) {
                 if (!consume(partition)) {
-                    return done(true);
+                    break;
                 }
             }
-            return done(false);
+            return done(true);
         }
         if (!plan.restrictions().hasKeys()) {
             return TokenBounds.of(plan.table().partitioner(), plan.where().token(), scope)
@@ -104,17 +105,23 @@ final class QueryPager {
     }
 
     /**
-     * Returns the partitions of a virtual table, starting with the one in which the previous page ended. Returns all
-     * partitions if that one no longer exists.
+     * Returns the selected partitions of a virtual table in result order, starting at the key at which the previous page
+     * ended. That partition may no longer exist.
      */
     private List<Partition> remainingPartitions(List<Partition> all) {
-        for (int i = 0; i < all.size(); i++) {
-            var key = all.get(i).key().bytes();
-            if (cursor.filter(last -> last.key().equals(key)).isPresent()) {
-                return all.subList(i, all.size());
-            }
+        var from = cursor.map(Cursor::key);
+        if (plan.restrictions().hasKeys()) {
+            return plan.restrictions().keys(scope).stream()
+                    .dropWhile(key -> from.isPresent() && !from.get().equals(key))
+                    .flatMap(key -> all.stream()
+                            .filter(partition -> partition.key().bytes().equals(key)))
+                    .toList();
         }
-        return all;
+        return from.map(key -> KeyTokens.decorate(plan.table(), key))
+                .map(key -> all.stream()
+                        .dropWhile(partition -> partition.key().compareTo(key) < 0)
+                        .toList())
+                .orElse(all);
     }
 
     /** Restricts a scan to the partitions that a secondary index finds, if one applies. The filters still apply. */
@@ -290,10 +297,11 @@ final class QueryPager {
     /** Returns true if this row of a virtual table was already returned in an earlier page. */
     private boolean wasInEarlierPage(Partition partition, Row row) {
         return plan.virtual().isPresent()
-                && cursor.filter(last -> last.key().equals(partition.key().bytes()))
-                        .flatMap(Cursor::clustering)
-                        .filter(last -> plan.table().order().compare(row.clustering(), last) <= 0)
-                        .isPresent();
+                && isCurrentPartition(partition)
+                && cursor.flatMap(Cursor::clustering)
+                        .map(last -> plan.table().order().compare(row.clustering(), last))
+                        .map(order -> plan.isReversed() ? order >= 0 : order <= 0)
+                        .orElse(true);
     }
 
     /**

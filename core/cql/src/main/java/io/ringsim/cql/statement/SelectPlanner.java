@@ -16,6 +16,7 @@ import io.ringsim.cql.term.Variables;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Partition;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -30,6 +31,7 @@ final class SelectPlanner {
     private final WhereRules rules;
     private final WhereClause where;
     private final PrimaryKeyRestrictions restrictions;
+    private final List<Statement.Ordering> orderBy;
 
     private SelectPlanner(Statement.Select select, CqlTable table, CqlTypeResolver types, boolean isVirtual) {
         this.select = select;
@@ -38,6 +40,14 @@ final class SelectPlanner {
         this.rules = WhereRules.ofSelect(table, select.allowsFiltering() || isVirtual);
         this.where = new WhereClause(table, values, select.where(), rules);
         this.restrictions = PrimaryKeyRestrictions.of(table, where);
+        this.orderBy = lastOfEachColumn(select.orderBy());
+    }
+
+    /** A repeated column keeps its first position and its last direction ({@code SelectStatement#getOrderingColumns}). */
+    private static List<Statement.Ordering> lastOfEachColumn(List<Statement.Ordering> orderings) {
+        var byColumn = new LinkedHashMap<String, Statement.Ordering>();
+        orderings.forEach(ordering -> byColumn.put(ordering.column(), ordering));
+        return List.copyOf(byColumn.values());
     }
 
     static SelectPlan plan(
@@ -138,7 +148,9 @@ final class SelectPlanner {
             }
         }
         where.token()
-                .filter(token -> restrictions.hasKeys() || table.partitioner().preservesOrder())
+                .filter(token -> isVirtual
+                        || restrictions.hasKeys()
+                        || table.partitioner().preservesOrder())
                 .ifPresent(token -> {
                     var own = KeyTokens.of(
                             table,
@@ -229,10 +241,10 @@ final class SelectPlanner {
 
     /** Validates ORDER BY and returns true if it reverses the clustering order. */
     private boolean isReversed() {
-        if (select.orderBy().isEmpty()) {
+        if (orderBy.isEmpty()) {
             return false;
         }
-        var columns = select.orderBy().stream()
+        var columns = orderBy.stream()
                 .map(ordering -> table.column(ordering.column()))
                 .toList();
         check(!rules.usesIndex(), "ORDER BY with 2ndary indexes is not supported, except for ANN queries.");
@@ -246,7 +258,7 @@ final class SelectPlanner {
         var clustering = table.clustering();
         Optional<Boolean> reversed = Optional.empty();
         int next = 0;
-        for (var ordering : select.orderBy()) {
+        for (var ordering : orderBy) {
             var column = table.column(ordering.column());
             while (next < clustering.size()
                     && !clustering.get(next).equals(column)
@@ -271,7 +283,7 @@ final class SelectPlanner {
      */
     private List<Column> sorting() {
         return restrictions.hasKeyInRestriction()
-                ? select.orderBy().stream()
+                ? orderBy.stream()
                         .map(ordering -> table.column(ordering.column()))
                         .toList()
                 : List.of();

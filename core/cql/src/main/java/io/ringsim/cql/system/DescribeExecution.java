@@ -5,6 +5,7 @@ import io.ringsim.cql.ddl.SystemKeyspaceNames;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.schema.TableProperties;
+import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.RowsResponse;
 import io.ringsim.cql.syntax.Statement;
@@ -17,7 +18,9 @@ import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
+import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +30,7 @@ import java.util.TreeSet;
 /** Executes a DESCRIBE statement, which returns either CREATE statements or a list of schema object names. */
 public final class DescribeExecution {
     private static final TableId TABLE = new TableId("system", "describe");
+    private static final int PAGING_STATE_BYTES = Integer.BYTES + Long.BYTES;
 
     private final Statement.Describe describe;
     private final SchemaCatalog catalog;
@@ -44,7 +48,7 @@ public final class DescribeExecution {
      *
      * @param owners the address of each token range's primary replica, keyed by the range's start token
      */
-    public CqlResponse execute(String clusterName, SortedMap<String, String> owners) {
+    public CqlResponse execute(ExecutionOptions request, String clusterName, SortedMap<String, String> owners) {
         if (describe.target().equals("cluster")) {
             return cluster(clusterName, owners);
         }
@@ -59,7 +63,32 @@ public final class DescribeExecution {
                 List.of("keyspace_name", "type", "name", "create_statement").subList(0, isList ? 3 : 4)) {
             columns.add(new ResultColumn(TABLE, name, SimpleType.TEXT));
         }
-        return RowsResponse.of(columns, rows, Optional.empty(), List.of());
+        return page(columns, request);
+    }
+
+    /** The paging state is a row offset, and is valid for one schema version ({@code DescribeStatement#getOffset}). */
+    private CqlResponse page(List<ResultColumn> columns, ExecutionOptions request) {
+        long version = Schema.uuid(catalog.schema().version()).getLeastSignificantBits();
+        int offset = request.pagingState()
+                .map(state -> offset(state.slice(), version))
+                .orElse(0);
+        var page = rows.stream().skip(offset).limit(request.pageSize()).toList();
+        var next = page.size() < request.pageSize()
+                ? Optional.<ByteBuffer>empty()
+                : Optional.of(ByteBuffer.allocate(PAGING_STATE_BYTES)
+                        .putInt(offset + page.size())
+                        .putLong(version)
+                        .flip());
+        return RowsResponse.of(columns, page, next, List.of());
+    }
+
+    private static int offset(ByteBuffer state, long version) {
+        CqlError.check(state.remaining() == PAGING_STATE_BYTES && state.getInt(0) >= 0, "Invalid paging state.");
+        CqlError.check(
+                state.getLong(Integer.BYTES) == version,
+                "The schema has changed since the previous page of the DESCRIBE statement result."
+                        + " Please retry the DESCRIBE statement.");
+        return state.getInt(0);
     }
 
     private static Value text(String text) {

@@ -58,7 +58,7 @@ public final class SystemTables {
                 TableMetadata.standard(id, TableColumns.orderOf(columns)),
                 columns,
                 List.of(),
-                Partitioner.MURMUR3,
+                SystemKeyspaceNames.isVirtual(id.keyspace()) ? Partitioner.BYTE_ORDERED : Partitioner.MURMUR3,
                 false);
     }
 

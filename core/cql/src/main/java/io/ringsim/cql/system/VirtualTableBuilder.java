@@ -1,6 +1,5 @@
 package io.ringsim.cql.system;
 
-import io.ringsim.cql.ddl.SystemKeyspaceNames;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
@@ -19,7 +18,6 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Liveness;
 import io.ringsim.data.Partition;
 import io.ringsim.data.Row;
-import io.ringsim.ring.Token;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -94,14 +92,12 @@ final class VirtualTableBuilder {
         return type instanceof SetType set ? set.of(parts) : Elements.toCollection(parts, 1);
     }
 
-    /** Returns all partitions, sorted by token, or by key if the table is also virtual in Cassandra. */
+    /** Returns all partitions, sorted by token. */
     List<Partition> partitions() {
-        boolean isStored = !SystemKeyspaceNames.isVirtual(table.id().keyspace());
         var partitions = new ArrayList<Partition>();
         rows.forEach((bytes, partitionRows) -> {
             partitionRows.sort((one, other) -> table.order().compare(one.clustering(), other.clustering()));
-            var key = isStored ? Key.of(table.partitioner(), bytes) : new Key(new Token.LongToken(0), bytes);
-            partitions.add(Partition.of(key, partitionRows));
+            partitions.add(Partition.of(Key.of(table.partitioner(), bytes), partitionRows));
         });
         partitions.sort(Comparator.comparing(Partition::key));
         return partitions;

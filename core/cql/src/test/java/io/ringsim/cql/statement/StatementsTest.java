@@ -45,6 +45,7 @@ class StatementsTest {
             k = 1 AND c > 'a' AND c <= 'c' | bc
             k = 1 AND c IN ('d', 'a', 'x') | ad
             k = 1 ORDER BY c DESC LIMIT 3 | dcb
+            k = 1 ORDER BY c ASC, c DESC  | dcba
             c < 'c' ALLOW FILTERING       | ab
             """)
     void selectsRowsInClusteringOrder(String where, String rows) {
