@@ -7,6 +7,7 @@ import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.IndexedColumn;
+import io.ringsim.cql.schema.SaiOptions;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.CqlType;
@@ -15,6 +16,7 @@ import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.UserType;
+import io.ringsim.cql.type.VectorType;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableIndex;
 import io.ringsim.data.TableIndex.Source;
@@ -24,10 +26,10 @@ import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Computes the schema changes for CREATE INDEX and DROP INDEX. */
 final class IndexChanges {
@@ -44,24 +46,23 @@ final class IndexChanges {
         return CqlName.unquoted(index.options().getOrDefault("target", "").replaceFirst("^\\w+\\((.*)\\)$", "$1"));
     }
 
-    /** Returns the definitions of a table's indexes for the storage engine. */
+    /**
+     * Returns the definitions of a table's indexes for the storage engine, which finds equal values only. Queries on
+     * vectors and on transformed text scan the table instead.
+     */
     static List<TableIndex> stored(List<IndexDefinition> indexes, List<Column> columns) {
         return indexes.stream()
+                .filter(index -> !SaiOptions.of(index.options()).transformsText())
                 .flatMap(index -> columns.stream()
                         .filter(column -> column.name().equals(columnOf(index)))
+                        .filter(column -> !(column.type() instanceof VectorType))
                         .map(column -> stored(index, column)))
                 .toList();
     }
 
     private static TableIndex stored(IndexDefinition index, Column column) {
         var target = IndexedColumn.Target.of(index.options().getOrDefault("target", ""));
-        var parts = column.type().parts().stream().map(CqlType::order).toList();
-        var types = switch (target) {
-            case WHOLE -> List.of(column.type().order());
-            case KEYS -> parts.subList(0, 1);
-            case VALUES -> parts.subList(parts.size() - 1, parts.size());
-            case ENTRIES -> parts;
-        };
+        var types = target.types(column.type()).stream().map(CqlType::order).toList();
         var inCell = switch (target) {
             case WHOLE -> Source.VALUE;
             case KEYS -> Source.PATH;
@@ -93,18 +94,23 @@ final class IndexChanges {
                 .findFirst()
                 .orElseThrow(() -> CqlError.invalid("Undefined column name " + create.column() + " in table " + id));
         checkTarget(column, columns, create.part());
-        checkClass(create);
-        var options = options(create);
+        var className = className(create);
+        boolean isSai = !className.isEmpty();
+        var givenOptions = options(create.properties(), isSai);
+        var options = new TreeMap<>(givenOptions);
+        if (isSai) {
+            options.put("class_name", className);
+        }
         var quoted = CqlName.quoted(create.column());
         var part = create.part().isEmpty() && column.type().isMultiCell() ? "values" : create.part();
-        options.put("target", part.isEmpty() ? quoted : part + "(" + quoted + ")");
+        var target = part.isEmpty() ? quoted : part + "(" + quoted + ")";
+        options.put("target", target);
         var name = create.name().map(given -> given.name()).orElseGet(() -> generateName(id, create.column()));
         if (!name.matches("\\w+")) {
             throw CqlError.config("Illegal index name " + name);
         }
         var duplicate = table.indexes().stream()
-                .filter(index -> options.get("target").equals(index.options().get("target"))
-                        && index.options().getOrDefault("class_name", "").equals(create.using()))
+                .filter(index -> index.options().equals(options))
                 .findFirst();
         boolean nameExists = find(id.keyspace(), name).isPresent();
         if (nameExists || duplicate.isPresent()) {
@@ -116,28 +122,33 @@ final class IndexChanges {
                                     + duplicate.orElseThrow().name());
             return SchemaChange.NO_CHANGE;
         }
-        if (!create.using().isEmpty()) {
-            options.put("class_name", create.using());
-        }
+        var warnings =
+                isSai ? SaiRules.validate(column, IndexedColumn.Target.of(target), givenOptions) : List.<String>of();
+        check(
+                !isSai
+                        || table.indexes().stream()
+                                .noneMatch(index -> index.kind().equals("CUSTOM")
+                                        && target.equals(index.options().get("target"))),
+                "Cannot create more than one storage-attached index on the same column: " + column.name());
         var indexes = new ArrayList<>(table.indexes());
-        indexes.add(new IndexDefinition(name, create.using().isEmpty() ? "COMPOSITES" : "CUSTOM", options));
+        indexes.add(new IndexDefinition(name, isSai ? "CUSTOM" : "COMPOSITES", options));
         indexes.sort(Comparator.comparing(IndexDefinition::name));
-        return changed(table, indexes);
+        return changed(table, indexes, warnings);
     }
 
-    /**
-     * Returns the index options. Rejects options that would make the index match anything other than exactly equal
-     * values.
-     */
-    private static SortedMap<String, String> options(Statement.CreateIndex create) {
-        var options = new TreeMap<String, String>(create.properties().maps().getOrDefault("options", new TreeMap<>()));
-        options.forEach((name, value) -> {
-            var option = name + " = " + value.toLowerCase(Locale.ROOT);
-            if (List.of("case_sensitive = false", "normalize = true", "ascii = true")
-                    .contains(option)) {
-                throw CqlError.unsupported("An index with " + option);
-            }
-        });
+    /** Returns the options of the WITH clause, checked as by {@code IndexAttributes#validate}. */
+    private static SortedMap<String, String> options(Statement.Properties properties, boolean isCustom) {
+        var names = new TreeSet<>(properties.maps().keySet());
+        names.remove("options");
+        names.addAll(properties.texts().keySet());
+        if (!names.isEmpty()) {
+            throw CqlError.syntax("Invalid property '" + names.first() + "'; an index takes OPTIONS = {...}");
+        }
+        check(isCustom || properties.maps().isEmpty(), "Cannot specify options for a non-CUSTOM index");
+        var options = properties.maps().getOrDefault("options", new TreeMap<>());
+        for (var reserved : List.of("class_name", "target")) {
+            check(!options.containsKey(reserved), "Cannot specify " + reserved + " as a CUSTOM option");
+        }
         return options;
     }
 
@@ -184,18 +195,23 @@ final class IndexChanges {
                 "Cannot create index on non-frozen UDT column " + column.name());
     }
 
-    private static void checkClass(Statement.CreateIndex create) {
-        var name = create.isCustom() && create.using().isEmpty() ? "legacy_local_table" : create.using();
-        if (!name.isEmpty() && !name.matches("(?i)sai|(.*\\.)?StorageAttachedIndex")) {
+    /** Returns the class of a storage-attached index as it was written, or an empty string for a legacy index. */
+    private static String className(Statement.CreateIndex create) {
+        var name = create.using().isEmpty() ? "legacy_local_table" : create.using();
+        if (!create.isCustom() && name.equalsIgnoreCase("legacy_local_table")) {
+            return "";
+        } else if (!name.matches(
+                "(?i:sai|StorageAttachedIndex)|org\\.apache\\.cassandra\\.index\\.sai\\.StorageAttachedIndex")) {
             throw CqlError.config("Unable to find custom indexer class '" + name + "'");
         }
+        return name;
     }
 
-    private SchemaChange changed(TableDefinition table, List<IndexDefinition> indexes) {
+    private SchemaChange changed(TableDefinition table, List<IndexDefinition> indexes, List<String> warnings) {
         var id = table.metadata().id();
         var metadata = table.metadata().indexing(stored(indexes, SchemaCatalog.columnsOf(schema, table)));
         var next = new TableDefinition(table.id(), metadata, table.columns(), indexes, table.properties());
-        return SchemaChange.of(schema.with(next), "UPDATED", TableChanges.TARGET, id.keyspace(), id.table());
+        return SchemaChange.of(schema.with(next), "UPDATED", TableChanges.TARGET, id.keyspace(), id.table(), warnings);
     }
 
     Optional<TableDefinition> find(String keyspace, String index) {
@@ -216,6 +232,7 @@ final class IndexChanges {
                 table.get(),
                 table.get().indexes().stream()
                         .filter(index -> !index.name().equals(drop.name().name()))
-                        .toList());
+                        .toList(),
+                List.of());
     }
 }

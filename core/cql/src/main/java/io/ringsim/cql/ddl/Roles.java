@@ -103,7 +103,7 @@ public final class Roles {
     }
 
     /** Returns true if the role is a superuser, or inherits that status. */
-    boolean isSuperuser(String role) {
+    public boolean isSuperuser(String role) {
         return grantedTo(role, true).stream().anyMatch(this::isSuperuserItself);
     }
 

@@ -4,6 +4,7 @@ import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
 import io.ringsim.cql.schema.IndexedColumn;
+import io.ringsim.cql.schema.SaiOptions;
 import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.ComparatorType;
@@ -74,7 +75,8 @@ public final class SchemaCatalog {
                         index.name(),
                         IndexChanges.columnOf(index),
                         IndexedColumn.Target.of(index.options().getOrDefault("target", "")),
-                        index.kind().equals("CUSTOM")))
+                        index.kind().equals("CUSTOM"),
+                        SaiOptions.of(index.options())))
                 .toList();
         boolean hasDroppedColumns = !DroppedColumn.of(definition.properties()).isEmpty();
         return new CqlTable(

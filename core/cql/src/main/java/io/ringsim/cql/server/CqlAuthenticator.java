@@ -89,8 +89,8 @@ final class CqlAuthenticator {
     }
 
     private Login check(Schema currentSchema, String user, String password, String client) {
-        var role = new Roles(currentSchema, configuredUsers())
-                .find(user)
+        var roles = new Roles(currentSchema, configuredUsers());
+        var role = roles.find(user)
                 .filter(known -> passwords.isHashed(user)
                         ? passwords.matches(user, password)
                         : PasswordHashes.matches(known.hash(), password))
@@ -99,7 +99,7 @@ final class CqlAuthenticator {
             failures.record(user, client, "the role is not permitted to log in");
             throw authError(user + " is not permitted to log in");
         }
-        return new Login(user, configuredUsers(), role.created());
+        return new Login(user, configuredUsers(), role.created(), roles.isSuperuser(user));
     }
 
     private List<String> configuredUsers() {

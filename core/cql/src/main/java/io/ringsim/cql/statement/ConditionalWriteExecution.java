@@ -42,6 +42,7 @@ final class ConditionalWriteExecution {
     private final CqlTable table;
     private final boolean isBatch;
     private volatile Optional<RuntimeException> deferredError = Optional.empty();
+    private volatile List<String> warnings = List.of();
 
     private ConditionalWriteExecution(List<Part> parts, ExecutionOptions request, boolean isBatch) {
         this.parts = parts;
@@ -181,7 +182,10 @@ final class ConditionalWriteExecution {
                         .changes(part.request(), timestampOf(part.modification(), timestamp), currentByKey)
                         .stream())
                 .reduce((one, other) -> one.merge(other, table.metadata()))
-                .map(changes -> Mutation.of(table.id(), changes));
+                .map(changes -> {
+                    warnings = SaiTerms.validate(table, changes, request.login());
+                    return Mutation.of(table.id(), changes);
+                });
     }
 
     private boolean conditionsHold(Part part, Partition current) {
@@ -231,7 +235,7 @@ final class ConditionalWriteExecution {
         var all = new ArrayList<ResultColumn>();
         all.add(new ResultColumn(table.id(), APPLIED, SimpleType.BOOLEAN));
         columns.forEach(column -> all.add(new ResultColumn(table.id(), column.name(), column.type())));
-        return new StatementStep.Done(RowsResponse.of(all, rows, Optional.empty(), List.of()));
+        return new StatementStep.Done(RowsResponse.of(all, rows, Optional.empty(), warnings));
     }
 
     /**

@@ -15,6 +15,8 @@ import io.ringsim.cql.type.Elements;
 import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
+import io.ringsim.data.Bytes;
+import java.util.function.BiPredicate;
 
 /** A row filter for CONTAINS or CONTAINS KEY. */
 record ContainsFilter(Column column, boolean isContainsKey, Expression element) implements Filter {
@@ -41,11 +43,16 @@ record ContainsFilter(Column column, boolean isContainsKey, Expression element) 
 
     @Override
     public boolean accepts(EvaluationScope row) {
+        return accepts(row, (stored, wanted) -> element.type().compare(stored, wanted) == 0);
+    }
+
+    /** Tests a row with another equality than that of the element type. */
+    boolean accepts(EvaluationScope row, BiPredicate<Bytes, Bytes> matches) {
         int parts = column.type() instanceof MapType ? 2 : 1;
         var elements = Elements.ofCollection(row.column(column).bytes(), parts);
         var expected = element.compute(row).bytes();
         for (int i = isContainsKey ? 0 : parts - 1; i < elements.size(); i += parts) {
-            if (element.type().compare(elements.get(i), expected) == 0) {
+            if (matches.test(elements.get(i), expected)) {
                 return true;
             }
         }

@@ -37,6 +37,8 @@ final class QueryPager {
     private final Deque<PartitionQuery> partitions = new ArrayDeque<>();
     private final int perPartition;
     private final int limit;
+    private final Optional<NearestRows> nearest;
+    private final int level;
     private int remaining;
     private Optional<Cursor> cursor;
     private int inPartition;
@@ -61,6 +63,8 @@ final class QueryPager {
                         + " remove the ORDER BY or the IN and sort client side, or disable paging for this query");
         this.groups = new ResultSetBuilder(plan.selection().withHiddenColumns(plan.sorting()), plan.groupBy());
         this.perPartition = plan.isDistinct() ? 1 : limit(plan.perPartitionLimit());
+        this.nearest = plan.vectorSearch().map(search -> new NearestRows(plan, request, limit, perPartition));
+        this.level = nearest.map(NearestRows::level).orElse(request.level());
         var last =
                 request.pagingState().map(given -> PagingState.of(plan.table().id(), given));
         this.remaining =
@@ -137,6 +141,9 @@ final class QueryPager {
      * that the page needs. Each further read asks for twice as many, up to {@link #CHUNK}.
      */
     private int nextIndexedChunk() {
+        if (nearest.isPresent()) {
+            return NearestRows.CHUNK;
+        }
         int wanted = plan.selection().isAggregate() ? CHUNK : Math.min(request.pageSize(), remaining);
         indexedChunk = Math.max(1, Math.min(CHUNK, indexedChunk == 0 ? wanted : 2 * indexedChunk));
         return indexedChunk;
@@ -184,6 +191,9 @@ final class QueryPager {
      * {@link #CHUNK}.
      */
     private int chunk() {
+        if (nearest.isPresent()) {
+            return NearestRows.CHUNK;
+        }
         boolean isOneToOne = plan.filters().isEmpty()
                 && !plan.table().hasDroppedColumns()
                 && plan.groupBy().isEmpty()
@@ -207,7 +217,7 @@ final class QueryPager {
                 limit);
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
-                replyTo -> new ClientCommand.Read(query, ConsistencyCodes.of(request.level()), replyTo),
+                replyTo -> new ClientCommand.Read(query, ConsistencyCodes.of(level), replyTo),
                 outcome -> onRead(outcome, limit));
     }
 
@@ -235,7 +245,7 @@ final class QueryPager {
     private StatementStep read(RangeQuery query) {
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
-                replyTo -> new ClientCommand.ReadRange(query, ConsistencyCodes.of(request.level()), replyTo),
+                replyTo -> new ClientCommand.ReadRange(query, ConsistencyCodes.of(level), replyTo),
                 this::onPage);
     }
 
@@ -318,7 +328,9 @@ final class QueryPager {
         if (!isCurrentPartition(partition)) {
             inPartition = 0;
         }
-        if (matches) {
+        if (matches && nearest.isPresent()) {
+            nearest.get().offer(read);
+        } else if (matches) {
             boolean isTaken = plan.isDistinct() ? inPartition == 0 : !begins || inPartition < perPartition;
             if (isTaken) {
                 groups.add(read);
@@ -333,6 +345,13 @@ final class QueryPager {
     }
 
     private StatementStep done(boolean hasMore) {
+        if (nearest.isPresent()) {
+            return new StatementStep.Done(RowsResponse.of(
+                    plan.columns(),
+                    nearest.get().rows(),
+                    Optional.empty(),
+                    nearest.get().warnings()));
+        }
         var next = hasMore && remaining > 0 && isFull()
                 ? cursor.map(last -> new PagingState(last.key(), last.clustering(), remaining, inPartition)
                         .toBuffer(plan.table().id()))

@@ -28,7 +28,9 @@ record RelationShape(List<Column> columns, Test test, boolean isTuple) {
         UPPER_BOUND,
         CONTAINS,
         CONTAINS_KEY,
-        ENTRY;
+        ENTRY,
+        /** ORDER BY ... ANN OF, which restricts a query to the rows in a vector index. */
+        NEAREST;
 
         static Test of(Comparison comparison) {
             return switch (comparison) {
@@ -58,7 +60,7 @@ record RelationShape(List<Column> columns, Test test, boolean isTuple) {
 
     /** Returns true for a relation on collection elements: CONTAINS, CONTAINS KEY or map-entry equality. */
     boolean isOnElements() {
-        return !isRange() && !isEqOrIn();
+        return !isRange() && !isEqOrIn() && test != Test.NEAREST;
     }
 
     boolean isServedBy(IndexedColumn index) {
@@ -67,6 +69,7 @@ record RelationShape(List<Column> columns, Test test, boolean isTuple) {
                 && switch (test) {
                     case EQUAL -> target == IndexedColumn.Target.WHOLE;
                     case IN -> false;
+                    case NEAREST -> index.isStorageAttached();
                     case LOWER_BOUND, UPPER_BOUND ->
                         index.isStorageAttached()
                                 && first().type() instanceof SimpleType type

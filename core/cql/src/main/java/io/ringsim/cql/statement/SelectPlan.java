@@ -29,6 +29,7 @@ record SelectPlan(
         List<Expression> groupBy,
         boolean isReversed,
         List<Column> sorting,
+        Optional<VectorSearch> vectorSearch,
         boolean isDistinct,
         Optional<Expression> perPartitionLimit,
         Optional<Expression> limit,

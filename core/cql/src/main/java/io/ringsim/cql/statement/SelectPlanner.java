@@ -7,6 +7,7 @@ import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
+import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
@@ -32,6 +33,7 @@ final class SelectPlanner {
     private final WhereClause where;
     private final PrimaryKeyRestrictions restrictions;
     private final List<Statement.Ordering> orderBy;
+    private final Optional<VectorSearch> vectorSearch;
 
     private SelectPlanner(Statement.Select select, CqlTable table, CqlTypeResolver types, boolean isVirtual) {
         this.select = select;
@@ -40,7 +42,9 @@ final class SelectPlanner {
         this.rules = WhereRules.ofSelect(table, select.allowsFiltering() || isVirtual);
         this.where = new WhereClause(table, values, select.where(), rules);
         this.restrictions = PrimaryKeyRestrictions.of(table, where);
-        this.orderBy = lastOfEachColumn(select.orderBy());
+        this.vectorSearch = VectorSearch.of(table, select.orderBy(), values);
+        vectorSearch.ifPresent(search -> rules.add(search.shape()));
+        this.orderBy = vectorSearch.isPresent() ? List.of() : lastOfEachColumn(select.orderBy());
     }
 
     /** A repeated column keeps its first position and its last direction ({@code SelectStatement#getOrderingColumns}). */
@@ -86,6 +90,7 @@ final class SelectPlanner {
                 groupBy,
                 isReversed,
                 sorting(),
+                vectorSearch,
                 select.isDistinct(),
                 limit(select.perPartitionLimit(), "[per_partition_limit]"),
                 limit(select.limit(), "[limit]"),
@@ -144,7 +149,7 @@ final class SelectPlanner {
         var filters = new ArrayList<>(where.filters());
         for (var restriction : where.all()) {
             if (isVirtual || !isUsed(restriction)) {
-                filters.add(row -> restriction.accepts(row.column(restriction.column()), row));
+                filters.add(filter(restriction));
             }
         }
         where.token()
@@ -164,6 +169,18 @@ final class SelectPlanner {
                                     .contains(own.compute(row).bytes()));
                 });
         return filters;
+    }
+
+    /** An equality that a storage-attached index answers compares the terms of that index instead of the values. */
+    private Filter filter(Restriction restriction) {
+        var column = restriction.column();
+        return SaiTerms.of(table, column, IndexedColumn.Target.WHOLE)
+                .filter(index -> !restriction.isRange() && !restriction.isIn())
+                .<Filter>map(index -> row -> row.column(column).isPresent()
+                        && index.matches(
+                                row.column(column).bytes(),
+                                restriction.values(row).first()))
+                .orElse(row -> restriction.accepts(row.column(column), row));
     }
 
     /**

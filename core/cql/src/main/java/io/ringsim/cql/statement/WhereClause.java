@@ -203,11 +203,11 @@ final class WhereClause {
         var contains = ContainsFilter.of(column, relation, terms);
         recordRelation(column, RelationShape.Test.of(relation.comparison()));
         checks.add(scope -> Restriction.required(column, contains.element().compute(scope)));
-        filters.add(contains);
-        offerSearch(
-                column,
-                contains.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES,
-                contains.element());
+        var part = contains.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES;
+        filters.add(SaiTerms.of(table, column, part)
+                .<Filter>map(index -> row -> contains.accepts(row, index::matches))
+                .orElse(contains));
+        offerSearch(column, part, contains.element());
     }
 
     private void entry(Column column, Relation.ColumnComparison relation) {

@@ -8,6 +8,7 @@ import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.IndexedColumn;
+import io.ringsim.cql.type.VectorType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -104,6 +105,7 @@ final class WhereRules {
 
     /** Runs the checks on a SELECT's WHERE clause that precede the validation of its other clauses. */
     void checkSelect(boolean selectsOnlyStatics) {
+        checkVectors();
         boolean mustUseKeys = !allowsFiltering && relations.stream().noneMatch(this::isIndexed);
         check(!mustUseKeys || !filtersPartitions(), NEEDS_FILTERING);
         check(
@@ -119,6 +121,27 @@ final class WhereRules {
         check(
                 !usesIndex() || of(Kind.PARTITION_KEY).stream().noneMatch(each -> each.test() == RelationShape.Test.IN),
                 "Select on indexed columns and with IN clause for the PRIMARY KEY are not supported");
+    }
+
+    /** An indexed vector can only be searched by ANN OF, and such a search cannot filter without an index. */
+    private void checkVectors() {
+        var regular = columns(Kind.STATIC, Kind.REGULAR);
+        if (relations.stream().noneMatch(each -> each.test() == RelationShape.Test.NEAREST)) {
+            check(
+                    regular.stream().noneMatch(column -> column.type() instanceof VectorType && hasIndex(column)),
+                    "Vector indexes only support ANN queries");
+            return;
+        }
+        boolean readsSlices = !isScan() && outsideOfSlices().isEmpty();
+        check(
+                !filtersPartitions()
+                        && regular.stream().allMatch(this::hasIndex)
+                        && (readsSlices || columns(Kind.CLUSTERING).stream().allMatch(this::hasIndex)),
+                "ANN ordering by vector requires all restricted column(s) to be indexed");
+    }
+
+    private boolean hasIndex(Column column) {
+        return indexes.stream().anyMatch(index -> index.column().equals(column.name()));
     }
 
     /**

@@ -32,6 +32,7 @@ final class WriteExecution {
     private final boolean isLogged;
     private final Deque<PartitionQuery> reads = new ArrayDeque<>();
     private final Map<TableId, SortedMap<Key, Partition>> current = new LinkedHashMap<>();
+    private final List<String> warnings = new ArrayList<>();
     private int counterStatementsStarted;
 
     private WriteExecution(List<Part> parts, ExecutionOptions request, boolean isLogged) {
@@ -82,6 +83,7 @@ final class WriteExecution {
             var table = part.modification().table();
             var known = current.getOrDefault(table.id(), new TreeMap<>());
             for (var change : part.modification().changes(part.request(), timestamp, known)) {
+                warnings.addAll(SaiTerms.validate(table, change, request.login()));
                 updates.computeIfAbsent(
                                 new MutationKey(table.id().keyspace(), change.key()), any -> new LinkedHashMap<>())
                         .merge(table.id(), change, (one, other) -> one.merge(other, table.metadata()));
@@ -104,7 +106,8 @@ final class WriteExecution {
         if (all.isEmpty()) {
             return new StatementStep.Done(CqlResponse.VOID);
         }
-        var response = new CqlResponse(CqlResponse.VOID.message(), BatchSize.warnings(all, this::table));
+        warnings.addAll(BatchSize.warnings(all, this::table));
+        var response = new CqlResponse(CqlResponse.VOID.message(), warnings);
         var level = ConsistencyCodes.of(request.level());
         return new StatementStep.Ask<>(
                 WriteOutcome.class,

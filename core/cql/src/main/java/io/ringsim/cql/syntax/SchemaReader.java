@@ -63,7 +63,8 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
                 keys,
                 create.tableProperty().stream()
                         .flatMap(property -> property.clusteringOrder().stream())
-                        .map(order -> new Statement.Ordering(NameReader.of(order.name()), order.DESC() != null))
+                        .map(order -> new Statement.Ordering(
+                                NameReader.of(order.name()), order.DESC() != null, Optional.empty()))
                         .toList(),
                 NameReader.of(create.tableProperty().stream()
                         .map(property -> (CqlParser.@Nullable PropertyContext) property.property())

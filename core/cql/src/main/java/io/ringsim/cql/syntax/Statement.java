@@ -26,7 +26,12 @@ public sealed interface Statement {
 
     record Selector(Term term, Optional<String> alias) {}
 
-    record Ordering(String column, boolean isDescending) {}
+    /**
+     * A column of an ORDER BY clause.
+     *
+     * @param nearestTo the vector of ANN OF; empty for an ordering by the column's value
+     */
+    record Ordering(String column, boolean isDescending, Optional<Term> nearestTo) {}
 
     /** An INSERT, UPDATE or DELETE statement, alone or in a batch. */
     sealed interface Write extends Statement {

@@ -3,7 +3,6 @@ package io.ringsim.cql.syntax;
 import io.ringsim.cql.grammar.CqlBaseVisitor;
 import io.ringsim.cql.grammar.CqlParser;
 import io.ringsim.cql.grammar.CqlParser.StatementContext;
-import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.syntax.Statement.Change;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +28,6 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitSelect(CqlParser.SelectContext select) {
-        if (select.ordering().stream().anyMatch(ordering -> ordering.ANN() != null)) {
-            throw CqlError.unsupported("ORDER BY ... ANN OF");
-        }
         return new Statement.Select(
                 NameReader.of(select.table),
                 select.JSON() != null,
@@ -44,14 +40,17 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
                         .toList(),
                 relations.read(select.where()),
                 select.term().stream().map(terms::read).toList(),
-                select.ordering().stream().map(StatementReader::ordering).toList(),
+                select.ordering().stream().map(this::ordering).toList(),
                 terms.optional(select.perPartition),
                 terms.optional(select.limit),
                 select.ALLOW() != null);
     }
 
-    private static Statement.Ordering ordering(CqlParser.OrderingContext ordering) {
-        return new Statement.Ordering(NameReader.of(ordering.name()), ordering.DESC() != null);
+    private Statement.Ordering ordering(CqlParser.OrderingContext ordering) {
+        return new Statement.Ordering(
+                NameReader.of(ordering.name()),
+                ordering.DESC() != null,
+                ordering.ANN() == null ? Optional.empty() : Optional.of(terms.value(ordering.term())));
     }
 
     @Override

@@ -71,10 +71,13 @@ final class CreateStatements {
 
     static String of(TableDefinition table, IndexDefinition index) {
         var id = table.metadata().id();
-        var using = index.options().get("class_name");
+        var options = new TreeMap<>(index.options());
+        var using = options.remove("class_name");
+        var target = options.remove("target");
         return "CREATE " + (using == null ? "" : "CUSTOM ") + "INDEX " + CqlName.quoted(index.name()) + " ON "
                 + CqlName.quoted(id.keyspace()) + "." + CqlName.quoted(id.table()) + " ("
-                + index.options().get("target") + ")" + (using == null ? "" : " USING " + text(using)) + ";";
+                + target + ")" + (using == null ? "" : " USING " + text(using))
+                + (options.isEmpty() ? "" : " WITH OPTIONS = " + map(options)) + ";";
     }
 
     static String of(CqlTable table, SortedMap<String, String> properties) {

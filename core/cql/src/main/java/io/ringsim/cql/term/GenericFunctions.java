@@ -10,6 +10,7 @@ import io.ringsim.cql.type.JsonValues;
 import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SetType;
+import io.ringsim.cql.type.Similarity;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.TupleType;
 import io.ringsim.cql.type.UserType;
@@ -20,6 +21,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -65,7 +67,19 @@ final class GenericFunctions {
                 && !call.arguments().isEmpty();
     }
 
-    /** Returns the argument types of a function, given the type of its first argument. */
+    /** Returns the argument whose type decides the signature. A vector literal or marker takes the other vector's type. */
+    static int typedArgument(Term.Call call) {
+        var first = call.arguments().get(0);
+        boolean isUntyped =
+                first instanceof Term.Marker || first instanceof Term.ListLiteral || first instanceof Term.Literal;
+        return isUntyped
+                        && call.arguments().size() == 2
+                        && TermCompiler.lower(call.function()).startsWith("similarity_")
+                ? 1
+                : 0;
+    }
+
+    /** Returns the argument types of a function, given the type of its {@link #typedArgument}. */
     static List<CqlType> arguments(String function, CqlType first, int count) {
         var types = new ArrayList<CqlType>(List.of(first));
         for (int i = 1; i < count; i++) {
@@ -233,34 +247,18 @@ final class GenericFunctions {
         check(
                 vectors.size() == 2,
                 "Invalid number of arguments for function system." + name + "(vector<float, n>, vector<float, n>)");
-        var vector = (VectorType) type;
+        var similarity =
+                Similarity.valueOf(name.substring("similarity_".length()).toUpperCase(Locale.ROOT));
         return Expression.of(SimpleType.FLOAT, scope -> {
             var left = vectors.get(0).compute(scope);
             var right = vectors.get(1).compute(scope);
             if (!left.isPresent() || !right.isPresent()) {
                 return Value.NULL;
             }
-            var one = vector.elementsOf(left.bytes());
-            var other = vector.elementsOf(right.bytes());
-            double dot = 0;
-            double squares = 0;
-            double leftNormSquared = 0;
-            double rightNormSquared = 0;
-            for (int i = 0; i < one.size(); i++) {
-                double a = Numbers.doubleOf(SimpleType.FLOAT, one.get(i));
-                double b = Numbers.doubleOf(SimpleType.FLOAT, other.get(i));
-                dot += a * b;
-                squares += (a - b) * (a - b);
-                leftNormSquared += a * a;
-                rightNormSquared += b * b;
-            }
             check(
-                    leftNormSquared * rightNormSquared > 0 || !name.equals("similarity_cosine"),
+                    similarity.isDefinedFor(left.bytes()) && similarity.isDefinedFor(right.bytes()),
                     "Function system.similarity_cosine doesn't support all-zero vectors.");
-            double similarity = name.equals("similarity_cosine")
-                    ? (1 + dot / Math.sqrt(leftNormSquared * rightNormSquared)) / 2
-                    : name.equals("similarity_euclidean") ? 1 / (1 + squares) : (1 + dot) / 2;
-            return Value.of(Numbers.of(SimpleType.FLOAT, similarity));
+            return Value.of(Numbers.of(SimpleType.FLOAT, (double) similarity.score(left.bytes(), right.bytes())));
         });
     }
 

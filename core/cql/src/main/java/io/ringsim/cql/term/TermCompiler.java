@@ -384,16 +384,20 @@ public final class TermCompiler {
         }
         var name = call.keyspace().map(given -> given + ".").orElse("") + call.function();
         check(GenericFunctions.has(call), "Unknown function " + (isSelection() ? "'" + name + "'" : name + " called"));
+        int typed = GenericFunctions.typedArgument(call);
         check(
-                !(call.arguments().get(0) instanceof Term.Marker),
+                !(call.arguments().get(typed) instanceof Term.Marker),
                 "Cannot infer type of argument ? in call to function system." + call.function()
                         + "(any): use type casts to disambiguate");
-        var first = infer(call.arguments().get(0));
+        var inferred = infer(call.arguments().get(typed));
         var expected = GenericFunctions.arguments(
-                lower(call.function()), first.type(), call.arguments().size());
-        var arguments = new ArrayList<Expression>(List.of(first));
-        for (int i = 1; i < expected.size(); i++) {
-            arguments.add(argument(call.function(), i, call.arguments().get(i), expected.get(i)));
+                lower(call.function()), inferred.type(), call.arguments().size());
+        var arguments = new ArrayList<Expression>();
+        for (int i = 0; i < expected.size(); i++) {
+            arguments.add(
+                    i == typed
+                            ? inferred
+                            : argument(call.function(), i, call.arguments().get(i), expected.get(i)));
         }
         return GenericFunctions.of(call, arguments);
     }

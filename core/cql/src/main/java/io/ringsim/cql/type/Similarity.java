@@ -1,0 +1,59 @@
+package io.ringsim.cql.type;
+
+import io.ringsim.data.Bytes;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A measure of how close two float vectors are. A higher score means closer. */
+public enum Similarity {
+    EUCLIDEAN,
+    DOT_PRODUCT,
+    COSINE;
+
+    private static final double MAX_COMPONENT = 1e17;
+
+    /** Returns the score of two serialized vectors of the same dimension. */
+    public float score(Bytes left, Bytes right) {
+        var one = left.toBuffer().asFloatBuffer();
+        var other = right.toBuffer().asFloatBuffer();
+        double dot = 0;
+        double squares = 0;
+        double leftNormSquared = 0;
+        double rightNormSquared = 0;
+        while (one.hasRemaining()) {
+            double a = one.get();
+            double b = other.get();
+            dot += a * b;
+            squares += (a - b) * (a - b);
+            leftNormSquared += a * a;
+            rightNormSquared += b * b;
+        }
+        return (float)
+                switch (this) {
+                    case EUCLIDEAN -> 1 / (1 + squares);
+                    case DOT_PRODUCT -> (1 + dot) / 2;
+                    case COSINE -> (1 + dot / Math.sqrt(leftNormSquared * rightNormSquared)) / 2;
+                };
+    }
+
+    /** Returns false for the cosine of an all-zero vector, which has no direction. */
+    public boolean isDefinedFor(Bytes vector) {
+        var components = vector.toBuffer().asFloatBuffer();
+        return this != COSINE || IntStream.range(0, components.limit()).anyMatch(i -> components.get(i) != 0);
+    }
+
+    /** Returns why an index cannot store or search for a vector, if so ({@code OnHeapGraph#validateIndexable}). */
+    public Optional<String> rejection(Bytes vector) {
+        var components = vector.toBuffer().asFloatBuffer();
+        for (int i = 0; i < components.limit(); i++) {
+            float value = components.get(i);
+            if (!Float.isFinite(value) || Math.abs(value) > MAX_COMPONENT) {
+                return Optional.of((Float.isFinite(value) ? "Out-of-bounds" : "non-finite") + " value at vector[" + i
+                        + "]=" + value);
+            }
+        }
+        return isDefinedFor(vector)
+                ? Optional.empty()
+                : Optional.of("Zero vectors cannot be indexed or queried with cosine similarity");
+    }
+}
