@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The permissions that one role was granted on one resource. Each grant is a definition in the schema. */
-record Grant(String role, AuthResource resource, Set<Permission> permissions) {
+public record Grant(String role, AuthResource resource, Set<Permission> permissions) {
     static final String KIND = "grant";
 
-    Grant {
+    public Grant {
         var sorted = EnumSet.noneOf(Permission.class);
         sorted.addAll(permissions);
         permissions = Collections.unmodifiableSet(sorted);

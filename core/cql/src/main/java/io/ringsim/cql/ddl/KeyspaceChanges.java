@@ -10,6 +10,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -74,8 +75,8 @@ final class KeyspaceChanges {
 
     static SchemaChange alter(Schema schema, Statement.AlterKeyspace alter, TopologySummary ring) {
         var name = alter.name();
-        SystemKeyspaceNames.checkModifiable(name);
-        var before = schema.keyspace(name);
+        boolean isSystem = SystemKeyspace.isReplicated(name);
+        var before = isSystem ? Optional.of(SystemKeyspace.of(schema, name).definition()) : schema.keyspace(name);
         if (before.isEmpty()) {
             check(alter.ifExists(), "Keyspace '" + name + "' doesn't exist");
             return SchemaChange.NO_CHANGE;
@@ -89,13 +90,32 @@ final class KeyspaceChanges {
         if (definition.replication().size() == 1) {
             throw CqlError.config("Configuration for at least one datacenter must be present");
         }
+        if (name.equals(Role.KEYSPACE)) {
+            checkAllDatacenters(definition.replication(), ring);
+        }
         return definition.equals(before.get())
                 ? SchemaChange.NO_CHANGE
-                : SchemaChange.of(schema.with(definition), "UPDATED", TARGET, name, "");
+                : SchemaChange.of(
+                        schema.with(isSystem ? SystemKeyspace.described(definition) : definition),
+                        "UPDATED",
+                        TARGET,
+                        name,
+                        "");
+    }
+
+    /** Logins need a local replica in Cassandra ({@code NetworkTopologyStrategy#validateExpectedOptions}). */
+    private static void checkAllDatacenters(SortedMap<String, String> replication, TopologySummary ring) {
+        var missing = ring.datacenters().stream()
+                .filter(name -> !replication.containsKey(name))
+                .toList();
+        if (!missing.isEmpty() && replication.getOrDefault("class", "").endsWith("NetworkTopologyStrategy")) {
+            throw CqlError.config(
+                    "Following datacenters have active nodes and must be present in replication options for keyspace "
+                            + Role.KEYSPACE + ": " + missing);
+        }
     }
 
     static SchemaChange drop(Schema schema, Statement.DropKeyspace drop) {
-        SystemKeyspaceNames.checkModifiable(drop.name());
         var before = schema.keyspace(drop.name());
         if (before.isEmpty()) {
             check(drop.ifExists(), "Keyspace '" + drop.name() + "' doesn't exist");

@@ -86,6 +86,7 @@ public record PreparedSchemaStatement(
     }
 
     private SchemaChange computeChange(Schema from, long micros, Optional<Login> login) {
+        RequiredPermission.of(statement, currentKeyspace, from).forEach(SystemKeyspace::checkModifiable);
         if (statement instanceof Statement.CreateTable create) {
             return new TableChanges(from, currentKeyspace).create(create);
         } else if (statement instanceof Statement.AlterTable alter) {

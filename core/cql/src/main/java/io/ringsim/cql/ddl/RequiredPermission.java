@@ -18,7 +18,8 @@ import java.util.Optional;
 public record RequiredPermission(Permission permission, AuthResource resource, String keyspace) {
     private static final List<String> READABLE_KEYSPACES =
             List.of("system_schema", "system_traces", "system_virtual_schema");
-    private static final List<String> READABLE_SYSTEM_TABLES = List.of("local", "peers", "peers_v2", "size_estimates");
+    private static final List<String> READABLE_SYSTEM_TABLES =
+            List.of("local", "peers", "peers_v2", "size_estimates", "table_estimates");
 
     /**
      * Returns the permissions that a statement requires on keyspaces and tables. Role statements have none, because

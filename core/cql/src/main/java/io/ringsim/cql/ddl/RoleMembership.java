@@ -4,7 +4,7 @@ import io.ringsim.schema.Described;
 import java.util.TreeMap;
 
 /** A role that was granted to another role, its member. Each membership is a definition in the schema. */
-record RoleMembership(String role, String member) {
+public record RoleMembership(String role, String member) {
     static final String KIND = "membership";
 
     static RoleMembership of(Described membership) {

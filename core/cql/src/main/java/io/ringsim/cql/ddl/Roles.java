@@ -72,15 +72,15 @@ public final class Roles {
     }
 
     /** Returns all roles, sorted by name. */
-    List<Role> all() {
+    public List<Role> all() {
         return List.copyOf(byName.values());
     }
 
-    List<Grant> grants() {
+    public List<Grant> grants() {
         return grants;
     }
 
-    List<RoleMembership> memberships() {
+    public List<RoleMembership> memberships() {
         return memberships;
     }
 

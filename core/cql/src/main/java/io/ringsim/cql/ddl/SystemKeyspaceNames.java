@@ -1,9 +1,8 @@
 package io.ringsim.cql.ddl;
 
-import io.ringsim.cql.response.CqlError;
 import java.util.List;
 
-/** The names of the system keyspaces, which clients cannot modify. */
+/** The names of the system keyspaces. */
 public final class SystemKeyspaceNames {
     public static final List<String> ALL = List.of(
             "system",
@@ -19,11 +18,5 @@ public final class SystemKeyspaceNames {
     /** Returns true if the keyspace is virtual in Cassandra, meaning that its rows are generated on read. */
     public static boolean isVirtual(String keyspace) {
         return keyspace.equals("system_views") || keyspace.equals("system_virtual_schema");
-    }
-
-    public static void checkModifiable(String keyspace) {
-        if (ALL.contains(keyspace)) {
-            throw CqlError.unauthorized(keyspace + " keyspace is not user-modifiable.");
-        }
     }
 }

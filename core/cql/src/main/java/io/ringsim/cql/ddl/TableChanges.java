@@ -40,7 +40,6 @@ final class TableChanges {
 
     TableId idOf(QualifiedName name) {
         var keyspace = Catalog.keyspaceOf(name, currentKeyspace);
-        SystemKeyspaceNames.checkModifiable(keyspace);
         return Catalog.idOf(keyspace, name.name());
     }
 

@@ -32,9 +32,7 @@ final class TypeChanges {
     }
 
     private String keyspaceOf(QualifiedName name) {
-        var keyspace = Catalog.keyspaceOf(name, currentKeyspace);
-        SystemKeyspaceNames.checkModifiable(keyspace);
-        return keyspace;
+        return Catalog.keyspaceOf(name, currentKeyspace);
     }
 
     SchemaChange create(Statement.CreateType create) {

@@ -19,6 +19,9 @@ public interface Catalog {
     /** Returns the row supplier of a virtual table, or empty if the table is a regular stored table. */
     Optional<Supplier<List<Partition>>> virtualRows(CqlTable table);
 
+    /** Returns the client warnings that accompany every read of a table. */
+    List<String> readWarnings(CqlTable table);
+
     /** Returns the keyspace of a qualified name, or the connection's current keyspace if the name is unqualified. */
     static String keyspaceOf(QualifiedName name, Optional<String> currentKeyspace) {
         return name.keyspace()

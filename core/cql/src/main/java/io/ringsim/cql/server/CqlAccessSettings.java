@@ -1,6 +1,11 @@
 package io.ringsim.cql.server;
 
+import io.ringsim.cql.system.CqlServerInfo;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
@@ -48,5 +53,22 @@ public record CqlAccessSettings(
     /** Returns true if clients need neither a password nor a client certificate. */
     public boolean allowsAnonymous() {
         return !passwords.isLoginRequired() && tls.filter(Tls::provesClients).isEmpty();
+    }
+
+    /** Describes a server with these settings. Without authentication, it reports Cassandra's default superuser. */
+    CqlServerInfo serverInfo(Supplier<List<Map<String, Object>>> clients) {
+        boolean hasLogins = passwords.isLoginRequired();
+        var settings = new TreeMap<String, Object>();
+        settings.put("authenticator.class_name", hasLogins ? "PasswordAuthenticator" : "AllowAllAuthenticator");
+        if (permissions.isEmpty()) {
+            settings.put("authorizer.class_name", hasLogins ? "CassandraAuthorizer" : "AllowAllAuthorizer");
+        }
+        settings.put("client_encryption_options.enabled", tls.isPresent());
+        settings.put("native_transport_max_concurrent_connections", limits.connections());
+        settings.put(
+                "native_transport_max_frame_size",
+                limits.frame() % (1 << 20) == 0 ? (limits.frame() >> 20) + "MiB" : limits.frame() + "B");
+        return new CqlServerInfo(
+                hasLogins ? List.copyOf(passwords.byUser().keySet()) : List.of("cassandra"), settings, clients);
     }
 }

@@ -21,16 +21,20 @@ import com.datastax.oss.protocol.internal.response.Supported;
 import io.ringsim.client.RequestTrace;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
+import io.ringsim.cql.statement.Login;
 import io.ringsim.cql.syntax.SyntaxError;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,7 +82,10 @@ final class CqlConnection {
     private volatile State state = State.NEW;
 
     /** The protocol version of the client's STARTUP message. */
-    private int negotiatedVersion;
+    private volatile int negotiatedVersion;
+
+    private volatile Map<String, String> startupOptions = Collections.emptyMap();
+    private final AtomicLong requestCount = new AtomicLong();
 
     CqlConnection(
             RequestExecutor requests,
@@ -124,6 +131,30 @@ final class CqlConnection {
         return state == State.READY;
     }
 
+    /** Returns this connection's row of {@code system_views.clients}. Thread-safe. */
+    Map<String, Object> describe(int port, boolean isEncrypted) {
+        var row = new TreeMap<String, Object>();
+        row.put("address", client.replaceFirst("%.*", "")); // an inet value has no IPv6 scope
+        row.put("port", port);
+        row.put("hostname", client);
+        row.put(
+                "connection_stage",
+                state == State.NEW ? "established" : state.name().toLowerCase(Locale.ROOT));
+        row.put("request_count", requestCount.get());
+        row.put("ssl_enabled", isEncrypted);
+        if (state != State.NEW) {
+            row.put("protocol_version", negotiatedVersion);
+            row.put("client_options", startupOptions);
+            row.computeIfAbsent("driver_name", any -> startupOptions.get("DRIVER_NAME"));
+            row.computeIfAbsent("driver_version", any -> startupOptions.get("DRIVER_VERSION"));
+        }
+        if (isReady()) {
+            row.put("username", requests.login().map(Login::user).orElse("anonymous"));
+        }
+        requests.currentKeyspace().ifPresent(name -> row.put("keyspace_name", name));
+        return row;
+    }
+
     private static int streamOf(ByteString frame) {
         return (short) ((frame.apply(2) & 0xFF) << 8 | (frame.apply(3) & 0xFF));
     }
@@ -135,6 +166,7 @@ final class CqlConnection {
      *     and handshake messages are still answered
      */
     CompletionStage<ByteString> respond(ByteString bytes, boolean isOverloaded) {
+        requestCount.incrementAndGet();
         int version = bytes.apply(0) & 0x7F;
         if (version < MIN_VERSION || version > MAX_VERSION) {
             return completed(ConnectionCodec.plain(
@@ -281,6 +313,7 @@ final class CqlConnection {
 
     private ByteString start(Startup startup, int version, int stream) {
         negotiatedVersion = version;
+        startupOptions = startup.options;
         state = authenticator.isLoginRequired() ? State.AUTHENTICATING : State.READY;
         var response = CqlResponse.of(authenticator.isLoginRequired() ? new Authenticate(AUTHENTICATOR) : new Ready());
         return framing.start(version, stream, response, compression(startup));

@@ -22,10 +22,13 @@ import io.ringsim.network.guard.ConnectionSlots;
 import io.ringsim.node.Node;
 import io.ringsim.spi.BlockingIo;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +71,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final Materializer materializer;
     private final PreparedCache cache = new PreparedCache();
     private final CopyOnWriteArrayList<EventSubscription> feeds = new CopyOnWriteArrayList<>();
+    private final List<Supplier<Map<String, Object>>> clients = new CopyOnWriteArrayList<>();
     private final InFlightBytes inFlightBytes;
     private final ConnectionSlots beforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS);
     private final RejectionLog rejectionLog = new RejectionLog();
@@ -136,7 +140,12 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private Behavior<Command> onNodeState(Node.State state) {
         var current = service;
         if (current == null) {
-            var first = new QueryProcessor(getContext().getSystem(), node, clusterInfo, state);
+            var first = new QueryProcessor(
+                    getContext().getSystem(),
+                    node,
+                    clusterInfo,
+                    access.serverInfo(() -> clients.stream().map(Supplier::get).toList()),
+                    state);
             service = first;
             bind(first, state);
             return this;
@@ -255,6 +264,9 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         var requests = new RequestExecutor(service, cache, timestamps, interceptor, authorizer);
         var tracer = new Tracer(service, timestamps, from);
         var connection = new CqlConnection(requests, tracer, feed, framing, authenticator, from.getHostAddress());
+        Supplier<Map<String, Object>> description = () -> connection.describe(
+                client.remoteAddress().getPort(), access.tls().isPresent());
+        clients.add(description);
         return Flow.of(ByteString.class)
                 .via(new CqlConnectionStage(
                         connection,
@@ -264,6 +276,9 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                         onReady,
                         why -> rejectionLog.logDisconnect(from.getHostAddress(), why)))
                 .merge(events.second(), true)
-                .watchTermination((nothing, ended) -> ended.whenComplete((done, failure) -> feeds.remove(feed)));
+                .watchTermination((nothing, ended) -> ended.whenComplete((done, failure) -> {
+                    feeds.remove(feed);
+                    clients.remove(description);
+                }));
     }
 }

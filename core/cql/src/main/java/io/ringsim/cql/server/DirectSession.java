@@ -12,6 +12,7 @@ import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.RowsResponse;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.cql.system.CqlServerInfo;
 import io.ringsim.cql.term.Variables;
 import io.ringsim.cql.type.CqlValue;
 import io.ringsim.cql.type.InvalidValueException;
@@ -50,7 +51,7 @@ public final class DirectSession {
 
     public DirectSession(
             ActorSystem<?> system, ActorRef<Node.Command> actor, CqlClusterInfo cluster, Node.State state) {
-        var processor = new QueryProcessor(system, actor, cluster, state);
+        var processor = new QueryProcessor(system, actor, cluster, CqlServerInfo.NONE, state);
         this.node = processor;
         this.requests = new RequestExecutor(
                 processor,

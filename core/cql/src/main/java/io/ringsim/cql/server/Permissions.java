@@ -7,7 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Per-keyspace read and write permissions from {@code access.properties}, which replace grants. All users can read the system keyspaces, because drivers need them. Any
+ * Per-keyspace read and write permissions from {@code access.properties}, which replace grants. All users can read the
+ * system keyspaces that drivers need, which excludes {@code system_auth} and {@code system_views}. Any
  * other keyspace is accessible only to the users listed for it.
  *
  * @param byKeyspace the access level of each user, by keyspace name and then user name
@@ -32,7 +33,8 @@ public record Permissions(SortedMap<String, SortedMap<String, Level>> byKeyspace
      */
     void check(String user, Permission permission, String keyspace) {
         var required = permission == Permission.SELECT ? Level.READ : Level.FULL;
-        if (required == Level.READ && SystemTables.isSystemKeyspace(keyspace)) {
+        boolean showsUsers = keyspace.equals("system_auth") || keyspace.equals("system_views");
+        if (required == Level.READ && SystemTables.isSystemKeyspace(keyspace) && !showsUsers) {
             return;
         }
         var level = byKeyspace.getOrDefault(keyspace, new TreeMap<>()).get(user);

@@ -11,6 +11,7 @@ import io.ringsim.cql.statement.Prepared;
 import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.cql.system.CqlServerInfo;
 import io.ringsim.data.TableId;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
@@ -47,10 +48,15 @@ final class QueryProcessor {
     private final StatementPreparer statements;
     private CompletableFuture<Boolean> catchingUp = CompletableFuture.completedFuture(true);
 
-    QueryProcessor(ActorSystem<?> system, ActorRef<Node.Command> node, CqlClusterInfo clusterInfo, Node.State state) {
+    QueryProcessor(
+            ActorSystem<?> system,
+            ActorRef<Node.Command> node,
+            CqlClusterInfo clusterInfo,
+            CqlServerInfo server,
+            Node.State state) {
         this.system = system;
         this.node = node;
-        this.statements = new StatementPreparer(clusterInfo, state);
+        this.statements = new StatementPreparer(clusterInfo, server, state);
     }
 
     void updateState(Node.State state) {

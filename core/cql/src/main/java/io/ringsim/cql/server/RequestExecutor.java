@@ -366,4 +366,12 @@ final class RequestExecutor {
                 : batch.type == ProtocolConstants.BatchType.UNLOGGED ? BatchKind.UNLOGGED : BatchKind.LOGGED;
         return entries.thenCompose(all -> node.run(traced(() -> ProtocolBatch.batch(kind, all, request), trace)));
     }
+
+    Optional<String> currentKeyspace() {
+        return currentKeyspace;
+    }
+
+    Optional<Login> login() {
+        return login;
+    }
 }

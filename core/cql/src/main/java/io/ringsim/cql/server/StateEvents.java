@@ -5,6 +5,7 @@ import com.datastax.oss.protocol.internal.response.Event;
 import com.datastax.oss.protocol.internal.response.event.SchemaChangeEvent;
 import com.datastax.oss.protocol.internal.response.event.StatusChangeEvent;
 import com.datastax.oss.protocol.internal.response.event.TopologyChangeEvent;
+import io.ringsim.cql.ddl.SystemKeyspace;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Endpoint;
@@ -62,6 +63,9 @@ record StateEvents(CqlClusterInfo clusterInfo) {
     }
 
     private static void schema(Schema before, Schema after, List<Event> events) {
+        SystemKeyspace.all(after).stream()
+                .filter(system -> !system.equals(SystemKeyspace.of(before, system.name())))
+                .forEach(system -> events.add(keyspace("UPDATED", system.name())));
         for (var keyspace : after.keyspaces()) {
             var name = keyspace.keyspace().name();
             var previous = before.keyspace(name);

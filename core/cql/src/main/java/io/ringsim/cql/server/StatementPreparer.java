@@ -13,6 +13,7 @@ import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.cql.system.CqlServerInfo;
 import io.ringsim.cql.system.DescribeExecution;
 import io.ringsim.cql.system.SystemTables;
 import io.ringsim.data.Partition;
@@ -45,7 +46,11 @@ public final class StatementPreparer {
     private record Snapshot(Node.State state, SchemaCatalog schema) {}
 
     public StatementPreparer(CqlClusterInfo clusterInfo, Node.State state) {
-        this.systemTables = new SystemTables(clusterInfo);
+        this(clusterInfo, CqlServerInfo.NONE, state);
+    }
+
+    StatementPreparer(CqlClusterInfo clusterInfo, CqlServerInfo server, Node.State state) {
+        this.systemTables = new SystemTables(clusterInfo, server);
         this.clusterName = clusterInfo.clusterName();
         this.latest = new Snapshot(state, catalog(state));
     }
@@ -165,6 +170,11 @@ public final class StatementPreparer {
             return SystemTables.isSystemKeyspace(id.keyspace())
                     ? systemTables.table(id)
                     : snapshot.schema().table(id);
+        }
+
+        @Override
+        public List<String> readWarnings(CqlTable table) {
+            return SystemTables.warnings(table.id());
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
@@ -54,21 +55,23 @@ final class SelectPlanner {
         return List.copyOf(byColumn.values());
     }
 
-    static SelectPlan plan(
-            Statement.Select select,
-            CqlTable table,
-            CqlTypeResolver types,
-            Optional<Supplier<List<Partition>>> virtual) {
+    static SelectPlan plan(Statement.Select select, CqlTable table, Catalog catalog) {
+        var types = catalog.types(table.id().keyspace());
+        var virtual = catalog.virtualRows(table);
         var planner = new SelectPlanner(select, table, types, virtual.isPresent());
         var context = new SelectionContext(table);
         var terms = new TermCompiler(types, planner.variables, context);
 
         var selection = SelectClause.of(table, select.selectors(), terms, context);
-        return planner.plan(select.isJson() ? selection.asJson(table) : selection, terms, virtual);
+        return planner.plan(
+                select.isJson() ? selection.asJson(table) : selection, terms, virtual, catalog.readWarnings(table));
     }
 
     private SelectPlan plan(
-            SelectClause selection, TermCompiler rowTerms, Optional<Supplier<List<Partition>>> virtual) {
+            SelectClause selection,
+            TermCompiler rowTerms,
+            Optional<Supplier<List<Partition>>> virtual,
+            List<String> warnings) {
         rules.checkSelect(selectsOnlyStatics());
         if (select.isDistinct()) {
             checkDistinct();
@@ -96,7 +99,7 @@ final class SelectPlanner {
                 limit(select.limit(), "[limit]"),
                 variables.all(),
                 PartitionMarkers.of(table, select.where(), variables),
-                isAggregation ? aggregationWarnings() : List.of(),
+                isAggregation ? aggregationWarnings() : warnings,
                 virtual);
     }
 

@@ -43,8 +43,7 @@ public final class StatementPlanner {
     public Optional<Prepared> plan(Statement statement) {
         if (statement instanceof Statement.Select select) {
             var table = catalog.table(select.table(), currentKeyspace);
-            return Optional.of(SelectPlanner.plan(
-                    select, table, catalog.types(table.id().keyspace()), catalog.virtualRows(table)));
+            return Optional.of(SelectPlanner.plan(select, table, catalog));
         } else if (statement instanceof Statement.Write write) {
             return Optional.of(write(write));
         } else if (statement instanceof Statement.Batch batch) {

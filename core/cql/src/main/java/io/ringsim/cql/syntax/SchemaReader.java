@@ -228,6 +228,8 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
         if (what instanceof CqlParser.DescribesOneContext one) {
             var kind = one.tableWord() != null ? "table" : NameReader.lower(one.getChild(0));
             return new Statement.Describe(kind, Optional.of(NameReader.of(one.qualifiedName())), false, internals);
+        } else if (what instanceof CqlParser.DescribesSchemaContext schema && schema.FULL() != null) {
+            return new Statement.Describe("full schema", Optional.empty(), false, internals);
         } else if (what instanceof CqlParser.DescribesAnyContext any) {
             return new Statement.Describe("any", Optional.of(NameReader.of(any.qualifiedName())), false, internals);
         } else if (what instanceof CqlParser.DescribesKeyspaceContext keyspace) {

@@ -188,7 +188,7 @@ public sealed interface Statement {
      * A DESCRIBE statement.
      *
      * @param target the kind of object, one of {@code cluster, schema, keyspaces, keyspace, tables, types, functions,
-     *     aggregates, table, index, type, function, aggregate, any}
+     *     aggregates, table, index, type, function, aggregate, full schema, any}
      * @param isOnly whether a keyspace is described without its tables and types (DESCRIBE ONLY)
      * @param withInternals whether table ids and dropped columns are included
      */

@@ -1,6 +1,8 @@
 package io.ringsim.cql.system;
 
 import io.ringsim.cql.ddl.DroppedColumn;
+import io.ringsim.cql.ddl.SystemKeyspace;
+import io.ringsim.cql.ddl.SystemKeyspaceNames;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
@@ -9,6 +11,7 @@ import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.schema.IndexDefinition;
 import io.ringsim.schema.KeyspaceDefinition;
+import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
 import java.util.Comparator;
 import java.util.List;
@@ -46,10 +49,36 @@ final class CreateStatements {
     private CreateStatements() {}
 
     static String of(KeyspaceDefinition keyspace) {
-        var replication = new TreeMap<>(keyspace.replication());
+        return keyspace(keyspace.keyspace().name(), keyspace.replication(), keyspace.durableWrites());
+    }
+
+    static String ofSystemKeyspace(Schema schema, String name) {
+        if (SystemKeyspaceNames.isVirtual(name)) {
+            return virtual("Keyspace " + name + " is a virtual keyspace", "KEYSPACE " + name);
+        }
+        var keyspace = SystemKeyspace.of(schema, name);
+        return keyspace(name, keyspace.replication(), keyspace.durableWrites());
+    }
+
+    static String ofSystemTable(CqlTable table) {
+        var create = of(table, TableProperties.defaults());
+        return SystemKeyspaceNames.isVirtual(table.id().keyspace())
+                ? virtual(
+                        "Table " + table + " is a virtual table",
+                        create.substring("CREATE ".length(), create.indexOf(" WITH ")))
+                : create;
+    }
+
+    private static String virtual(String warning, String structure) {
+        return "/*\nWarning: " + warning + " and cannot be recreated with CQL.\nStructure, for reference:\nVIRTUAL "
+                + structure + ";\n*/";
+    }
+
+    private static String keyspace(String keyspace, SortedMap<String, String> options, boolean isDurable) {
+        var replication = new TreeMap<>(options);
         replication.computeIfPresent("class", (key, name) -> name.substring(name.lastIndexOf('.') + 1));
-        return "CREATE KEYSPACE " + CqlName.quoted(keyspace.keyspace().name()) + " WITH replication = "
-                + map(replication) + "  AND durable_writes = " + keyspace.durableWrites() + ";";
+        return "CREATE KEYSPACE " + CqlName.quoted(keyspace) + " WITH replication = " + map(replication)
+                + "  AND durable_writes = " + isDurable + ";";
     }
 
     private static String text(String value) {

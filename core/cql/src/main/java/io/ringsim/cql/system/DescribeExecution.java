@@ -4,7 +4,7 @@ import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.ddl.SystemKeyspaceNames;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.response.CqlResponse;
-import io.ringsim.cql.schema.TableProperties;
+import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.RowsResponse;
@@ -16,6 +16,7 @@ import io.ringsim.cql.type.Elements;
 import io.ringsim.cql.type.ListType;
 import io.ringsim.cql.type.MapType;
 import io.ringsim.cql.type.SimpleType;
+import io.ringsim.cql.type.UserType;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.schema.Schema;
@@ -23,6 +24,7 @@ import io.ringsim.schema.TableDefinition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -121,11 +123,16 @@ public final class DescribeExecution {
         rows.add(row);
     }
 
-    private void list(String target) {
+    private NavigableSet<String> keyspaces() {
         var keyspaces = new TreeSet<>(SystemKeyspaceNames.ALL);
         catalog.schema()
                 .keyspaces()
                 .forEach(each -> keyspaces.add(each.keyspace().name()));
+        return keyspaces;
+    }
+
+    private void list(String target) {
+        var keyspaces = keyspaces();
         if (target.equals("keyspaces")) {
 
             keyspaces.forEach(name -> add(name, "keyspace", name, ""));
@@ -149,10 +156,10 @@ public final class DescribeExecution {
     }
 
     private void describe() {
-        if (describe.target().equals("schema")) {
-            catalog.schema()
-                    .keyspaces()
-                    .forEach(each -> keyspace(each.keyspace().name(), false));
+        if (describe.target().endsWith("schema")) {
+            keyspaces().stream()
+                    .filter(name -> describe.target().equals("full schema") || !SystemTables.isSystemKeyspace(name))
+                    .forEach(name -> keyspace(name, false));
             return;
         } else if (describe.target().equals("keyspace")) {
             keyspace(
@@ -166,7 +173,7 @@ public final class DescribeExecution {
         var name = describe.name().orElseThrow();
         if (describe.target().equals("any")
                 && name.keyspace().isEmpty()
-                && catalog.schema().keyspace(name.name()).isPresent()) {
+                && keyspaces().contains(name.name())) {
             keyspace(name.name(), false);
             return;
         }
@@ -177,8 +184,7 @@ public final class DescribeExecution {
         if (isAny || describe.target().equals("table")) {
             SystemTables.of(keyspace).stream()
                     .filter(table -> table.id().table().equals(name.name()))
-                    .forEach(table -> add(
-                            keyspace, "table", name.name(), CreateStatements.of(table, TableProperties.defaults())));
+                    .forEach(this::systemTable);
             tables(keyspace).stream()
                     .filter(table -> table.metadata().id().table().equals(name.name()))
                     .forEach(this::table);
@@ -201,12 +207,20 @@ public final class DescribeExecution {
                 });
     }
 
+    private void systemTable(CqlTable table) {
+        add(table.id().keyspace(), "table", table.id().table(), CreateStatements.ofSystemTable(table));
+    }
+
     private void keyspace(String name, boolean isOnly) {
-        var found = catalog.schema()
-                .keyspace(name)
-                .orElseThrow(() -> CqlError.invalid("'" + name + "' not found in keyspaces"));
-        add(name, "keyspace", name, CreateStatements.of(found));
+        var statement = SystemTables.isSystemKeyspace(name)
+                ? CreateStatements.ofSystemKeyspace(catalog.schema(), name)
+                : catalog.schema()
+                        .keyspace(name)
+                        .map(CreateStatements::of)
+                        .orElseThrow(() -> CqlError.invalid("'" + name + "' not found in keyspaces"));
+        add(name, "keyspace", name, statement);
         if (!isOnly) {
+            SystemTables.of(name).forEach(this::systemTable);
             types(name, "");
             tables(name).forEach(this::table);
         }
@@ -218,14 +232,18 @@ public final class DescribeExecution {
         remaining.removeIf(type -> !name.isEmpty() && !type.name().equals(name));
         while (!remaining.isEmpty()) {
             var next = remaining.stream()
-                    .filter(type -> remaining.stream()
-                            .noneMatch(other ->
-                                    type.types().toString().contains("<" + CqlName.quoted(other.name()) + ">")))
+                    .filter(type -> remaining.stream().noneMatch(other -> uses(type, other)))
                     .findFirst()
                     .orElse(remaining.get(0));
             remaining.remove(next);
             add(keyspace, "type", next.name(), CreateStatements.of(next));
         }
+    }
+
+    private static boolean uses(CqlType type, UserType other) {
+        return type.parts().stream()
+                .anyMatch(part ->
+                        (part instanceof UserType user && user.name().equals(other.name())) || uses(part, other));
     }
 
     private void table(TableDefinition table) {

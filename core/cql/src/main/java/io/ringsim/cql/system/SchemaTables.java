@@ -2,6 +2,7 @@ package io.ringsim.cql.system;
 
 import io.ringsim.cql.ddl.DroppedColumn;
 import io.ringsim.cql.ddl.SchemaCatalog;
+import io.ringsim.cql.ddl.SystemKeyspace;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.TableProperties;
@@ -19,17 +20,6 @@ import java.util.UUID;
 
 /** Generates the rows of the {@code system_schema} tables. */
 final class SchemaTables {
-    /** The system keyspaces of a Cassandra node, with their replication settings. */
-    private static final SortedMap<String, SortedMap<String, String>> SYSTEM = new TreeMap<>();
-
-    static {
-        SYSTEM.put("system", replication("LocalStrategy", 0));
-        SYSTEM.put("system_auth", replication("SimpleStrategy", 1));
-        SYSTEM.put("system_distributed", replication("SimpleStrategy", 3));
-        SYSTEM.put("system_schema", replication("LocalStrategy", 0));
-        SYSTEM.put("system_traces", replication("SimpleStrategy", 2));
-    }
-
     private final SchemaCatalog catalog;
 
     SchemaTables(SchemaCatalog catalog) {
@@ -54,12 +44,8 @@ final class SchemaTables {
 
     void fill(String table, VirtualTableBuilder rows) {
         if (table.equals("keyspaces")) {
-            SYSTEM.forEach((name, replication) -> {
-                var row = row(name);
-                row.put("durable_writes", true);
-                row.put("replication", replication);
-                rows.add(row);
-            });
+            SystemKeyspace.all(catalog.schema())
+                    .forEach(each -> rows.addValues(each.name(), each.durableWrites(), each.replication()));
         }
         for (var keyspace : catalog.schema().keyspaces()) {
             var name = keyspace.keyspace().name();
@@ -92,15 +78,6 @@ final class SchemaTables {
                         rows.add(row);
                     });
         }
-    }
-
-    private static SortedMap<String, String> replication(String strategy, int factor) {
-        var options = new TreeMap<String, String>();
-        options.put("class", "org.apache.cassandra.locator." + strategy);
-        if (factor > 0) {
-            options.put("replication_factor", Integer.toString(factor));
-        }
-        return options;
     }
 
     private static Map<String, Object> row(String keyspace) {
@@ -141,7 +118,7 @@ final class SchemaTables {
                 }
             }
             default -> {
-                // The tables for views, triggers, functions and aggregates are always empty.
+                // The tables for views, masks, triggers, functions and aggregates are always empty.
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.ringsim.cql.system;
 
 import io.ringsim.client.TracedRequest;
+import io.ringsim.cql.ddl.Roles;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.ddl.SystemKeyspaceNames;
 import io.ringsim.cql.schema.CqlTable;
@@ -37,8 +38,10 @@ public final class SystemTables {
     private static final ConcurrentSkipListMap<TableId, CqlTable> TABLES = new ConcurrentSkipListMap<>();
 
     private final CqlClusterInfo clusterInfo;
+    private final CqlServerInfo server;
 
-    public SystemTables(CqlClusterInfo clusterInfo) {
+    public SystemTables(CqlClusterInfo clusterInfo, CqlServerInfo server) {
+        this.server = server;
         this.clusterInfo = clusterInfo;
     }
 
@@ -130,6 +133,13 @@ public final class SystemTables {
         return table.keyspace().equals("system_traces");
     }
 
+    /** Returns a client warning for a table that is empty although the events that it lists may have happened. */
+    public static List<String> warnings(TableId table) {
+        return isSystemKeyspace(table.keyspace()) && table.table().endsWith("_history")
+                ? List.of(table + " is always empty, because RingSim does not record this history")
+                : List.of();
+    }
+
     /**
      * Generates the current rows of a system table.
      *
@@ -152,12 +162,22 @@ public final class SystemTables {
             }
             case "system_traces" ->
                 new TraceTables(clusterInfo, traces).fill(table.id().table(), builder);
-            case "system_virtual_schema" -> {
-                if (table.id().table().equals("keyspaces")) {
-                    List.of("system_views", "system_virtual_schema")
-                            .forEach(name -> builder.add(Collections.singletonMap("keyspace_name", name)));
-                }
-            }
+            case "system_auth" ->
+                new AuthTables(new Roles(schema.schema(), server.superusers()))
+                        .fill(table.id().table(), builder);
+            case "system_views" ->
+                new ViewTables(clusterInfo, server, node, schema)
+                        .fill(table.id().table(), builder);
+            case "system_virtual_schema" ->
+                SystemKeyspaceNames.ALL.stream()
+                        .filter(SystemKeyspaceNames::isVirtual)
+                        .forEach(name -> {
+                            if (table.id().table().equals("keyspaces")) {
+                                builder.addValues(name);
+                            } else {
+                                SchemaTables.fill(table.id().table(), of(name), builder);
+                            }
+                        });
             default -> {
                 // All other system tables exist but are empty.
             }

@@ -35,6 +35,15 @@ final class VirtualTableBuilder {
         this.table = table;
     }
 
+    /** Adds a row from the values of its first columns, in {@code SELECT *} order. */
+    void addValues(Object... values) {
+        var row = new TreeMap<String, Object>();
+        for (int i = 0; i < values.length; i++) {
+            row.put(table.columns().get(i).name(), values[i]);
+        }
+        add(row);
+    }
+
     /** Adds a row from values keyed by column name. Omitted columns are null. */
     void add(Map<String, ?> values) {
         var key = new ArrayList<Bytes>();

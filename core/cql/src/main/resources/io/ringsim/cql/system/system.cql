@@ -25,3 +25,20 @@ CREATE TABLE system_virtual_schema.columns (keyspace_name text, table_name text,
 
 CREATE TABLE system_traces.sessions (session_id uuid PRIMARY KEY, client inet, command text, coordinator inet, coordinator_port int, duration int, parameters map<text, text>, request text, started_at timestamp);
 CREATE TABLE system_traces.events (session_id uuid, event_id timeuuid, activity text, source inet, source_elapsed int, source_port int, thread text, PRIMARY KEY (session_id, event_id));
+CREATE TABLE system.compaction_history (id timeuuid, bytes_in bigint, bytes_out bigint, columnfamily_name text, compacted_at timestamp, keyspace_name text, rows_merged map<int, bigint>, compaction_properties frozen<map<text, text>>, PRIMARY KEY ((id)));
+CREATE TABLE system.table_estimates (keyspace_name text, table_name text, range_type text, range_start text, range_end text, mean_partition_size bigint, partitions_count bigint, PRIMARY KEY ((keyspace_name), table_name, range_type, range_start, range_end));
+CREATE TABLE system.view_builds_in_progress (keyspace_name text, view_name text, start_token text, end_token text, last_token text, keys_built bigint, PRIMARY KEY ((keyspace_name), view_name, start_token, end_token));
+CREATE TABLE system_auth.roles (role text, is_superuser boolean, can_login boolean, salted_hash text, member_of set<text>, PRIMARY KEY (role));
+CREATE TABLE system_auth.identity_to_role (identity text, role text, PRIMARY KEY (identity));
+CREATE TABLE system_auth.role_members (role text, member text, PRIMARY KEY (role, member));
+CREATE TABLE system_auth.role_permissions (role text, resource text, permissions set<text>, PRIMARY KEY (role, resource));
+CREATE TABLE system_auth.resource_role_permissons_index (resource text, role text, PRIMARY KEY (resource, role));
+CREATE TABLE system_auth.network_permissions (role text, dcs frozen<set<text>>, PRIMARY KEY (role));
+CREATE TABLE system_distributed.repair_history (keyspace_name text, columnfamily_name text, id timeuuid, parent_id timeuuid, range_begin text, range_end text, coordinator inet, coordinator_port int, participants set<inet>, participants_v2 set<text>, exception_message text, exception_stacktrace text, status text, started_at timestamp, finished_at timestamp, PRIMARY KEY ((keyspace_name, columnfamily_name), id));
+CREATE TABLE system_distributed.parent_repair_history (parent_id timeuuid, keyspace_name text, columnfamily_names set<text>, started_at timestamp, finished_at timestamp, exception_message text, exception_stacktrace text, requested_ranges set<text>, successful_ranges set<text>, options map<text, text>, PRIMARY KEY (parent_id));
+CREATE TABLE system_distributed.view_build_status (keyspace_name text, view_name text, host_id uuid, status text, PRIMARY KEY ((keyspace_name, view_name), host_id));
+CREATE TABLE system_distributed.partition_denylist (ks_name text, table_name text, key blob, PRIMARY KEY ((ks_name, table_name), key));
+CREATE TABLE system_schema.column_masks (keyspace_name text, table_name text, column_name text, function_keyspace text, function_name text, function_argument_types frozen<list<text>>, function_argument_values frozen<list<text>>, function_argument_nulls frozen<list<boolean>>, PRIMARY KEY ((keyspace_name), table_name, column_name));
+CREATE TABLE system_views.settings (name text PRIMARY KEY, value text);
+CREATE TABLE system_views.clients (address inet, port int, client_options frozen<map<text, text>>, connection_stage text, driver_name text, driver_version text, hostname text, keyspace_name text, protocol_version int, request_count bigint, ssl_cipher_suite text, ssl_enabled boolean, ssl_protocol text, username text, PRIMARY KEY (address, port));
+CREATE TABLE system_views.sai_column_indexes (keyspace_name text, index_name text, analyzer text, column_name text, is_building boolean, is_queryable boolean, is_string boolean, table_name text, PRIMARY KEY (keyspace_name, index_name));

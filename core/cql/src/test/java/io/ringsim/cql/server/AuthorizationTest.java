@@ -274,4 +274,19 @@ class AuthorizationTest {
         assertThat(guest.error(update).message).startsWith("Guardrail sai_string_term_size violated");
         guest.execute(update.replaceFirst("x", ""));
     }
+
+    @Test
+    void systemAuthShowsRolesAndGrantsToPermittedUsersOnly() {
+        admin.execute("CREATE ROLE staff", "GRANT staff TO guest", "GRANT SELECT ON ALL KEYSPACES TO staff");
+
+        assertThat(admin.texts("SELECT role FROM system_auth.roles"))
+                .containsExactlyInAnyOrder("admin", "guest", "staff");
+        assertThat(rows(admin, "SELECT * FROM system_auth.role_members")).containsExactly("staff guest");
+        assertThat(rows(
+                        admin,
+                        "SELECT resource, toJson(permissions) FROM system_auth.role_permissions WHERE role = 'staff'"))
+                .containsExactly("data [\"SELECT\"]");
+        assertDenied("SELECT salted_hash FROM system_auth.roles", "no SELECT permission");
+        assertDenied("SELECT * FROM system_views.clients", "no SELECT permission");
+    }
 }

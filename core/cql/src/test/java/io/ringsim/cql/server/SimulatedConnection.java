@@ -54,7 +54,12 @@ public final class SimulatedConnection implements AutoCloseable {
         ring.members(1);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 9042);
         var facts = new CqlClusterInfo("test", node -> Optional.of(address));
-        var node = new QueryProcessor(ring.system(), ring.node("n1"), facts, ring.state("n1"));
+        var node = new QueryProcessor(
+                ring.system(),
+                ring.node("n1"),
+                facts,
+                CqlAccessSettings.of(passwords).serverInfo(List::of),
+                ring.state("n1"));
         var moments = new TimestampGenerator(ring.system(), "n1");
         var cache = new PreparedCache();
         var authorizer = new Authorizer(() -> node.state().schema(), CqlAccessSettings.of(passwords));

@@ -7,7 +7,9 @@ import com.datastax.oss.protocol.internal.request.Query;
 import com.datastax.oss.protocol.internal.request.query.QueryOptions;
 import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.result.Rows;
+import io.ringsim.cql.ddl.SystemKeyspaceNames;
 import io.ringsim.cql.server.SimulatedConnection;
+import io.ringsim.cql.type.CqlName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,5 +74,40 @@ class SystemTablesTest {
         assertThat(client.texts(
                         "SELECT keyspace_name FROM system_schema.keyspaces WHERE token(keyspace_name) > token('k')"))
                 .containsExactly("system_traces");
+    }
+
+    @Test
+    void everyListedTableCanBeReadAndDescribed() {
+        client.execute("CREATE TABLE t (k int PRIMARY KEY, v text)", "CREATE INDEX ON t (v) USING 'sai'");
+
+        for (var keyspace : SystemKeyspaceNames.ALL) {
+            var schema = SystemKeyspaceNames.isVirtual(keyspace) ? "system_virtual_schema" : "system_schema";
+            var tables = client.texts(
+                    "SELECT table_name FROM " + schema + ".tables WHERE keyspace_name = '" + keyspace + "'");
+            tables.forEach(table -> client.execute("SELECT * FROM " + keyspace + "." + CqlName.quoted(table)));
+            assertThat(tables)
+                    .isNotEmpty()
+                    .hasSize(client.texts("DESCRIBE " + keyspace).size() - 1);
+        }
+        assertThat(client.texts("DESCRIBE FULL SCHEMA")).containsAll(SystemKeyspaceNames.ALL);
+        assertThat(client.texts("SELECT index_name FROM system_views.sai_column_indexes WHERE is_queryable = true"))
+                .containsExactly("t_v_idx");
+    }
+
+    @Test
+    void onlyTheOptionsOfAReplicatedSystemKeyspaceCanBeChanged() {
+        client.execute(
+                "ALTER KEYSPACE system_traces WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 5}");
+
+        assertThat(
+                        client.texts(
+                                "SELECT replication['replication_factor'] FROM system_schema.keyspaces WHERE keyspace_name = 'system_traces'"))
+                .containsExactly("5");
+        assertThat(client.error("DROP KEYSPACE system_traces").message)
+                .isEqualTo("Cannot DROP <keyspace system_traces>");
+        assertThat(client.error("ALTER TABLE system_auth.roles ADD a int").message)
+                .startsWith("Cannot ALTER");
+        assertThat(client.error("ALTER KEYSPACE system WITH durable_writes = false").message)
+                .contains("not user-modifiable");
     }
 }
