@@ -46,6 +46,7 @@ final class QueryProcessor {
     private final ActorSystem<?> system;
     private final ActorRef<Node.Command> node;
     private final StatementPreparer statements;
+    private final CqlClusterInfo clusterInfo;
     private CompletableFuture<Boolean> catchingUp = CompletableFuture.completedFuture(true);
 
     QueryProcessor(
@@ -56,11 +57,20 @@ final class QueryProcessor {
             Node.State state) {
         this.system = system;
         this.node = node;
+        this.clusterInfo = clusterInfo;
         this.statements = new StatementPreparer(clusterInfo, server, state);
     }
 
     void updateState(Node.State state) {
         statements.updateState(state);
+    }
+
+    CqlClusterInfo clusterInfo() {
+        return clusterInfo;
+    }
+
+    SchemaVersions schemaVersions() {
+        return statements.schemaVersions();
     }
 
     Node.State state() {

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param includesStaticOnlyPartitions whether a partition with only static values produces a result row
  * @param filters the predicates that each row must satisfy after it is read
  * @param sorting the columns by which the rows of several partitions are sorted together
+ * @param usesIndex whether Cassandra answers the query from an index, even if RingSim scans the table
  * @param isDistinct whether this is a SELECT DISTINCT, which returns one row per partition
  * @param virtual the row supplier of a virtual table; empty for a stored table
  */
@@ -30,6 +31,7 @@ record SelectPlan(
         boolean isReversed,
         List<Column> sorting,
         Optional<VectorSearch> vectorSearch,
+        boolean usesIndex,
         boolean isDistinct,
         Optional<Expression> perPartitionLimit,
         Optional<Expression> limit,
@@ -41,6 +43,11 @@ record SelectPlan(
     @Override
     public List<ResultColumn> columns() {
         return selection.columns();
+    }
+
+    @Override
+    public boolean filtersSeveralMutableColumns() {
+        return where.rules().filtersSeveralMutableColumns();
     }
 
     @Override

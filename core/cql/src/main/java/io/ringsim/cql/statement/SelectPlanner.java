@@ -94,6 +94,7 @@ final class SelectPlanner {
                 isReversed,
                 sorting(),
                 vectorSearch,
+                rules.usesIndex(),
                 select.isDistinct(),
                 limit(select.perPartitionLimit(), "[per_partition_limit]"),
                 limit(select.limit(), "[limit]"),
