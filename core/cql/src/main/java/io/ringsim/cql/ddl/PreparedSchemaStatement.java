@@ -86,6 +86,7 @@ public record PreparedSchemaStatement(
     }
 
     private SchemaChange computeChange(Schema from, long micros, Optional<Login> login) {
+        RequiredPermission.of(statement, currentKeyspace, from).forEach(SystemKeyspace::checkModifiable);
         if (statement instanceof Statement.CreateTable create) {
             return new TableChanges(from, currentKeyspace).create(create);
         } else if (statement instanceof Statement.AlterTable alter) {
@@ -115,9 +116,12 @@ public record PreparedSchemaStatement(
             return SchemaChange.NO_CHANGE;
         } else if (statement instanceof Statement.RoleStatement roles) {
             return RoleStatements.execute(roles, from, login, currentKeyspace, micros);
-        } else if (statement instanceof Statement.Unsupported other) {
-            return new UnsupportedStatements(currentKeyspace).execute(other);
+        } else if (statement instanceof Statement.DropFunction drop) {
+            var name = Catalog.keyspaceOf(drop.name(), currentKeyspace) + "."
+                    + drop.name().name() + drop.signature();
+            check(drop.ifExists(), (drop.isAggregate() ? "Aggregate '" : "Function '") + name + "' doesn't exist");
+            return SchemaChange.NO_CHANGE;
         }
-        throw CqlError.unsupported("This");
+        throw new IllegalStateException("not a schema statement: " + statement.getClass());
     }
 }

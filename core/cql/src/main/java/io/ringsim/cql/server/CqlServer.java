@@ -26,10 +26,12 @@ import io.ringsim.spi.BlockingIo;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -80,6 +82,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final Materializer materializer;
     private final PreparedCache cache = new PreparedCache();
     private final CopyOnWriteArrayList<EventSubscription> feeds = new CopyOnWriteArrayList<>();
+    private final List<Supplier<Map<String, Object>>> clients = new CopyOnWriteArrayList<>();
     private final InFlightBytes inFlightBytes;
     private final ConnectionSlots beforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS);
     private final RejectionLog rejectionLog = new RejectionLog();
@@ -158,7 +161,12 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         var before = announced;
         announced = state;
         if (current == null || before == null) {
-            var first = new QueryProcessor(getContext().getSystem(), node, clusterInfo, state);
+            var first = new QueryProcessor(
+                    getContext().getSystem(),
+                    node,
+                    clusterInfo,
+                    access.serverInfo(() -> clients.stream().map(Supplier::get).toList()),
+                    state);
             service = first;
             bind(first, state);
             return this;
@@ -299,6 +307,9 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         var requests = new RequestExecutor(service, cache, timestamps, interceptor, authorizer);
         var tracer = new Tracer(service, timestamps, from);
         var connection = new CqlConnection(requests, tracer, feed, framing, authenticator, from.getHostAddress());
+        Supplier<Map<String, Object>> description = () -> connection.describe(
+                client.remoteAddress().getPort(), access.tls().isPresent());
+        clients.add(description);
         return Flow.of(ByteString.class)
                 .via(new CqlConnectionStage(
                         connection,
@@ -308,6 +319,9 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                         onReady,
                         why -> rejectionLog.logDisconnect(from.getHostAddress(), why)))
                 .merge(events.second(), true)
-                .watchTermination((nothing, ended) -> ended.whenComplete((done, failure) -> feeds.remove(feed)));
+                .watchTermination((nothing, ended) -> ended.whenComplete((done, failure) -> {
+                    feeds.remove(feed);
+                    clients.remove(description);
+                }));
     }
 }

@@ -395,4 +395,12 @@ final class RequestExecutor {
         return entries.thenCompose(all -> intercepted(
                 all, Optional.of(kind), request, traced(() -> ProtocolBatch.batch(kind, all, request), trace)));
     }
+
+    Optional<String> currentKeyspace() {
+        return currentKeyspace;
+    }
+
+    Optional<Login> login() {
+        return login;
+    }
 }

@@ -13,6 +13,7 @@ import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.CqlStatementParser;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.cql.system.CqlServerInfo;
 import io.ringsim.cql.system.DescribeExecution;
 import io.ringsim.cql.system.SystemTables;
 import io.ringsim.data.Partition;
@@ -45,7 +46,11 @@ public final class StatementPreparer {
     private record Snapshot(Node.State state, SchemaCatalog schema, SchemaVersions versions) {}
 
     public StatementPreparer(CqlClusterInfo clusterInfo, Node.State state) {
-        this.systemTables = new SystemTables(clusterInfo);
+        this(clusterInfo, CqlServerInfo.NONE, state);
+    }
+
+    StatementPreparer(CqlClusterInfo clusterInfo, CqlServerInfo server, Node.State state) {
+        this.systemTables = new SystemTables(clusterInfo, server);
         this.clusterName = clusterInfo.clusterName();
         var catalog = catalog(state);
         this.latest = new Snapshot(state, catalog, SchemaVersions.of(catalog));
@@ -98,7 +103,7 @@ public final class StatementPreparer {
         var snapshot = latest;
         if (statement instanceof Statement.Describe describe) {
             return request -> new StatementStep.Done(new DescribeExecution(describe, latest.schema(), currentKeyspace)
-                    .execute(clusterName, systemTables.owners(latest.state())));
+                    .execute(request, clusterName, systemTables.owners(latest.state())));
         }
         return new StatementPlanner(new Tables(snapshot, List.of()), currentKeyspace)
                 .plan(statement)
@@ -184,6 +189,11 @@ public final class StatementPreparer {
             return SystemTables.isSystemKeyspace(id.keyspace())
                     ? systemTables.table(id)
                     : snapshot.schema().table(id);
+        }
+
+        @Override
+        public List<String> readWarnings(CqlTable table) {
+            return SystemTables.warnings(table.id());
         }
 
         @Override

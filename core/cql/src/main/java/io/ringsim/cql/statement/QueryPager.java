@@ -39,6 +39,8 @@ final class QueryPager {
     private final Deque<PartitionQuery> partitions = new ArrayDeque<>();
     private final int perPartition;
     private final int limit;
+    private final Optional<NearestRows> nearest;
+    private final int level;
     private int remaining;
     private Optional<Cursor> cursor;
     private int inPartition;
@@ -60,11 +62,14 @@ final class QueryPager {
         check(
                 plan.sorting().isEmpty()
                         || request.pageSize() == Integer.MAX_VALUE
-                        || plan.restrictions().keys(scope).isEmpty(),
+                        || plan.restrictions().keys(scope).isEmpty()
+                        || plan.restrictions().slices(scope).isEmpty(),
                 "Cannot page queries with both ORDER BY and a IN restriction on the partition key; you must either"
                         + " remove the ORDER BY or the IN and sort client side, or disable paging for this query");
         this.groups = new ResultSetBuilder(plan.selection().withHiddenColumns(plan.sorting()), plan.groupBy());
         this.perPartition = plan.isDistinct() ? 1 : limit(plan.perPartitionLimit());
+        this.nearest = plan.vectorSearch().map(search -> new NearestRows(plan, request, limit, perPartition));
+        this.level = nearest.map(NearestRows::level).orElse(request.level());
         var last =
                 request.pagingState().map(given -> PagingState.of(plan.table().id(), given));
         this.remaining =
@@ -89,10 +94,10 @@ final class QueryPager {
         if (plan.virtual().isPresent()) {
             for (var partition : remainingPartitions(plan.virtual().get().get())) {
                 if (!consume(partition)) {
-                    return done(true);
+                    break;
                 }
             }
-            return done(false);
+            return done(true);
         }
         if (!plan.restrictions().hasKeys()) {
             return TokenBounds.of(plan.table().partitioner(), plan.where().token(), scope)
@@ -110,17 +115,23 @@ final class QueryPager {
     }
 
     /**
-     * Returns the partitions of a virtual table, starting with the one in which the previous page ended. Returns all
-     * partitions if that one no longer exists.
+     * Returns the selected partitions of a virtual table in result order, starting at the key at which the previous page
+     * ended. That partition may no longer exist.
      */
     private List<Partition> remainingPartitions(List<Partition> all) {
-        for (int i = 0; i < all.size(); i++) {
-            var key = all.get(i).key().bytes();
-            if (cursor.filter(last -> last.key().equals(key)).isPresent()) {
-                return all.subList(i, all.size());
-            }
+        var from = cursor.map(Cursor::key);
+        if (plan.restrictions().hasKeys()) {
+            return plan.restrictions().keys(scope).stream()
+                    .dropWhile(key -> from.isPresent() && !from.get().equals(key))
+                    .flatMap(key -> all.stream()
+                            .filter(partition -> partition.key().bytes().equals(key)))
+                    .toList();
         }
-        return all;
+        return from.map(key -> KeyTokens.decorate(plan.table(), key))
+                .map(key -> all.stream()
+                        .dropWhile(partition -> partition.key().compareTo(key) < 0)
+                        .toList())
+                .orElse(all);
     }
 
     /** Restricts a scan to the partitions that a secondary index finds, if one applies. The filters still apply. */
@@ -136,6 +147,9 @@ final class QueryPager {
      * that the page needs. Each further read asks for twice as many, up to {@link #CHUNK}.
      */
     private int nextIndexedChunk() {
+        if (nearest.isPresent()) {
+            return NearestRows.CHUNK;
+        }
         int wanted = plan.selection().isAggregate() ? CHUNK : Math.min(request.pageSize(), remaining);
         indexedChunk = Math.max(1, Math.min(CHUNK, indexedChunk == 0 ? wanted : 2 * indexedChunk));
         return indexedChunk;
@@ -182,6 +196,9 @@ final class QueryPager {
      * {@link #CHUNK}.
      */
     private int chunk() {
+        if (nearest.isPresent()) {
+            return NearestRows.CHUNK;
+        }
         boolean isOneToOne = plan.filters().isEmpty()
                 && !plan.table().hasDroppedColumns()
                 && plan.groupBy().isEmpty()
@@ -198,7 +215,7 @@ final class QueryPager {
         var query = partitions.element().withLimit(limit).at(request.nowSeconds());
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
-                replyTo -> new ClientCommand.Read(query, ConsistencyCodes.of(request.level()), replyTo),
+                replyTo -> new ClientCommand.Read(query, ConsistencyCodes.of(level), replyTo),
                 outcome -> onRead(outcome, limit));
     }
 
@@ -227,7 +244,7 @@ final class QueryPager {
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
                 replyTo -> new ClientCommand.ReadRange(
-                        query.at(request.nowSeconds()), ConsistencyCodes.of(request.level()), replyTo),
+                        query.at(request.nowSeconds()), ConsistencyCodes.of(level), replyTo),
                 this::onPage);
     }
 
@@ -265,7 +282,7 @@ final class QueryPager {
         boolean isConsumed = consume(partition);
         boolean isAtLimit = isFull() || (isCurrentPartition(partition) && inPartition >= perPartition);
         // Through an index, Cassandra reads only the matching rows, not the tombstones between them.
-        if (plan.where().search().isEmpty() && (!isAtLimit || lastTaken.isPresent())) {
+        if (!plan.usesIndex() && (!isAtLimit || lastTaken.isPresent())) {
             tombstones.add(partition, isAtLimit ? lastTaken : Optional.empty(), replicas);
         }
         return isConsumed;
@@ -301,10 +318,11 @@ final class QueryPager {
     /** Returns true if this row of a virtual table was already returned in an earlier page. */
     private boolean wasInEarlierPage(Partition partition, Row row) {
         return plan.virtual().isPresent()
-                && cursor.filter(last -> last.key().equals(partition.key().bytes()))
-                        .flatMap(Cursor::clustering)
-                        .filter(last -> plan.table().order().compare(row.clustering(), last) <= 0)
-                        .isPresent();
+                && isCurrentPartition(partition)
+                && cursor.flatMap(Cursor::clustering)
+                        .map(last -> plan.table().order().compare(row.clustering(), last))
+                        .map(order -> plan.isReversed() ? order >= 0 : order <= 0)
+                        .orElse(true);
     }
 
     /**
@@ -321,7 +339,9 @@ final class QueryPager {
         if (!isCurrentPartition(partition)) {
             inPartition = 0;
         }
-        if (matches) {
+        if (matches && nearest.isPresent()) {
+            nearest.get().offer(read);
+        } else if (matches) {
             boolean isTaken = plan.isDistinct() ? inPartition == 0 : !begins || inPartition < perPartition;
             if (isTaken) {
                 groups.add(read);
@@ -337,6 +357,13 @@ final class QueryPager {
     }
 
     private StatementStep done(boolean hasMore) {
+        if (nearest.isPresent()) {
+            return new StatementStep.Done(RowsResponse.of(
+                    plan.columns(),
+                    nearest.get().rows(),
+                    Optional.empty(),
+                    nearest.get().warnings()));
+        }
         var next = hasMore && remaining > 0 && isFull()
                 ? cursor.map(last -> new PagingState(last.key(), last.clustering(), remaining, inPartition)
                         .toBuffer(plan.table().id()))

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
  * @param includesStaticOnlyPartitions whether a partition with only static values produces a result row
  * @param filters the predicates that each row must satisfy after it is read
  * @param sorting the columns by which the rows of several partitions are sorted together
+ * @param usesIndex whether Cassandra answers the query from an index, even if RingSim scans the table
  * @param isDistinct whether this is a SELECT DISTINCT, which returns one row per partition
  * @param virtual the row supplier of a virtual table; empty for a stored table
  */
@@ -35,6 +36,8 @@ record SelectPlan(
         List<Expression> groupBy,
         boolean isReversed,
         List<Column> sorting,
+        Optional<VectorSearch> vectorSearch,
+        boolean usesIndex,
         boolean isDistinct,
         Optional<Expression> perPartitionLimit,
         Optional<Expression> limit,

@@ -3,10 +3,12 @@ package io.ringsim.cql.statement;
 import static io.ringsim.cql.response.CqlError.check;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.schema.Catalog;
 import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.CqlTable;
 import io.ringsim.cql.schema.CqlTypeResolver;
+import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.Term;
 import io.ringsim.cql.term.Expression;
@@ -16,6 +18,7 @@ import io.ringsim.cql.term.Variables;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Partition;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -30,6 +33,8 @@ final class SelectPlanner {
     private final WhereRules rules;
     private final WhereClause where;
     private final PrimaryKeyRestrictions restrictions;
+    private final List<Statement.Ordering> orderBy;
+    private final Optional<VectorSearch> vectorSearch;
 
     private SelectPlanner(Statement.Select select, CqlTable table, CqlTypeResolver types, boolean isVirtual) {
         this.select = select;
@@ -38,23 +43,35 @@ final class SelectPlanner {
         this.rules = WhereRules.ofSelect(table, select.allowsFiltering() || isVirtual);
         this.where = new WhereClause(table, values, select.where(), rules);
         this.restrictions = PrimaryKeyRestrictions.of(table, where);
+        this.vectorSearch = VectorSearch.of(table, select.orderBy(), values);
+        vectorSearch.ifPresent(search -> rules.add(search.shape()));
+        this.orderBy = vectorSearch.isPresent() ? List.of() : lastOfEachColumn(select.orderBy());
     }
 
-    static SelectPlan plan(
-            Statement.Select select,
-            CqlTable table,
-            CqlTypeResolver types,
-            Optional<Supplier<List<Partition>>> virtual) {
+    /** A repeated column keeps its first position and its last direction ({@code SelectStatement#getOrderingColumns}). */
+    private static List<Statement.Ordering> lastOfEachColumn(List<Statement.Ordering> orderings) {
+        var byColumn = new LinkedHashMap<String, Statement.Ordering>();
+        orderings.forEach(ordering -> byColumn.put(ordering.column(), ordering));
+        return List.copyOf(byColumn.values());
+    }
+
+    static SelectPlan plan(Statement.Select select, CqlTable table, Catalog catalog) {
+        var types = catalog.types(table.id().keyspace());
+        var virtual = catalog.virtualRows(table);
         var planner = new SelectPlanner(select, table, types, virtual.isPresent());
         var context = new SelectionContext(table);
         var terms = new TermCompiler(types, planner.variables, context);
 
         var selection = SelectClause.of(table, select.selectors(), terms, context);
-        return planner.plan(select.isJson() ? selection.asJson(table) : selection, terms, virtual);
+        return planner.plan(
+                select.isJson() ? selection.asJson(table) : selection, terms, virtual, catalog.readWarnings(table));
     }
 
     private SelectPlan plan(
-            SelectClause selection, TermCompiler rowTerms, Optional<Supplier<List<Partition>>> virtual) {
+            SelectClause selection,
+            TermCompiler rowTerms,
+            Optional<Supplier<List<Partition>>> virtual,
+            List<String> warnings) {
         rules.checkSelect(selectsOnlyStatics());
         if (select.isDistinct()) {
             checkDistinct();
@@ -76,12 +93,14 @@ final class SelectPlanner {
                 groupBy,
                 isReversed,
                 sorting(),
+                vectorSearch,
+                rules.usesIndex(),
                 select.isDistinct(),
                 limit(select.perPartitionLimit(), "[per_partition_limit]"),
                 limit(select.limit(), "[limit]"),
                 variables.all(),
                 PartitionMarkers.of(table, select.where(), variables),
-                isAggregation ? aggregationWarnings() : List.of(),
+                isAggregation ? aggregationWarnings() : warnings,
                 virtual);
     }
 
@@ -134,11 +153,13 @@ final class SelectPlanner {
         var filters = new ArrayList<>(where.filters());
         for (var restriction : where.all()) {
             if (isVirtual || !isUsed(restriction)) {
-                filters.add(row -> restriction.accepts(row.column(restriction.column()), row));
+                filters.add(filter(restriction));
             }
         }
         where.token()
-                .filter(token -> restrictions.hasKeys() || table.partitioner().preservesOrder())
+                .filter(token -> isVirtual
+                        || restrictions.hasKeys()
+                        || table.partitioner().preservesOrder())
                 .ifPresent(token -> {
                     var own = KeyTokens.of(
                             table,
@@ -152,6 +173,18 @@ final class SelectPlanner {
                                     .contains(own.compute(row).bytes()));
                 });
         return filters;
+    }
+
+    /** An equality that a storage-attached index answers compares the terms of that index instead of the values. */
+    private Filter filter(Restriction restriction) {
+        var column = restriction.column();
+        return SaiTerms.of(table, column, IndexedColumn.Target.WHOLE)
+                .filter(index -> !restriction.isRange() && !restriction.isIn())
+                .<Filter>map(index -> row -> row.column(column).isPresent()
+                        && index.matches(
+                                row.column(column).bytes(),
+                                restriction.values(row).first()))
+                .orElse(row -> restriction.accepts(row.column(column), row));
     }
 
     /**
@@ -229,10 +262,10 @@ final class SelectPlanner {
 
     /** Validates ORDER BY and returns true if it reverses the clustering order. */
     private boolean isReversed() {
-        if (select.orderBy().isEmpty()) {
+        if (orderBy.isEmpty()) {
             return false;
         }
-        var columns = select.orderBy().stream()
+        var columns = orderBy.stream()
                 .map(ordering -> table.column(ordering.column()))
                 .toList();
         check(!rules.usesIndex(), "ORDER BY with 2ndary indexes is not supported, except for ANN queries.");
@@ -246,7 +279,7 @@ final class SelectPlanner {
         var clustering = table.clustering();
         Optional<Boolean> reversed = Optional.empty();
         int next = 0;
-        for (var ordering : select.orderBy()) {
+        for (var ordering : orderBy) {
             var column = table.column(ordering.column());
             while (next < clustering.size()
                     && !clustering.get(next).equals(column)
@@ -271,7 +304,7 @@ final class SelectPlanner {
      */
     private List<Column> sorting() {
         return restrictions.hasKeyInRestriction()
-                ? select.orderBy().stream()
+                ? orderBy.stream()
                         .map(ordering -> table.column(ordering.column()))
                         .toList()
                 : List.of();

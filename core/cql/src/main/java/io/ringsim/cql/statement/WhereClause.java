@@ -10,6 +10,7 @@ import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.syntax.Relation;
 import io.ringsim.cql.syntax.Relation.Comparison;
 import io.ringsim.cql.syntax.Term;
+import io.ringsim.cql.syntax.UnsupportedFeature;
 import io.ringsim.cql.term.EvaluationScope;
 import io.ringsim.cql.term.Expression;
 import io.ringsim.cql.term.Receiver;
@@ -133,7 +134,7 @@ final class WhereClause {
                                 : "Unsupported \"!=\" relation: " + relation);
             case LIKE ->
                 throw invalid("LIKE restriction is only supported on properly indexed columns. " + relation
-                        + " is not valid.");
+                        + " is not valid. " + UnsupportedFeature.SASI.message());
             case CONTAINS, CONTAINS_KEY -> contains(column, relation);
             default -> {
                 checkOrdered(column, relation.comparison());
@@ -206,11 +207,11 @@ final class WhereClause {
         var contains = ContainsFilter.of(column, relation, terms);
         recordRelation(column, RelationShape.Test.of(relation.comparison()));
         checks.add(scope -> Restriction.required(column, contains.element().compute(scope)));
-        filters.add(contains);
-        offerSearch(
-                column,
-                contains.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES,
-                contains.element());
+        var part = contains.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES;
+        filters.add(SaiTerms.of(table, column, part)
+                .<Filter>map(index -> row -> contains.accepts(row, index::matches))
+                .orElse(contains));
+        offerSearch(column, part, contains.element());
     }
 
     private void entry(Column column, Relation.ColumnComparison relation) {

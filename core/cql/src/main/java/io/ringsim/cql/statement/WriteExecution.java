@@ -85,6 +85,7 @@ final class WriteExecution {
             var table = part.modification().table();
             var known = current.getOrDefault(table.id(), new TreeMap<>());
             for (var change : part.modification().changes(part.request(), timestamp, known)) {
+                response = response.withWarnings(SaiTerms.validate(table, change, request.login()));
                 updates.computeIfAbsent(
                                 new MutationKey(table.id().keyspace(), change.key()), any -> new LinkedHashMap<>())
                         .merge(table.id(), change, (one, other) -> one.merge(other, table.metadata()));

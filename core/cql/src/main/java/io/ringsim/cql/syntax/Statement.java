@@ -26,7 +26,12 @@ public sealed interface Statement {
 
     record Selector(Term term, Optional<String> alias) {}
 
-    record Ordering(String column, boolean isDescending) {}
+    /**
+     * A column of an ORDER BY clause.
+     *
+     * @param nearestTo the vector of ANN OF; empty for an ordering by the column's value
+     */
+    record Ordering(String column, boolean isDescending, Optional<Term> nearestTo) {}
 
     /** An INSERT, UPDATE or DELETE statement, alone or in a batch. */
     sealed interface Write extends Statement {
@@ -183,7 +188,7 @@ public sealed interface Statement {
      * A DESCRIBE statement.
      *
      * @param target the kind of object, one of {@code cluster, schema, keyspaces, keyspace, tables, types, functions,
-     *     aggregates, table, index, type, function, aggregate, any}
+     *     aggregates, table, index, type, function, aggregate, full schema, any}
      * @param isOnly whether a keyspace is described without its tables and types (DESCRIBE ONLY)
      * @param withInternals whether table ids and dropped columns are included
      */
@@ -191,6 +196,14 @@ public sealed interface Statement {
             implements Statement {}
 
     record DropView(QualifiedName name, boolean ifExists) implements Statement {}
+
+    /**
+     * A DROP FUNCTION or DROP AGGREGATE statement.
+     *
+     * @param signature the argument types in parentheses; empty if not specified
+     */
+    record DropFunction(QualifiedName name, String signature, boolean isAggregate, boolean ifExists)
+            implements Statement {}
 
     /** A statement that manages or lists roles and their permissions. */
     sealed interface RoleStatement extends Statement {}
@@ -237,9 +250,4 @@ public sealed interface Statement {
             return "a password";
         }
     }
-
-    /**
-     * A statement that the parser recognizes but RingSim does not support, with its leading keywords and its full text.
-     */
-    record Unsupported(String keywords, String text) implements Statement {}
 }

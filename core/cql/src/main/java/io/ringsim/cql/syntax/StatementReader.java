@@ -28,9 +28,6 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitSelect(CqlParser.SelectContext select) {
-        if (select.ordering().stream().anyMatch(ordering -> ordering.ANN() != null)) {
-            return new Statement.Unsupported("ORDER BY ... ANN OF", "");
-        }
         return new Statement.Select(
                 NameReader.of(select.table),
                 select.JSON() != null,
@@ -43,14 +40,17 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
                         .toList(),
                 relations.read(select.where()),
                 select.term().stream().map(terms::read).toList(),
-                select.ordering().stream().map(StatementReader::ordering).toList(),
+                select.ordering().stream().map(this::ordering).toList(),
                 terms.optional(select.perPartition),
                 terms.optional(select.limit),
                 select.ALLOW() != null);
     }
 
-    private static Statement.Ordering ordering(CqlParser.OrderingContext ordering) {
-        return new Statement.Ordering(NameReader.of(ordering.name()), ordering.DESC() != null);
+    private Statement.Ordering ordering(CqlParser.OrderingContext ordering) {
+        return new Statement.Ordering(
+                NameReader.of(ordering.name()),
+                ordering.DESC() != null,
+                ordering.ANN() == null ? Optional.empty() : Optional.of(terms.value(ordering.term())));
     }
 
     @Override

@@ -262,4 +262,31 @@ class AuthorizationTest {
         }
         assertThat(rows(admin, "DESCRIBE FULL SCHEMA WITH INTERNALS")).noneMatch(row -> row.contains(HASH));
     }
+
+    @Test
+    void theTermSizeGuardrailExemptsSuperusersWhoseOversizedValuesAreNotIndexed() {
+        var value = "'" + "x".repeat(8_193) + "'";
+        var update = "UPDATE t SET v = " + value + " WHERE id = 1";
+
+        admin.execute("CREATE INDEX ON t (v) USING 'sai'", "GRANT MODIFY ON t TO guest", update);
+
+        assertThat(admin.texts("SELECT v FROM t WHERE v = " + value)).isEmpty();
+        assertThat(guest.error(update).message).startsWith("Guardrail sai_string_term_size violated");
+        guest.execute(update.replaceFirst("x", ""));
+    }
+
+    @Test
+    void systemAuthShowsRolesAndGrantsToPermittedUsersOnly() {
+        admin.execute("CREATE ROLE staff", "GRANT staff TO guest", "GRANT SELECT ON ALL KEYSPACES TO staff");
+
+        assertThat(admin.texts("SELECT role FROM system_auth.roles"))
+                .containsExactlyInAnyOrder("admin", "guest", "staff");
+        assertThat(rows(admin, "SELECT * FROM system_auth.role_members")).containsExactly("staff guest");
+        assertThat(rows(
+                        admin,
+                        "SELECT resource, toJson(permissions) FROM system_auth.role_permissions WHERE role = 'staff'"))
+                .containsExactly("data [\"SELECT\"]");
+        assertDenied("SELECT salted_hash FROM system_auth.roles", "no SELECT permission");
+        assertDenied("SELECT * FROM system_views.clients", "no SELECT permission");
+    }
 }
