@@ -409,7 +409,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * are not affected. The clock keeps running, and never moves back.
      *
      * @param time the amount of time
-     * @throws IllegalArgumentException if the time is negative
+     * @throws IllegalArgumentException if the time is negative, or the clock would reach the year 2038
      */
     public void advanceClock(Duration time) {
         running().nodes.advanceClock(time);

@@ -115,7 +115,11 @@ class ArchitectureTest {
                 .filter(file -> file.contains("/src/main/resources/") && !file.startsWith("examples/"))
                 .filter(file -> file.matches(".*/(logback|log4j|logging|simplelogger|org\\.slf4j)[^/]*"));
 
-        assertThat(configurations).containsExactly("sim-scenarios/cli/src/main/resources/logback.xml");
+        // Only the isolated class loader of ringsim-junit looks below META-INF/ringsim.
+        assertThat(configurations)
+                .containsExactlyInAnyOrder(
+                        "sim-scenarios/cli/src/main/resources/logback.xml",
+                        "sim-scenarios/junit/src/main/resources/META-INF/ringsim/META-INF/services/org.slf4j.spi.SLF4JServiceProvider");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.ringsim.storage.table;
 
-import io.ringsim.data.Cell;
 import io.ringsim.data.CompositeType;
 import io.ringsim.data.Deletion;
 import io.ringsim.data.Key;
