@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A started ring and its driver sessions. Keeps the sessions in step with the nodes that stop and start. Thread-safe. */
@@ -37,6 +38,7 @@ final class RunningRing {
     static RunningRing start(RingDefinition definition) {
         var application = Objects.requireNonNullElse(
                 Thread.currentThread().getContextClassLoader(), RunningRing.class.getClassLoader());
+        var loading = HAS_DRIVER ? TestSessions.loadInBackground() : CompletableFuture.completedFuture(null);
         var ring = new RunningRing(definition);
         try {
             boolean isCreated = Engine.bridge()
@@ -50,6 +52,7 @@ final class RunningRing {
                 throw new IllegalArgumentException("a script creates the keyspace " + definition.keyspace
                         + ", so replicating(...) has no effect; remove one of the two");
             }
+            loading.join();
             return ring;
         } catch (RuntimeException failed) {
             ring.nodes.close();

@@ -9,11 +9,14 @@ import com.datastax.oss.driver.api.core.config.TypedDriverOption;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
+import com.datastax.oss.driver.api.core.type.DataTypes;
+import com.datastax.oss.driver.api.core.type.codec.registry.CodecRegistry;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
 /** The Java driver sessions of a ring, tuned for tests. This class is loaded only if the application has the driver. Thread-safe. */
@@ -29,6 +32,21 @@ final class TestSessions {
     TestSessions(Engine.Nodes nodes, RingDefinition definition) {
         this.nodes = nodes;
         this.definition = definition;
+    }
+
+    /**
+     * Loads the driver's options and codecs while the ring starts. Wait for the result before the application runs: two threads that
+     * initialize the driver's classes in different orders can deadlock. A failure is left for {@link #get} to report.
+     */
+    static CompletableFuture<?> loadInBackground() {
+        return CompletableFuture.runAsync(
+                        () -> {
+                            OptionsMap.driverDefaults();
+                            CodecRegistry.DEFAULT.codecFor(DataTypes.TEXT);
+                            CqlSession.builder();
+                        },
+                        task -> new Thread(task, "ringsim-warm-up").start())
+                .handle((loaded, failure) -> true);
     }
 
     synchronized CqlSession get(String datacenter) {
