@@ -155,7 +155,7 @@ final class TestControls {
     }
 
     private List<RequestJson> requests() {
-        return ring.statements().recorded(optional("statements").orElse("*"), coordinator()).stream()
+        return ring.recorded(optional("statements").orElse("*"), coordinator()).stream()
                 .map(TestControls::requestJson)
                 .toList();
     }

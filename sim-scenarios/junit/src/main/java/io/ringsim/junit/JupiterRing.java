@@ -50,6 +50,7 @@ final class JupiterRing extends TestRing
     private final Optional<StackWalker.StackFrame> initializer;
     private final Set<String> users = new HashSet<>();
     private boolean isShared;
+    private Runnable restoreKeyspaces = () -> {};
 
     private JupiterRing(RingDefinition definition, Optional<StackWalker.StackFrame> initializer) {
         super(definition);
@@ -132,6 +133,7 @@ final class JupiterRing extends TestRing
         lock();
         enter(context);
         clearAsked();
+        restoreKeyspaces = running().saveKeyspaces();
     }
 
     @Override
@@ -139,7 +141,11 @@ final class JupiterRing extends TestRing
         try {
             // JUnit also calls this method if another extension failed before beforeEach.
             if (lock.isHeldByCurrentThread()) {
-                reset();
+                try {
+                    reset();
+                } finally {
+                    restoreKeyspaces.run();
+                }
             }
         } finally {
             unlock();

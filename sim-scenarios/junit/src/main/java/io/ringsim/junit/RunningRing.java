@@ -88,6 +88,11 @@ final class RunningRing {
         return sessions;
     }
 
+    /** Returns an action that undoes any later USE on the sessions. */
+    Runnable saveKeyspaces() {
+        return HAS_DRIVER ? sessions().saveKeyspaces() : () -> {};
+    }
+
     synchronized InetSocketAddress address(int number) {
         return Objects.requireNonNull(addresses.get(number));
     }

@@ -306,11 +306,11 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     }
 
     /**
-     * Removes all rows from the tables of all user keyspaces, including the rows of scripts. Blocks until all nodes have done so.
+     * Removes all rows from the tables of all user keyspaces, including the rows of scripts. Blocks until all running nodes have done so.
      *
      * @param except the tables that keep their rows, such as {@code flyway_schema_history}, {@code shop.countries} or {@code shop.*}
      * @throws IllegalArgumentException if an exception matches no table
-     * @throws IllegalStateException if a node is stopped, paused or partitioned
+     * @throws IllegalStateException if a node is paused, slow or partitioned, or no majority is running
      */
     public void truncateAll(String... except) {
         running().nodes.truncateAll(except);
@@ -373,9 +373,8 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      */
     public void partition(Collection<TestNode> side) {
         var numbers = side.stream().map(node -> node.numberIn(this)).distinct().toList();
-        if (numbers.isEmpty() || numbers.size() == contactPoints().size()) {
-            throw new IllegalArgumentException(
-                    "a partition needs nodes on both sides; name only the nodes of one side");
+        if (numbers.isEmpty()) {
+            throw new IllegalArgumentException("a partition needs nodes on both sides; name the nodes of one side");
         }
         running().nodes.partition(numbers);
     }

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -55,6 +56,23 @@ final class TestSessions {
                 datacenter, any -> open(nodes.contactPoints(datacenter), datacenter, definition));
     }
 
+    /** Returns an action that undoes any later USE on the sessions. */
+    synchronized Runnable saveKeyspaces() {
+        var saved = new TreeMap<String, CqlIdentifier>();
+        byDatacenter.forEach(
+                (datacenter, session) -> session.getKeyspace().ifPresent(name -> saved.put(datacenter, name)));
+        return () -> restoreKeyspaces(saved);
+    }
+
+    private synchronized void restoreKeyspaces(Map<String, CqlIdentifier> saved) {
+        byDatacenter.forEach((datacenter, session) -> {
+            var keyspace = saved.getOrDefault(datacenter, CqlIdentifier.fromInternal(definition.keyspace));
+            if (!session.isClosed() && !session.getKeyspace().equals(Optional.of(keyspace))) {
+                session.execute("USE " + keyspace.asCql(false));
+            }
+        });
+    }
+
     synchronized void close() {
         byDatacenter.values().forEach(CqlSession::close);
     }
@@ -67,6 +85,8 @@ final class TestSessions {
         options.put(TypedDriverOption.NETTY_DAEMON, true);
         // The driver would warn of each attempt to reach a node that the test has stopped.
         options.put(TypedDriverOption.CONNECTION_WARN_INIT_ERROR, false);
+        options.put(TypedDriverOption.REQUEST_WARN_IF_SET_KEYSPACE, false);
+        options.put(TypedDriverOption.SESSION_LEAK_THRESHOLD, 0);
         // The native clock takes a third of a second to load, and each additional I/O thread uses 4 MiB.
         options.put(TypedDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true);
         options.put(TypedDriverOption.NETTY_IO_SIZE, 1);

@@ -92,6 +92,7 @@ public final class TestStatements {
      * recorded.
      *
      * @return an unmodifiable list in order of arrival
+     * @throws IllegalArgumentException if there are none because the selected table does not exist
      * @throws IllegalStateException if matching statements were discarded because the test sent more than 32 MiB; see
      *     {@link TestRing#clearAsked}
      */

@@ -50,6 +50,7 @@ class LifecycleTest {
             RING.statements("orders").timeOut();
             assertThatThrownBy(() -> session.execute(WRITE)).isInstanceOf(WriteTimeoutException.class);
             assertThat(RING.statements("orders").asked()).hasSize(2);
+            session.execute("USE system");
         }
     }
 

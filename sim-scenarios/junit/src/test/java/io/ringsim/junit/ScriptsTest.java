@@ -60,6 +60,16 @@ class ScriptsTest {
     }
 
     @Test
+    void theRowsOfScriptsSurviveACrash() {
+        try (var ring = TestRing.ofNodes(1).schema("orders.cql", "rows.cql")) {
+            ring.node(1).crash();
+            ring.node(1).restart();
+
+            assertThat(ring.session().execute("SELECT * FROM orders").all()).hasSize(1);
+        }
+    }
+
+    @Test
     void aFailedScriptFailsTheStart() {
         var ring = TestRing.ofNodes(1).schema("shop.cql");
 

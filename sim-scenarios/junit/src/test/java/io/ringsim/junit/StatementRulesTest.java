@@ -192,8 +192,27 @@ class StatementRulesTest {
                         .map(table ->
                                 session.execute("SELECT * FROM " + table).all().size()))
                 .containsExactly(0, 0, 1);
-        assertThatThrownBy(() -> RING.truncateAll("hit")).hasMessageStartingWith("there is no table hit;");
+    }
+
+    @Test
+    void aStoppedNodeAppliesATruncationWhenItRestarts(CqlSession session) {
+        RING.execute(INSERT);
         RING.node(3).stop();
-        assertThatThrownBy(RING::truncateAll).hasMessageContaining("a node is DOWN");
+
+        RING.truncateAll();
+        RING.node(3).restart();
+
+        assertThat(session.execute(quorum("SELECT * FROM orders").setConsistencyLevel(ConsistencyLevel.ALL))
+                        .all())
+                .isEmpty();
+        RING.node(3).pause();
+        assertThatThrownBy(RING::truncateAll).hasMessageContaining("a node is paused");
+    }
+
+    @Test
+    void aMisspelledTableIsRejected() {
+        assertThatThrownBy(() -> RING.truncateAll("hit")).hasMessageStartingWith("no table matches 'hit';");
+        assertThatThrownBy(RING.statements("UPDATE hit")::asked).hasMessageStartingWith("no table matches");
+        assertThat(RING.statements("UPDATE hits").asked()).isEmpty();
     }
 }

@@ -29,6 +29,7 @@ import io.ringsim.cql.statement.StatementStep;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.host.CqlHooks;
 import io.ringsim.host.DataFormat;
@@ -69,6 +70,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -521,6 +523,10 @@ public final class EmbeddedRing implements AutoCloseable {
      * sides.
      */
     public synchronized void partition(Collection<Integer> numbers) {
+        if (numbers.stream().map(this::node).distinct().count() == nodes.size()) {
+            throw new IllegalArgumentException(
+                    "a partition needs nodes on both sides; name only the nodes of one side");
+        }
         faults.partition(numbers.stream().map(this::node).toList());
         awaitConvergence();
     }
@@ -563,7 +569,8 @@ public final class EmbeddedRing implements AutoCloseable {
 
     /**
      * Executes a script as {@code cqlsh -f} does, but stops at the first error. Unless the script sets a consistency level,
-     * statements use the first of ALL, QUORUM and ONE that is available, so that any later read sees their rows.
+     * statements use the first of ALL, QUORUM and ONE that is available, so that any later read sees their rows. Then flushes,
+     * so that the rows survive a crash.
      *
      * @param name the name of the script in errors
      * @param keyspace the keyspace until the first USE; may be empty
@@ -571,6 +578,7 @@ public final class EmbeddedRing implements AutoCloseable {
      */
     public void runScript(String name, String text, String keyspace) {
         runScript(CqlshScript.parse(name, text, keyspace, CqlshScript::file));
+        flush();
     }
 
     void runScript(List<CqlshScript.Step> script) {
@@ -601,9 +609,9 @@ public final class EmbeddedRing implements AutoCloseable {
         awaitConvergence();
     }
 
-    /** Executes statements as {@link #runScript} does. */
+    /** Executes statements as {@link #runScript} does, without a flush. */
     public void execute(String cql, String keyspace) {
-        runScript("cql", cql, keyspace);
+        runScript(CqlshScript.parse("cql", cql, keyspace, CqlshScript::file));
     }
 
     private String datacenterHint(CqlshScript.Step step) {
@@ -632,25 +640,19 @@ public final class EmbeddedRing implements AutoCloseable {
      *
      * @param except the tables that keep their rows, such as {@code shop.migrations}, {@code migrations} or {@code shop.*}
      * @throws IllegalArgumentException if an exception matches no table
-     * @throws IllegalStateException if a node is stopped, paused or partitioned
+     * @throws IllegalStateException if a node is paused, slow or partitioned, or no majority is running
      */
     public void truncateAll(String... except) {
         var state = state();
-        var tables = new ArrayList<>(state.schema().metadata().stream()
-                .map(TableMetadata::id)
-                .filter(StatementSelector.parse("*")::matches)
-                .toList());
-        var all = List.copyOf(tables);
+        var tables = new ArrayList<>(userTables(state));
         for (var name : except) {
-            var kept = StatementSelector.parse(name);
-            if (all.stream().noneMatch(kept::matches)) {
-                throw new IllegalArgumentException("there is no table " + name + "; the tables are " + all);
-            }
-            tables.removeIf(kept::matches);
+            checkExists(name, userTables(state));
+            tables.removeIf(StatementSelector.parse(name)::matches);
         }
-        var remedy = "; restart, resume and reconnect all nodes first";
-        if (state.knowledge().up().size() + 1 < nodes.size()) {
-            throw new IllegalStateException("cannot truncate while a node is DOWN" + remedy);
+        var remedy = "; clear the faults first, or truncate before each test";
+        if (state.knowledge().up().size() + 1 < running.size()
+                || !faults.delays().isEmpty()) {
+            throw new IllegalStateException("cannot truncate while a node is paused, slow or partitioned" + remedy);
         }
         var schema = state.schema();
         for (var table : tables) {
@@ -667,7 +669,7 @@ public final class EmbeddedRing implements AutoCloseable {
         } else if (outcome instanceof SchemaOutcome.Failure failure) {
             throw new IllegalStateException("cannot truncate: " + failure.reason() + remedy);
         } else if (outcome instanceof SchemaOutcome.Changed changed
-                && !changed.late().isEmpty()) {
+                && changed.late().stream().anyMatch(running::containsKey)) {
             throw new IllegalStateException(changed.late() + " did not acknowledge the truncation" + remedy);
         }
         awaitConvergence();
@@ -818,6 +820,34 @@ public final class EmbeddedRing implements AutoCloseable {
         var outcome = run(replyTo -> new RingHost.Operate(request, replyTo));
         if (!(outcome instanceof Operation.Completed)) {
             throw new IllegalStateException(request.node() + " cannot " + request.name() + ": " + outcome.reason());
+        }
+    }
+
+    /**
+     * Returns the matching statements that clients have sent, in order of arrival.
+     *
+     * @param node the number of the coordinator; empty for any
+     * @throws IllegalArgumentException if there are none because the selected table does not exist
+     */
+    public List<StatementRules.Recorded> recorded(String selector, OptionalInt node) {
+        var found = statements.recorded(selector, node);
+        var selected = StatementSelector.parse(selector);
+        if (found.isEmpty() && !running.isEmpty() && selected.needsUserTable()) {
+            checkExists(selector, userTables(state()));
+        }
+        return found;
+    }
+
+    private static List<TableId> userTables(Node.State state) {
+        return state.schema().metadata().stream()
+                .map(TableMetadata::id)
+                .filter(StatementSelector.parse("*")::matches)
+                .toList();
+    }
+
+    private static void checkExists(String selector, List<TableId> tables) {
+        if (tables.stream().noneMatch(StatementSelector.parse(selector)::matches)) {
+            throw new IllegalArgumentException("no table matches '" + selector + "'; the tables are " + tables);
         }
     }
 

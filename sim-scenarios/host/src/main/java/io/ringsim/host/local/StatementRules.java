@@ -120,7 +120,7 @@ public final class StatementRules implements Interceptor {
      * @param node the number of the coordinator; empty for any
      * @throws IllegalStateException if the list could be incomplete, because the log has overflowed
      */
-    public synchronized List<Recorded> recorded(String statements, OptionalInt node) {
+    synchronized List<Recorded> recorded(String statements, OptionalInt node) {
         var selector = StatementSelector.parse(statements);
         if (discarded.stream().anyMatch(access -> selector.matches(access, true))) {
             throw new IllegalStateException("some statements that match '" + statements

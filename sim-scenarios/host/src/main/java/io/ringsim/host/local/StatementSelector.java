@@ -105,8 +105,15 @@ record StatementSelector(Optional<Verb> verb, Optional<String> keyspace, Optiona
                 .map(name -> name.startsWith("\"") ? CqlName.unquoted(name) : name.toLowerCase(Locale.ROOT));
     }
 
+    /** Returns true if only statements for an existing user table can match. */
+    boolean needsUserTable() {
+        return keyspace.map(name -> !SystemKeyspaceNames.ALL.contains(name)).orElse(table.isPresent())
+                && verb.filter(named -> named == Verb.CREATE || named == Verb.DROP)
+                        .isEmpty();
+    }
+
     boolean matches(TableId id) {
-        return matches(new Access(Verb.OTHER, id.keyspace(), id.table()), false);
+        return matches(new Access(verb.orElse(Verb.OTHER), id.keyspace(), id.table()), true);
     }
 
     boolean matches(Access access, boolean isInBatch) {

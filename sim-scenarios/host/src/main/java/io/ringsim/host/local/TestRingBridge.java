@@ -85,6 +85,9 @@ public final class TestRingBridge {
             steps.addAll(0, CqlshScript.parse("keyspace " + keyspace, create, "", files));
         }
         ((EmbeddedRing) ring).runScript(steps);
+        if (!scripts.isEmpty()) {
+            ((EmbeddedRing) ring).flush();
+        }
         return isMissing;
     }
 
@@ -111,18 +114,19 @@ public final class TestRingBridge {
      * @param unset the object that represents an unset value
      */
     public static List<List<Object>> recorded(Object ring, String statements, OptionalInt node, Object unset) {
-        return rules(ring).recorded(statements, node).stream()
-                .map(statement -> List.<Object>of(
-                        statement.node(),
-                        statement.cql(),
-                        statement.level().name(),
-                        statement.serialLevel().name(),
-                        statement.isInBatch(),
-                        statement.variables().stream()
-                                .map(Variables.Variable::name)
-                                .toList(),
-                        values(statement, unset)))
-                .toList();
+        return ((EmbeddedRing) ring)
+                .recorded(statements, node).stream()
+                        .map(statement -> List.<Object>of(
+                                statement.node(),
+                                statement.cql(),
+                                statement.level().name(),
+                                statement.serialLevel().name(),
+                                statement.isInBatch(),
+                                statement.variables().stream()
+                                        .map(Variables.Variable::name)
+                                        .toList(),
+                                values(statement, unset)))
+                        .toList();
     }
 
     private static List<@Nullable Object> values(StatementRules.Recorded statement, Object unset) {
