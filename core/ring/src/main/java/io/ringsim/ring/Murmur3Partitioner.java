@@ -53,12 +53,15 @@ record Murmur3Partitioner() implements Partitioner {
 
     @Override
     public Token midpoint(Token left, Token right) {
-        var l = BigInteger.valueOf(value(left));
-        var r = BigInteger.valueOf(value(right));
-        if (l.compareTo(r) < 0) {
-            return new LongToken(l.add(r).shiftRight(1).longValue());
+        long l = value(left);
+        long r = value(right);
+        if (l < r) {
+            return new LongToken(l + ((r - l) >>> 1));
         }
-        var sum = l.add(r).add(RING.subtract(BigInteger.ONE)).shiftRight(1);
+        var sum = BigInteger.valueOf(l)
+                .add(BigInteger.valueOf(r))
+                .add(RING.subtract(BigInteger.ONE))
+                .shiftRight(1);
         var largest = BigInteger.valueOf(Long.MAX_VALUE);
         return new LongToken(
                 sum.compareTo(largest) <= 0

@@ -508,7 +508,7 @@ public final class HostKeys {
         var name = text("profile");
         var profile = Profile.of(name);
         if (profile.isEmpty()) {
-            invalid("profile", "'" + name + "' is not a known profile", "use ringsim, 0.6, 2.1 or 4.1");
+            invalid("profile", "'" + name + "' is not a known profile", "use one of " + Profile.names());
         }
         long rate = read(
                 "stream-throughput-outbound",

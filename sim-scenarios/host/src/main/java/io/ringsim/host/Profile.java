@@ -5,10 +5,12 @@ import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.operation.OperationSettings;
+import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.streaming.StreamingSettings;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A named set of rules and default settings: those of a deployed RingSim ring, or those of a Cassandra version. Hosts,
@@ -18,7 +20,7 @@ public enum Profile {
     /**
      * A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, except that the cluster layer replaces
      * gossip, that removals require a majority, that the ranges of a dead node stream from several replicas,
-     * that a write does not need a leaving replica or its successor, and
+     * that a write does not need a leaving replica or its successor, that token allocation accepts any number of racks, and
      * that streaming retries a corrupt file.
      */
     RINGSIM("ringsim"),
@@ -26,8 +28,17 @@ public enum Profile {
     V0_6("0.6"),
     /** Cassandra 2.1. */
     V2_1("2.1"),
+    /** Cassandra 3.11. */
+    V3_11("3.11"),
+    /** Cassandra 4.0. */
+    V4_0("4.0"),
     /** Cassandra 4.1. */
-    V4_1("4.1");
+    V4_1("4.1"),
+    /** Cassandra 5.0. */
+    V5_0("5.0");
+
+    /** 200 Mbit/s in bytes per second. A megabit has 1,000,000 bits since CASSANDRA-17243. */
+    private static final long MEGABITS_200 = 25_000_000;
 
     private final String text;
 
@@ -38,7 +49,7 @@ public enum Profile {
     /**
      * Looks up a profile by its name in scenario files and host configurations.
      *
-     * @param name {@code ringsim}, {@code 0.6}, {@code 2.1} or {@code 4.1}
+     * @param name {@code ringsim}, {@code 0.6}, {@code 2.1}, {@code 3.11}, {@code 4.0}, {@code 4.1} or {@code 5.0}
      * @return the profile, or empty if the name is unknown
      */
     public static Optional<Profile> of(String name) {
@@ -47,12 +58,37 @@ public enum Profile {
                 .findFirst();
     }
 
-    /** {@return the default {@code num_tokens}: 1 in 0.6, 256 in 2.1, and otherwise 16} */
+    /** {@return the names of all profiles, separated by commas} */
+    public static String names() {
+        return Arrays.stream(values()).map(Profile::toString).collect(Collectors.joining(", "));
+    }
+
+    /**
+     * {@return whether this profile models the given version or a later one} {@link #RINGSIM} counts as 4.1.
+     *
+     * @param version the version to compare with
+     */
+    public boolean isAtLeast(Profile version) {
+        return release().compareTo(version.release()) >= 0;
+    }
+
+    private Profile release() {
+        return this == RINGSIM ? V4_1 : this;
+    }
+
+    /** {@return the default token allocator, which balances three replicas; empty before 4.0, where tokens are random} */
+    public Optional<CassandraTokenAllocator> tokenAllocator() {
+        var allocator =
+                CassandraTokenAllocator.forLocalReplicationFactor(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        return isAtLeast(V4_0) ? Optional.of(this == RINGSIM ? allocator.lenient() : allocator) : Optional.empty();
+    }
+
+    /** {@return the default {@code num_tokens}: 1 in 0.6, 256 in 2.1 and 3.11, and otherwise 16} */
     public int numTokens() {
         return switch (this) {
             case V0_6 -> 1;
-            case V2_1 -> 256;
-            case V4_1, RINGSIM -> 16;
+            case V2_1, V3_11 -> 256;
+            case V4_0, V4_1, V5_0, RINGSIM -> 16;
         };
     }
 
@@ -67,13 +103,20 @@ public enum Profile {
             case RINGSIM -> StreamingSettings.defaults();
             case V0_6 -> StreamingSettings.profile06();
             case V2_1 -> StreamingSettings.profile21();
-            case V4_1 -> StreamingSettings.profile41();
+            // CASSANDRA-10992 removed retries, and CASSANDRA-11841 replaced the socket timeout with keep-alives.
+            case V3_11 ->
+                StreamingSettings.profile21()
+                        .withRetries(0)
+                        .with(StreamingSettings.profile41().timeouts())
+                        .withThroughput(MEGABITS_200, MEGABITS_200);
+            case V4_0 -> StreamingSettings.profile41().withThroughput(MEGABITS_200, MEGABITS_200);
+            case V4_1, V5_0 -> StreamingSettings.profile41();
         };
     }
 
     /** {@return whether an SSTable that lies completely within the requested ranges is streamed as a whole} */
     public boolean streamsEntireSSTables() {
-        return this == RINGSIM || this == V4_1;
+        return isAtLeast(V4_0);
     }
 
     /** {@return the rules and default delays of topology operations} */
@@ -82,7 +125,7 @@ public enum Profile {
         return switch (this) {
             case RINGSIM -> OperationSettings.defaults();
             case V0_6 -> cassandra.withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS);
-            case V2_1, V4_1 -> cassandra;
+            case V2_1, V3_11, V4_0, V4_1, V5_0 -> cassandra;
         };
     }
 
@@ -94,8 +137,8 @@ public enum Profile {
                 modern.with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
                         .with(modern.hints().withWindow(HintSettings.NO_WINDOW))
                         .with(ReadRepair.ALWAYS);
-            case V2_1 -> modern.with(ReadRepair.SOME);
-            case V4_1 -> modern;
+            case V2_1, V3_11 -> modern.with(ReadRepair.SOME);
+            case V4_0, V4_1, V5_0 -> modern;
             case RINGSIM -> modern.with(AcknowledgementRule.STAYING_REPLICAS_SUFFICE);
         };
     }

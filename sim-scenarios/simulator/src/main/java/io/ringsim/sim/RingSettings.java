@@ -57,8 +57,8 @@ public record RingSettings(
     public static RingSettings of(Profile profile) {
         var gossip = switch (profile) {
             case V0_6 -> GossipSettings.profile06(List.of());
-            case V2_1 -> GossipSettings.profile21(List.of());
-            case V4_1, RINGSIM -> GossipSettings.profile41(List.of());
+            case V2_1, V3_11 -> GossipSettings.profile21(List.of());
+            case V4_0, V4_1, V5_0, RINGSIM -> GossipSettings.profile41(List.of());
         };
         var disks = StorageSettings.defaults();
         return new RingSettings(

@@ -122,8 +122,8 @@ final class ModelReader {
         if (detector.isPresent() && read.phiConvictThreshold() != model.phiConvictThreshold()) {
             reject(keys, "phi_convict_threshold", detector.get().toString(), "use failure_detector: phi-accrual");
         }
-        if (profile == Profile.V4_1) {
-            var cause = "profile 4.1, which never retries a file";
+        if (profile.streaming().maxStreamingRetries() == 0) {
+            var cause = "profile " + profile + ", which never retries a file";
             var remedy = "use profile: ringsim or \"2.1\"";
             if (read.streaming().retries() != model.streaming().retries()) {
                 reject(keys, "max_streaming_retries", cause, remedy);

@@ -294,8 +294,8 @@ public final class ScenarioReader {
 
     private static Profile profile(String text) {
         return Profile.of(text)
-                .orElseThrow(() -> new MalformedText(
-                        "profile '" + text + "' is not known", "use one of ringsim, \"0.6\", \"2.1\", \"4.1\""));
+                .orElseThrow(() ->
+                        new MalformedText("profile '" + text + "' is not known", "use one of " + Profile.names()));
     }
 
     private static MembershipKind membership(String text) {

@@ -1,0 +1,164 @@
+package io.ringsim.ring;
+
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * The token allocator that Cassandra uses by default since 4.0. It chooses the same tokens as Cassandra's
+ * {@code TokenAllocation#allocate}: they depend only on the ring, except that the first token of a datacenter is random.
+ * Ranges of an order-preserving partitioner have no size, so all of its tokens are random. Immutable and thread-safe.
+ */
+public final class CassandraTokenAllocator implements TokenAllocator {
+    /** The value of {@code allocate_tokens_for_local_replication_factor} in the cassandra.yaml that Cassandra ships. */
+    public static final int DEFAULT_REPLICATION_FACTOR = 3;
+
+    private final Function<String, Integer> replicasIn;
+    private final boolean ignoresLocations;
+    private final boolean isLenient;
+
+    /** A ring in which Cassandra's allocator fails, so that the new node does not start. */
+    public static final class Rejected extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        private Rejected(String reason) {
+            super("Token allocation failed: " + reason);
+        }
+    }
+
+    private CassandraTokenAllocator(Function<String, Integer> replicasIn, boolean ignoresLocations, boolean isLenient) {
+        this.replicasIn = replicasIn;
+        this.ignoresLocations = ignoresLocations;
+        this.isLenient = isLenient;
+    }
+
+    /**
+     * {@return the allocator of {@code allocate_tokens_for_local_replication_factor}}
+     *
+     * @param replicas the number of replicas in the new node's datacenter
+     * @throws IllegalArgumentException if the number is less than 1
+     */
+    public static CassandraTokenAllocator forLocalReplicationFactor(int replicas) {
+        if (replicas < 1) {
+            throw new IllegalArgumentException("the replication factor must be at least 1, but is " + replicas);
+        }
+        return new CassandraTokenAllocator(datacenter -> replicas, false, false);
+    }
+
+    /**
+     * {@return the allocator of {@code allocate_tokens_for_keyspace}}
+     *
+     * @param replication the replication of the keyspace
+     * @throws IllegalArgumentException unless the strategy is SimpleStrategy or NetworkTopologyStrategy
+     */
+    public static CassandraTokenAllocator forKeyspace(ReplicationStrategy replication) {
+        if (!(replication instanceof SimpleStrategy || replication instanceof NetworkTopologyStrategy)) {
+            throw new IllegalArgumentException(
+                    "Token allocation does not support replication strategy " + replication.name());
+        }
+        return new CassandraTokenAllocator(
+                replication::replicationFactor, replication instanceof SimpleStrategy, false);
+    }
+
+    /**
+     * {@return a copy that never throws {@link Rejected}} With too few racks, the copy balances the nodes as if the
+     * datacenter had one rack.
+     */
+    public CassandraTokenAllocator lenient() {
+        return new CassandraTokenAllocator(replicasIn, ignoresLocations, true);
+    }
+
+    @Override
+    public String name() {
+        return "cassandra";
+    }
+
+    @Override
+    public List<Token> allocate(NewNode node) {
+        return allocate(node.ring(), node.location(), node.numTokens(), node.random(), node::isTaken);
+    }
+
+    /**
+     * {@return an immutable list of tokens for a new node, ascending}
+     *
+     * @param ring the ring without the new node; may be empty
+     * @param location the datacenter and rack of the new node
+     * @param count the number of tokens; at least 1
+     * @param random the source of the first token of a datacenter
+     * @throws Rejected if Cassandra would not start the node, usually because there are fewer racks than replicas
+     */
+    public List<Token> allocate(TokenRing ring, Location location, int count, RandomGenerator random) {
+        return allocate(ring, location, count, random, token -> false);
+    }
+
+    private List<Token> allocate(
+            TokenRing ring, Location location, int count, RandomGenerator random, Predicate<Token> isReserved) {
+        if (count < 1) {
+            throw new IllegalArgumentException("num_tokens must be at least 1, but is " + count);
+        }
+        var tokens = new TreeSet<Token>();
+        Predicate<Token> isFree = token ->
+                !token.isMinimum() && ring.holder(token) == null && !tokens.contains(token) && !isReserved.test(token);
+        if (ring.partitioner().preservesOrder()) {
+            while (tokens.size() < count) {
+                var token = ring.partitioner().randomToken(random);
+                if (isFree.test(token)) {
+                    tokens.add(token);
+                }
+            }
+            return List.copyOf(tokens);
+        }
+        for (var ideal : choose(scope(ring, location), count, random)) {
+            var token = ideal;
+            while (!isFree.test(token)) { // TokenAllocation.StrategyAdapter#adjustForCrossDatacenterClashes
+                token = TokenArithmetic.next(token);
+            }
+            tokens.add(token);
+        }
+        return List.copyOf(tokens);
+    }
+
+    /** Selects the nodes that share data with the new node, as {@code TokenAllocation#createStrategy} does. */
+    private AllocationRing scope(TokenRing ring, Location location) {
+        int replicas = Math.max(1, replicasIn.apply(location.datacenter()));
+        if (ignoresLocations) {
+            return AllocationRing.groupedByNode(ring, any -> true, replicas);
+        }
+        Predicate<Location> isLocal = other -> other.datacenter().equals(location.datacenter());
+        var racks = IntStream.range(0, ring.nodes().size())
+                .mapToObj(ring::locationAt)
+                .filter(isLocal)
+                .distinct()
+                .toList();
+        if (replicas > 1 && racks.size() > 1 && racks.contains(location)) {
+            if (racks.size() == replicas) {
+                return AllocationRing.groupedByNode(ring, location::equals, 1);
+            } else if (racks.size() > replicas) {
+                return AllocationRing.groupedByRack(ring, racks, location, replicas);
+            } else if (!isLenient) {
+                throw new Rejected("the number of racks " + racks.size() + " in datacenter " + location.datacenter()
+                        + " is lower than its replication factor " + replicas + ".");
+            }
+        }
+        return AllocationRing.groupedByNode(ring, isLocal, replicas);
+    }
+
+    private List<Token> choose(AllocationRing ring, int count, RandomGenerator random) {
+        if (ring.nodes().size() < ring.replicas() || ring.vnodes().size() < count) {
+            return RangeSplits.ofLargestRanges(ring, count, random);
+        } else if (ring.replicas() > 1) {
+            return new ReplicaBalancer(ring, count).allocate();
+        }
+        var tokens = RangeSplits.ofLargestNodes(ring, count);
+        if (tokens.size() == count) {
+            return tokens;
+        } else if (isLenient) {
+            return RangeSplits.ofLargestRanges(ring, count, random);
+        }
+        // Cassandra has no message here: NoReplicationTokenAllocator#addUnit throws NoSuchElementException.
+        throw new Rejected("the nodes that own the most have too few ranges to split for " + count + " tokens.");
+    }
+}
