@@ -1,15 +1,5 @@
 package io.ringsim.plan;
 
-import io.ringsim.data.Amounts;
-import io.ringsim.ring.Location;
-import io.ringsim.ring.NodeId;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-
 /**
  * The estimated duration of an operation. All peers stream concurrently, so the bottleneck determines the duration. The
  * bottleneck is a sender's stream throttle, network or disk, or a receiver's network or disk.
@@ -19,60 +9,107 @@ import java.util.function.Function;
  *     traffic
  * @param high the duration if half of that capacity is lost
  * @param waits the operation's fixed delays, such as the ring delay, which all three durations include
+ * @param settings the settings that must be raised to halve the streaming time, the bottleneck first; empty if hardware
+ *     is the bottleneck
  */
-public record Estimate(Duration low, Duration likely, Duration high, Duration waits, String limitedBy) {
+public record Estimate(Duration low, Duration likely, Duration high, Duration waits, String limitedBy, List<Limit> settings) {
+    static final Estimate NONE = new Estimate(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, "", List.of());
+
     private static final double LIKELY_SHARE = 0.9;
     private static final double HIGH_SHARE = 0.5;
 
-    private record Limit(double seconds, String what) {}
+    public Estimate {
+        settings = List.copyOf(settings);
+    }
 
-    static Estimate of(Duration waits, List<Plan.PeerPlan> peers, Speeds speeds, Function<NodeId, Location> locations) {
-        var limits = new ArrayList<Limit>();
-        sums(peers, Plan.PeerPlan::from).forEach((node, bytes) -> {
-            limit(limits, bytes, speeds.throughput(), node + " outbound");
-            limit(limits, bytes, speeds.bandwidth(), node + " network");
-            limit(limits, bytes, speeds.diskRead(), node + " disk read");
-        });
-        var crossDatacenter = peers.stream()
-                .filter(peer -> !locations
-                        .apply(peer.from())
-                        .datacenter()
-                        .equals(locations.apply(peer.to()).datacenter()))
-                .toList();
-        sums(crossDatacenter, Plan.PeerPlan::from)
-                .forEach((node, bytes) ->
-                        limit(limits, bytes, speeds.interDcThroughput(), node + " outbound to other datacenters"));
-        sums(peers, Plan.PeerPlan::to).forEach((node, bytes) -> {
-            limit(limits, bytes, speeds.bandwidth(), node + " network");
-            limit(limits, bytes, speeds.diskWrite(), node + " disk write");
-        });
-        var slowest = new Limit(0, "");
-        for (Limit limit : limits) {
-            if (limit.seconds > slowest.seconds) {
-                slowest = limit;
-            }
+    /** A resource of a node that limits throughput. */
+    public enum Resource {
+        STREAM("outbound", "stream_throughput_outbound"),
+        INTER_DC("outbound to other datacenters", "inter_dc_stream_throughput_outbound"),
+        ENTIRE("entire SSTables outbound", "entire_sstable_stream_throughput_outbound"),
+        ENTIRE_INTER_DC("entire SSTables to other datacenters", "entire_sstable_inter_dc_stream_throughput_outbound"),
+        COMPACTION("compaction", "compaction_throughput"),
+        NETWORK_OUT("network", ""),
+        NETWORK_IN("network", ""),
+        DISK_READ("disk read", ""),
+        DISK_WRITE("disk write", "");
+
+        private final String text;
+        private final String setting;
+
+        Resource(String text, String setting) {
+            this.text = text;
+            this.setting = setting;
         }
-        boolean mostlyWaits = slowest.seconds < waits.toMillis() / 1e3;
-        String limitedBy = slowest.what.isEmpty() || mostlyWaits
-                ? "ring delay " + Amounts.duration(waits) + (slowest.what.isEmpty() ? "" : ", then " + slowest.what)
-                : slowest.what;
+
+        /** Returns the name in cassandra.yaml since 4.1, or an empty string for hardware. */
+        public String setting() {
+            return setting;
+        }
+    }
+
+    /** A node's resource with its rate. */
+    public record Limit(NodeId node, Resource resource, long bytesPerSecond) {
+        @Override
+        public String toString() {
+            return node + " " + resource.text + " " + Amounts.bytes(bytesPerSecond) + "/s";
+        }
+    }
+
+    /** Returns the estimate for the given seconds of work on each resource. */
+    static Estimate of(Duration waits, Map<Limit, Double> seconds) {
+        var slowestFirst = new ArrayList<>(seconds.entrySet());
+        slowestFirst.sort(Map.Entry.<Limit, Double>comparingByValue().reversed());
+        double slowest = slowestFirst.isEmpty() ? 0 : slowestFirst.get(0).getValue();
+        var causes = new ArrayList<String>();
+        if (slowest < waits.toMillis() / 1e3) {
+            causes.add("ring delay " + Amounts.duration(waits));
+        }
+        slowestFirst.stream().limit(1).forEach(first -> causes.add(first.getKey().toString()));
+        var settings = new LinkedHashMap<Resource, Limit>();
+        slowestFirst.stream()
+                .takeWhile(each -> each.getValue() > slowest / 2 && !each.getKey().resource.setting.isEmpty())
+                .forEach(each -> settings.putIfAbsent(each.getKey().resource, each.getKey()));
         return new Estimate(
-                waits.plus(seconds(slowest.seconds)),
-                waits.plus(seconds(slowest.seconds / LIKELY_SHARE)),
-                waits.plus(seconds(slowest.seconds / HIGH_SHARE)),
+                waits.plus(seconds(slowest)),
+                waits.plus(seconds(slowest / LIKELY_SHARE)),
+                waits.plus(seconds(slowest / HIGH_SHARE)),
                 waits,
-                limitedBy);
+                String.join(", then ", causes),
+                List.copyOf(settings.values()));
     }
 
-    private static SortedMap<NodeId, Long> sums(List<Plan.PeerPlan> peers, Function<Plan.PeerPlan, NodeId> by) {
-        var sums = new TreeMap<NodeId, Long>();
-        peers.forEach(peer -> sums.merge(by.apply(peer), peer.bytes(), Long::sum));
-        return sums;
+    /** Returns the seconds of work that streams cause on each limited resource ({@code StreamManager.StreamRateLimiter}). */
+    static Map<Limit, Double> work(List<Plan.PeerPlan> peers, Speeds speeds, StorageSettings disk, Predicate<Plan.PeerPlan> isRemote) {
+        var work = new LinkedHashMap<Limit, Double>();
+        var whole = speeds.entire().orElse(speeds.streams());
+        for (var peer : peers) {
+            long entire = speeds.entire().isPresent() ? peer.entireBytes() : 0;
+            add(work, new Limit(peer.from(), Resource.STREAM, speeds.streams().outbound()), peer.bytes() - entire);
+            add(work, new Limit(peer.from(), Resource.ENTIRE, whole.outbound()), entire);
+            if (isRemote.test(peer)) {
+                add(work, new Limit(peer.from(), Resource.INTER_DC, speeds.streams().interDc()), peer.bytes() - entire);
+                add(work, new Limit(peer.from(), Resource.ENTIRE_INTER_DC, whole.interDc()), entire);
+            }
+            add(work, new Limit(peer.from(), Resource.NETWORK_OUT, speeds.bandwidth()), peer.bytes());
+            add(work, new Limit(peer.from(), Resource.DISK_READ, disk.readBytesPerSecond()), peer.bytes());
+            add(work, new Limit(peer.to(), Resource.NETWORK_IN, speeds.bandwidth()), peer.bytes());
+            add(work, new Limit(peer.to(), Resource.DISK_WRITE, disk.writeBytesPerSecond()), peer.bytes());
+        }
+        // A session sends one file at a time, so its two kinds of files add up although their limits are separate.
+        for (var peer : speeds.entire().isPresent() ? peers : List.<Plan.PeerPlan>of()) {
+            var session = new LinkedHashMap<Limit, Double>();
+            add(session, new Limit(peer.from(), Resource.STREAM, speeds.streams().outbound()), peer.bytes() - peer.entireBytes());
+            add(session, new Limit(peer.from(), Resource.ENTIRE, whole.outbound()), peer.entireBytes());
+            double both = session.values().stream().mapToDouble(Double::doubleValue).sum();
+            session.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(slower -> work.merge(slower.getKey(), both, Math::max));
+        }
+        return work;
     }
 
-    private static void limit(List<Limit> limits, long bytes, long bytesPerSecond, String what) {
-        if (bytesPerSecond > 0) {
-            limits.add(new Limit((double) bytes / bytesPerSecond, what + " " + Amounts.bytes(bytesPerSecond) + "/s"));
+    static void add(Map<Limit, Double> work, Limit limit, long bytes) {
+        if (limit.bytesPerSecond > 0 && bytes > 0) {
+            work.merge(limit, (double) bytes / limit.bytesPerSecond, Double::sum);
         }
     }
 

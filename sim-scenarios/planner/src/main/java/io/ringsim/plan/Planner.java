@@ -1,185 +1,202 @@
 package io.ringsim.plan;
 
-import io.ringsim.ring.Keyspace;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Token;
-import io.ringsim.ring.TokenRange;
-import io.ringsim.ring.TokenRing;
-import io.ringsim.ring.movement.MovementPlan;
-import io.ringsim.ring.movement.QuorumSources;
-import io.ringsim.ring.movement.RangeMovement;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.Move;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
-import io.ringsim.storage.Coverage;
-import io.ringsim.storage.StreamableFile;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import io.ringsim.storage.sized.CleanupPlan;
 
-/** Computes the plan of one topology change. */
-public final class Planner {
-    private final PlanRequest request;
-    private final TokenRing before;
-
-    private Planner(PlanRequest request) {
-        this.request = request;
-        before = request.view().ring();
-    }
-
-    public static PlanResult plan(PlanRequest request) {
-        MovementPlan movement = request.operation().movement(request.view(), request.keyspaces(), request.choice());
-        var dead = request.operation().dead();
-        if (dead.isPresent() && request.delays().quorumSources()) {
-            movement = new QuorumSources(
-                            request.view().ring(),
-                            request.keyspaces(),
-                            dead.get(),
-                            request.choice().alive())
-                    .addTo(movement);
-        }
-        return movement instanceof Refusal refusal
-                ? new RejectedPlan(refusal.forCassandra())
-                : new Planner(request).plan((RangeMovement) movement);
-    }
-
-    /** A sender and a receiver. */
-    private record Pair(NodeId from, NodeId to) implements Comparable<Pair> {
-        @Override
-        public int compareTo(Pair other) {
-            int bySender = from.compareTo(other.from);
-            return bySender != 0 ? bySender : to.compareTo(other.to);
-        }
-    }
-
-    /** The running totals of ranges, bytes and files for one pair of nodes. */
-    private static final class Sum {
-        private int ranges;
-        private long bytes;
-        private int files;
-    }
-
-    private Plan plan(RangeMovement movement) {
-        TokenRing after = request.operation().after(before);
-        var sums = new TreeMap<Pair, Sum>();
-        var keyspaces = new ArrayList<Plan.KeyspacePlan>();
-        var cleanup = new TreeMap<NodeId, Long>();
-        for (Keyspace keyspace : request.keyspaces()) {
-            var stores = new PlannedStores(keyspace, before, request.tables());
-            keyspaces.add(keyspace(keyspace, movement, stores, sums));
-            lost(keyspace, movement, after)
-                    .forEach((node, ranges) ->
-                            cleanup.merge(node, stores.bytesIn(node, Coverage.of(ranges)), Long::sum));
-        }
-        cleanup.values().removeIf(bytes -> bytes == 0);
-        var peers = new ArrayList<Plan.PeerPlan>();
-        sums.forEach((pair, sum) -> peers.add(new Plan.PeerPlan(pair.from, pair.to, sum.ranges, sum.bytes, sum.files)));
-        Keyspace first = request.keyspaces().get(0);
-        var balanceBefore = new ArrayList<Balance>();
-        var balanceAfter = new ArrayList<Balance>();
-        for (Keyspace keyspace : request.keyspaces()) {
-            balanceBefore.addAll(Balance.of(keyspace, before));
-            balanceAfter.addAll(Balance.of(keyspace, after));
-        }
-        var plan = new Plan(
-                request.operation(),
-                tokens(after),
-                keyspaces,
-                peers,
-                Estimate.of(
-                        request.operation().fixedDelay(request.delays()),
-                        peers,
-                        request.speeds(),
-                        node -> (after.isMember(node) ? after : before).location(node)),
-                before.ownership(first.replication()),
-                after.ownership(first.replication()),
-                balanceBefore,
-                balanceAfter,
-                cleanup,
-                movement.warnings(),
-                List.of());
-        return new Risks(request, after).addTo(plan);
-    }
-
-    private Plan.KeyspacePlan keyspace(
-            Keyspace keyspace, RangeMovement movement, PlannedStores stores, SortedMap<Pair, Sum> sums) {
-        var byPair = new TreeMap<Pair, List<TokenRange>>();
-        for (Transfer transfer : movement.transfers()) {
-            if (transfer.keyspace().equals(keyspace.name())) {
-                byPair.computeIfAbsent(new Pair(transfer.from(), transfer.to()), any -> new ArrayList<>())
-                        .add(transfer.range());
-            }
-        }
-        var fetch = new ArrayList<Plan.RangePlan>();
-        byPair.forEach((pair, ranges) -> {
-            var requested = Coverage.of(ranges);
-            List<StreamableFile> files = stores.of(pair.from).stream()
-                    .flatMap(table -> table.filesFor(requested, request.sizes()).stream())
-                    .toList();
-            long bytes = files.stream().mapToLong(StreamableFile::bytes).sum();
-            Sum sum = sums.computeIfAbsent(pair, any -> new Sum());
-            sum.ranges += ranges.size();
-            sum.bytes += bytes;
-            sum.files += files.stream().mapToInt(StreamableFile::components).sum();
-            long[] shares = shares(bytes, ranges, stores, pair.from);
-            for (int i = 0; i < ranges.size(); i++) {
-                fetch.add(new Plan.RangePlan(ranges.get(i), pair.from, pair.to, shares[i]));
-            }
-        });
-        Collections.sort(
-                fetch,
-                java.util.Comparator.comparing(Plan.RangePlan::range)
-                        .thenComparing(Plan.RangePlan::to)
-                        .thenComparing(Plan.RangePlan::from));
-        return new Plan.KeyspacePlan(keyspace.name(), fetch);
-    }
+/** Maps a cluster state and an operation to a plan and the next state, by the rules that simulated nodes follow. */
+public record Planner(OperationSettings operations, StorageSettings storage, Speeds speeds) {
+    /**
+     * A plan with its effect.
+     *
+     * @param completion maps the state at the end of the operation, which concurrent operations may have changed, to
+     *     the next state; applies only if the operation works
+     */
+    public record Transition(Plan plan, UnaryOperator<ClusterState> completion) {}
 
     /**
-     * Divides a pair's bytes among its ranges in proportion to the data stored in them. The rounding remainder goes to
-     * the first ranges.
+     * Plans an operation.
+     *
+     * @param competing the remaining streams of the operations in progress
      */
-    private static long[] shares(long bytes, List<TokenRange> ranges, PlannedStores stores, NodeId from) {
-        var stored = new double[ranges.size()];
-        double all = 0;
-        for (int i = 0; i < stored.length; i++) {
-            stored[i] = stores.bytesIn(from, Coverage.of(List.of(ranges.get(i))));
-            all += stored[i];
+    public Transition plan(ClusterState cluster, Request request, List<Plan.PeerPlan> competing) {
+        Topology before = cluster.topology();
+        RingView view = cluster.view();
+        var rejection = precondition(before, view, request);
+        if (rejection.isPresent()) {
+            return stopped(request, before, Verdict.REFUSED, rejection.get());
         }
-        var shares = new long[stored.length];
-        long assigned = 0;
-        for (int i = 0; i < shares.length && all > 0; i++) {
-            shares[i] = (long) Math.floor(bytes * (stored[i] / all));
-            assigned += shares[i];
+        MovementPlan movement = movement(view, before, request, before::isUp);
+        if (movement instanceof Refusal refusal) {
+            // These operations look for live sources only after they have announced themselves (RangeStreamer#addRanges).
+            boolean announces = request instanceof Bootstrap || request instanceof Replace || request instanceof Move;
+            NodeId subject = request.dead().orElse(request.node());
+            var first = announces ? movement(view, before, request, node -> !node.equals(subject) || before.isUp(node)) : refusal;
+            return first instanceof Refusal early
+                    ? stopped(request, before, Verdict.REFUSED, early.forCassandra())
+                    : stopped(request, before, Verdict.WILL_FAIL, refusal.forCassandra());
         }
-        for (int i = 0; assigned < bytes; i = (i + 1) % shares.length) {
-            shares[i]++;
-            assigned++;
-        }
-        return shares;
+        return request instanceof Cleanup ? cleanup(cluster, request) : stream(cluster, request, (RangeMovement) movement, competing);
     }
 
-    /** Returns the ranges that each remaining member replicates now but will not replicate after the operation. */
-    private SortedMap<NodeId, List<TokenRange>> lost(Keyspace keyspace, RangeMovement movement, TokenRing after) {
-        var lost = new TreeMap<NodeId, List<TokenRange>>();
-        for (Transfer transfer : movement.transfers()) {
-            if (!transfer.keyspace().equals(keyspace.name())) {
-                continue;
+    private static Transition stopped(Request request, Topology topology, Verdict verdict, String reason) {
+        return new Transition(Plan.stopped(request, topology, verdict, reason), UnaryOperator.identity());
+    }
+
+    private Optional<String> precondition(Topology topology, RingView view, Request request) {
+        NodeId node = request.node();
+        boolean joins = request instanceof Bootstrap || request instanceof Join || request instanceof Replace;
+        if (!joins && !request.isRunByAnotherNode() && !topology.ring().isMember(node)) {
+            return Optional.of(node + " is not a member of the token ring");
+        }
+        for (var other : view.replacing().entrySet()) {
+            if (joins && request.dead().equals(Optional.of(other.getValue())) && !other.getKey().equals(node)) {
+                return Optional.of(other.getKey() + " is already replacing " + other.getValue());
             }
-            List<NodeId> remaining =
-                    keyspace.replication().replicas(after, transfer.range().right());
-            for (NodeId holder :
-                    keyspace.replication().replicas(before, transfer.range().right())) {
-                if (!remaining.contains(holder) && after.isMember(holder)) {
-                    lost.computeIfAbsent(holder, any -> new ArrayList<>()).add(transfer.range());
+        }
+        int members = topology.ring().nodes().size();
+        long down = topology.down().stream().filter(topology.ring()::isMember).count();
+        boolean needsMajority = joins || request.dead().isPresent() || request instanceof Decommission
+                || request instanceof Cleanup || request instanceof Alter;
+        return operations.removalByMajority() && needsMajority && 2 * down > members
+                ? Optional.of(down + " of " + members + " members are down, and the operation needs a majority; start them first")
+                : Optional.empty();
+    }
+
+    private MovementPlan movement(RingView view, Topology topology, Request request, Predicate<NodeId> alive) {
+        var movement = request.movement(view, topology.keyspaces(), operations.sourceChoice(operations.consistentRangeMovement(), alive));
+        return request.dead()
+                .filter(dead -> operations.quorumSources())
+                .map(dead -> new QuorumSources(view.ring(), topology.keyspaces(), dead, alive).addTo(movement))
+                .orElse(movement);
+    }
+
+    private Transition stream(ClusterState cluster, Request request, RangeMovement movement, List<Plan.PeerPlan> competing) {
+        // The transfers of an ALTER KEYSPACE are those of the rebuilds or repairs that must follow it.
+        var streams = PlannedStreams.of(cluster, request instanceof Alter ? List.of() : movement.transfers(), storage.model());
+        UnaryOperator<ClusterState> completion = state -> state.after(
+                request,
+                request instanceof Alter alter ? alter.applyTo(state.topology().keyspaces(), operations.rules()) : state.topology().keyspaces(),
+                streams.received());
+        ClusterState next = completion.apply(cluster);
+        Topology before = cluster.topology();
+        Topology after = next.topology();
+        var disks = new Disks(storage, next);
+        var warnings = new ArrayList<>(movement.warnings());
+        // A dead receiver matters only if it is sent data, and is then the reason of a failure.
+        warnings.replaceAll(warning -> warning.replaceFirst(": streaming to it will fail.*", "; repair it when it is back"));
+        warnings.addAll(Risks.ofStep(request, movement, before, after, operations));
+        streams.received().keySet().forEach(receiver -> disks.headroomWarning(receiver).ifPresent(warnings::add));
+        var plan = new Plan(
+                request,
+                warnings.isEmpty() ? Verdict.WILL_WORK : Verdict.WITH_RISKS,
+                "",
+                before,
+                after,
+                (after.ring().isMember(request.node()) ? after : before).ring().tokensOf(request.node()),
+                streams.keyspaces(),
+                streams.peers(),
+                estimate(request, cluster.view(), after.ring(), streams.peers(), competing),
+                disks.fullest(),
+                lost(cluster, request, after),
+                unfilled(request, movement, after),
+                warnings,
+                request.notes());
+        var failure = streams.peers().stream()
+                .filter(peer -> peer.bytes() > 0 && !after.isUp(peer.to()) && after.ring().isMember(peer.to()))
+                .map(peer -> peer.to() + " is down but must receive " + Amounts.bytes(peer.bytes())
+                        + ", so streaming fails. Start, replace or remove " + peer.to() + " first")
+                .findFirst()
+                .or(() -> disks.overflow(streams.received(), competing));
+        return new Transition(failure.map(plan::failing).orElse(plan), state -> state.equals(cluster) ? next : completion.apply(state));
+    }
+
+    private Estimate estimate(Request request, RingView before, TokenRing after, List<Plan.PeerPlan> peers, List<Plan.PeerPlan> competing) {
+        Function<NodeId, String> datacenter = node ->
+                after.isMember(node) ? after.location(node).datacenter() : before.knows(node) ? before.location(node).datacenter() : "";
+        Predicate<Plan.PeerPlan> isRemote = peer -> !datacenter.apply(peer.from()).equals(datacenter.apply(peer.to()));
+        var work = Estimate.work(peers, speeds, storage, isRemote);
+        Estimate.work(competing, speeds, storage, isRemote)
+                .forEach((limit, seconds) -> work.computeIfPresent(limit, (any, own) -> own + seconds));
+        return Estimate.of(request.fixedDelay(operations), work);
+    }
+
+    private static List<NodeId> unfilled(Request request, RangeMovement movement, Topology after) {
+        if (request instanceof Alter) {
+            return movement.transfers().stream().map(Transfer::to).distinct().sorted().toList();
+        }
+        boolean joinsEmpty = request instanceof Join
+                && after.userKeyspaces().stream().anyMatch(keyspace -> !keyspace.replication().rangesOf(after.ring(), request.node()).isEmpty());
+        return joinsEmpty ? List.of(request.node()) : List.of();
+    }
+
+    /** Returns the bytes in the ranges that each remaining member stops replicating. */
+    private static SortedMap<NodeId, Long> lost(ClusterState cluster, Request request, Topology after) {
+        Topology before = cluster.topology();
+        var bytes = new TreeMap<NodeId, Long>();
+        for (int i = 0; i < before.userKeyspaces().size(); i++) {
+            Keyspace old = before.userKeyspaces().get(i);
+            var strategy = after.userKeyspaces().get(i).replication();
+            var affected = request instanceof Alter || request instanceof Move
+                    ? after.ring().ranges()
+                    : strategy.rangesOf(after.ring(), request.node());
+            var lost = new TreeMap<NodeId, List<TokenRange>>();
+            for (var range : affected) {
+                for (var part : split(range, request instanceof Move ? before.ring().tokensOf(request.node()) : List.of())) {
+                    var remaining = strategy.replicas(after.ring(), part.right());
+                    old.replication().replicas(before.ring(), part.right()).stream()
+                            .filter(holder -> !remaining.contains(holder) && after.ring().isMember(holder))
+                            .forEach(holder -> lost.computeIfAbsent(holder, any -> new ArrayList<>()).add(part));
                 }
             }
+            lost.forEach((node, ranges) -> {
+                var coverage = Coverage.of(ranges);
+                bytes.merge(node, cluster.store(node).tablesOf(old.name()).stream().mapToLong(table -> table.bytesIn(coverage)).sum(), Long::sum);
+            });
         }
-        return lost;
+        return bytes;
     }
 
-    private List<Token> tokens(TokenRing after) {
-        NodeId node = request.operation().node();
-        return after.isMember(node) ? after.tokensOf(node) : before.tokensOf(node);
+    /** Splits a range at the former token of a node that has moved. */
+    private static List<TokenRange> split(TokenRange range, List<Token> former) {
+        return former.stream().filter(range::contains).findFirst()
+                .map(token -> List.of(new TokenRange(range.left(), token), new TokenRange(token, range.right())))
+                .orElse(List.of(range));
+    }
+
+    /** Plans {@code CompactionManager#performCleanup}. */
+    private Transition cleanup(ClusterState cluster, Request request) {
+        NodeId node = request.node();
+        Topology topology = cluster.topology();
+        var cleanup = CleanupPlan.of(cluster.store(node), topology.keyspaces().stream()
+                .map(keyspace -> new KeyspaceRanges(keyspace.name(), keyspace.replication().rangesOf(topology.ring(), node)))
+                .toList());
+        boolean isAssumed = cluster.isUntouched(node);
+        long rewritten = isAssumed ? cluster.load(node) : cleanup.bytesRewritten();
+        double seconds = storage.cleanupTime(rewritten).toNanos() / 1e9;
+        var work = new LinkedHashMap<Estimate.Limit, Double>();
+        if (seconds > 0) {
+            work.put(new Estimate.Limit(node, Estimate.Resource.COMPACTION, Math.round(rewritten / seconds)), seconds);
+        }
+        ClusterState next = cluster.with(node, cleanup.after());
+        var plan = new Plan(request, Verdict.WILL_WORK, "", topology, topology, topology.ring().tokensOf(node), List.of(), List.of(),
+                Estimate.of(Duration.ZERO, work), new Disks(storage, next).fullest(), new TreeMap<>(), List.of(), List.of(),
+                isAssumed
+                        ? List.of("the ring's history is unknown, so cleanup is assumed to rewrite every SSTable; it skips those with nothing to drop")
+                        : List.of());
+        long free = storage.capacityOf(node) - cluster.load(node);
+        return new Transition(
+                cleanup.room() > Math.max(0, free)
+                        ? plan.failing("cleanup needs " + Amounts.bytes(cleanup.room()) + " to rewrite an SSTable, but " + node + " has "
+                                + Amounts.bytes(Math.max(0, free)) + " free. Clear snapshots, or enlarge the disk")
+                        : plan,
+                state -> state.equals(cluster) ? next : state.with(node, cleanup.after()));
     }
 }

@@ -1,11 +1,11 @@
 package io.ringsim.plan;
 
 /**
- * The rates that limit streaming, in bytes per second. 0 means unlimited.
+ * The rates that limit each node's streams, in bytes per second. 0 means unlimited.
  *
- * @param throughput each node's stream_throughput_outbound
- * @param interDcThroughput each node's inter_dc_stream_throughput_outbound, which limits the part sent to other
- *     datacenters
- * @param bandwidth each node's network bandwidth
+ * @param entire the limits of entire SSTables, or empty if they count towards {@code streams}
  */
-public record Speeds(long throughput, long interDcThroughput, long bandwidth, long diskRead, long diskWrite) {}
+public record Speeds(Throttle streams, Optional<Throttle> entire, long bandwidth) {
+    /** An outbound limit, and the limit of the part that goes to other datacenters. */
+    public record Throttle(long outbound, long interDc) {}
+}

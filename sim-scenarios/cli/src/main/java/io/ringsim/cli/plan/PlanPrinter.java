@@ -1,226 +1,240 @@
 package io.ringsim.cli.plan;
 
-import com.fasterxml.jackson.annotation.JsonIncludeProperties;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.ringsim.cli.terminal.Format;
-import io.ringsim.cli.terminal.Shell;
-import io.ringsim.cli.terminal.TextTable;
-import io.ringsim.data.Amounts;
-import io.ringsim.operation.Request;
-import io.ringsim.plan.Balance;
-import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
-import io.ringsim.plan.PlanResult;
-import io.ringsim.plan.RejectedPlan;
-import io.ringsim.report.Csv;
-import io.ringsim.ring.Keyspace;
-import io.ringsim.ring.Location;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Token;
-import io.ringsim.ring.TokenRing;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import io.ringsim.plan.Verdict;
+import io.ringsim.plan.Availability;
+import io.ringsim.plan.Topology;
+import io.ringsim.cli.terminal.Format;
+import io.ringsim.operation.Rebuild;
 
 /** Prints a plan as text, JSON, NDJSON or CSV. */
 final class PlanPrinter {
-    private static final String SCHEMA = "ringsim/plan/1";
+    private static final int MAX_ROWS = 20;
 
-    private final Shell shell;
-    private final Format format;
+    private final Forecast forecast;
     private final LoadedRing ring;
-    private final List<String> notes;
+    private final List<String> assumptions;
+    private final List<String> unknowns;
+    private final Profile profile;
+    private final StringBuilder text = new StringBuilder();
 
-    PlanPrinter(Shell shell, Format format, LoadedRing ring, List<String> notes) {
-        this.shell = shell;
-        this.format = format;
+    PlanPrinter(Forecast forecast, LoadedRing ring, List<String> assumptions, List<String> unknowns) {
+        this.forecast = forecast;
         this.ring = ring;
-        this.notes = notes;
+        this.assumptions = assumptions;
+        this.unknowns = unknowns;
+        this.profile = forecast.change().scenario().profile();
     }
 
-    void print(PlanResult result, Request operation) {
-        if (result instanceof RejectedPlan refused) {
-            refused(refused, operation);
-            return;
-        }
-        var plan = (Plan) result;
-        notes.addAll(plan.notes());
+    private record KeyspaceRange(String keyspace, @JsonUnwrapped Plan.RangePlan range) {}
+
+    void print(Shell shell, Format format) {
+        var ranges = new LinkedHashMap<String, List<Plan.RangePlan>>();
+        forecast.plans().forEach(plan -> plan.keyspaces()
+                .forEach(keyspace -> ranges.computeIfAbsent(keyspace.name(), any -> new ArrayList<>()).addAll(keyspace.fetch())));
+        var notes = Stream.of(assumptions, ring.taken(), unknowns.stream().map(what -> "unknown: " + what).toList(), forecast.notes())
+                .flatMap(List::stream).toList();
         switch (format) {
-            case TEXT -> shell.out().print(text(plan));
-            case JSON -> shell.out().print(format.json(json(plan, Optional.of(plan.keyspaces()))));
+            case TEXT -> shell.out().print(text());
+            case JSON -> {
+                var keyspaces = ranges.entrySet().stream().map(each -> new Plan.KeyspacePlan(each.getKey(), each.getValue())).toList();
+                shell.out().print(format.json(PlanJson.of(forecast, ring, Optional.of(keyspaces), notes)));
+            }
             case NDJSON -> {
-                shell.out().print(format.json(json(plan, Optional.empty())));
-                ranges(plan).forEach(range -> shell.out().print(format.json(range)));
+                shell.out().print(format.json(PlanJson.of(forecast, ring, Optional.empty(), notes)));
+                ranges.forEach((keyspace, all) -> all.forEach(range -> shell.out().print(format.json(new KeyspaceRange(keyspace, range)))));
             }
             case CSV -> {
+                shell.printErr("Verdict: " + forecast.verdict() + forecast.failure().map(plan -> ". " + plan.label() + ": " + plan.reason()).orElse(""));
+                forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
                 var csv = new Csv("keyspace", "left", "right", "from", "to", "bytes");
-                for (KeyspaceRange entry : ranges(plan)) {
-                    var moved = entry.range();
-                    csv.row(
-                            entry.keyspace(),
-                            moved.range().left(),
-                            moved.range().right(),
-                            moved.from(),
-                            moved.to(),
-                            moved.bytes());
-                }
+                ranges.forEach((keyspace, all) -> all.forEach(moved ->
+                        csv.row(keyspace, moved.range().left(), moved.range().right(), moved.from(), moved.to(), moved.bytes())));
                 shell.out().print(csv);
             }
         }
     }
 
-    private void refused(RejectedPlan refused, Request operation) {
-        if (format == Format.TEXT || format == Format.CSV) {
-            shell.printErr("Refused: " + operation.name() + " " + operation.node() + ": " + refused.reason());
-            return;
+    private String text() {
+        text.append("Verdict: ").append(forecast.verdict()).append('\n');
+        forecast.plans().stream().filter(plan -> !plan.verdict().works())
+                .forEach(plan -> text.append("! ").append(plan.label()).append(": ").append(plan.reason()).append('\n'));
+        abridged(forecast.warnings()).forEach(warning -> text.append("! ").append(warning).append('\n'));
+        text.append('\n').append(headline()).append("\n\n");
+        boolean isSingle = forecast.change().kind() == Change.Kind.OPERATION;
+        Plan first = forecast.plans().get(0);
+        if (!isSingle || !first.peers().isEmpty()) {
+            text.append(isSingle ? peers(first) : steps()).append('\n');
         }
-        record Refusal(String schema, String refused) {}
-        shell.out().print(format.json(new Refusal(SCHEMA, refused.reason())));
-    }
-
-    private record KeyspaceRange(
-            String keyspace, @JsonUnwrapped Plan.RangePlan range) {}
-
-    private static List<KeyspaceRange> ranges(Plan plan) {
-        var ranges = new ArrayList<KeyspaceRange>();
-        plan.keyspaces()
-                .forEach(keyspace ->
-                        keyspace.fetch().forEach(range -> ranges.add(new KeyspaceRange(keyspace.name(), range))));
-        return ranges;
-    }
-
-    /** The JSON form of a plan. NDJSON omits {@code keyspaces} and prints one line per range instead. */
-    record PlanJson(
-            String schema,
-            String operation,
-            NodeId node,
-            List<Token> tokens,
-            Optional<List<Plan.KeyspacePlan>> keyspaces,
-            List<Plan.PeerPlan> peers,
-            long totalBytes,
-
-            @JsonIncludeProperties({"low", "likely", "high"})
-            Estimate duration,
-
-            String limitedBy,
-            Map<NodeId, Double> ownershipBefore,
-            Map<NodeId, Double> ownershipAfter,
-            List<Balance> balanceBefore,
-            List<Balance> balanceAfter,
-            Map<NodeId, Long> cleanup,
-            List<String> warnings,
-            List<String> notes) {}
-
-    private PlanJson json(Plan plan, Optional<List<Plan.KeyspacePlan>> keyspaces) {
-        return new PlanJson(
-                SCHEMA,
-                plan.operation().name(),
-                plan.operation().node(),
-                plan.tokens(),
-                keyspaces,
-                plan.peers(),
-                plan.totalBytes(),
-                plan.estimate(),
-                plan.estimate().limitedBy(),
-                plan.ownershipBefore(),
-                plan.ownershipAfter(),
-                plan.balanceBefore(),
-                plan.balanceAfter(),
-                plan.cleanup(),
-                plan.warnings(),
-                notes);
-    }
-
-    private String text(Plan plan) {
-        var text = new StringBuilder(headline(plan)).append("\n\n");
-        var table = new TextTable("Streams from", "To", ">Ranges", ">Bytes", ">Files");
-        List<Plan.PeerPlan> largest = plan.peers().stream()
-                .sorted(Comparator.comparing((Plan.PeerPlan peer) -> -peer.bytes()))
-                .toList();
-        int shown = largest.size() > 24 ? 20 : largest.size();
-        for (Plan.PeerPlan peer : largest.subList(0, shown)) {
-            table.row(
-                    peer.from().value(),
-                    peer.to().value(),
-                    Amounts.count(peer.ranges()),
-                    Amounts.bytes(peer.bytes()),
-                    Amounts.count(peer.files()));
+        if (forecast.verdict().works()) {
+            duration();
+            lines("Balance", balance());
+            lines("Fullest disk", first.fullestDisk().filter(any -> isSingle).map(Plan.DiskUse::toString).stream().toList());
         }
-        if (shown < largest.size()) {
-            table.row("... and " + (largest.size() - shown) + " more", "", "", "", "");
-        }
-        int ranges = plan.peers().stream().mapToInt(Plan.PeerPlan::ranges).sum();
-        table.row(
-                "total", "", Amounts.count(ranges), Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()));
-        text.append(table).append('\n');
-        Estimate estimate = plan.estimate();
-        line(
-                text,
-                "Duration",
-                Amounts.duration(estimate.low()) + " / " + Amounts.duration(estimate.likely()) + " / "
-                        + Amounts.duration(estimate.high()) + " (low / likely / high), of which "
-                        + Amounts.duration(estimate.waits()) + " waiting; limited by " + estimate.limitedBy());
-        for (int i = 0; i < plan.balanceAfter().size(); i++) {
-            line(
-                    text,
-                    i == 0 ? "Balance" : "",
-                    balance(plan, plan.balanceAfter().get(i)));
-        }
-        lines(
-                text,
-                "Risks",
-                plan.warnings().stream().map(warning -> "! " + warning).toList());
-        lines(text, "Notes", notes);
+        lines("Availability", availability());
+        lines("Check", ring.warnings());
+        lines("Assumed", assumptions);
+        lines("Read", ring.taken());
+        lines("Unknown", unknowns);
+        lines("Notes", forecast.notes());
+        runbook();
         return text.toString();
     }
 
-    private String headline(Plan plan) {
-        Request operation = plan.operation();
-        TokenRing afterwards = operation.after(ring.view().ring());
-        int before = ring.view().ring().nodes().size();
-        int after = afterwards.nodes().size();
-        String where = after > before ? " (" + place(afterwards.location(operation.node())) + ")" : "";
-        return "Plan: " + operation.name() + " " + operation.node() + where + "     ring: " + before + " -> " + after
-                + " nodes, " + plan.tokens().size() + " token" + (plan.tokens().size() == 1 ? "" : "s") + ", "
-                + ring.keyspaces().stream().map(PlanPrinter::named).collect(Collectors.joining(", "));
+    private String headline() {
+        var plans = forecast.plans();
+        String subject = forecast.change().kind() == Change.Kind.OPERATION
+                ? label(plans.get(0))
+                : forecast.change().name() + ", " + Amounts.count(plans.size(), "step");
+        return "Plan: " + subject + "     ring: " + forecast.before().ring().nodes().size() + " -> " + forecast.after().ring().nodes().size()
+                + " nodes" + forecast.before().userKeyspaces().stream()
+                        .map(keyspace -> ", " + keyspace.name() + " " + keyspace.replication().name() + " RF " + keyspace.replication().replicationFactor())
+                        .collect(Collectors.joining());
     }
 
-    private static String place(Location location) {
-        return location.datacenter() + "/" + location.rack();
+    private static String label(Plan plan) {
+        NodeId node = plan.operation().node();
+        boolean wasMember = plan.before().ring().isMember(node);
+        return wasMember == plan.after().ring().isMember(node)
+                ? plan.label()
+                : plan.label() + " (" + (wasMember ? plan.before() : plan.after()).ring().location(node) + ")";
     }
 
-    private static String named(Keyspace keyspace) {
-        return keyspace.name() + " " + keyspace.replication().name() + " RF "
-                + keyspace.replication().replicationFactor();
+    private static TextTable peers(Plan plan) {
+        var table = new TextTable("Streams from", "To", ">Ranges", ">Bytes", ">Files");
+        plan.peers().stream().sorted(Comparator.comparingLong(peer -> -peer.bytes())).limit(MAX_ROWS)
+                .forEach(peer -> table.row(peer.from().value(), peer.to().value(), Amounts.count(peer.ranges()), Amounts.bytes(peer.bytes()), Amounts.count(peer.files())));
+        if (plan.peers().size() > MAX_ROWS) {
+            table.row("... and " + (plan.peers().size() - MAX_ROWS) + " more", "", "", "", "");
+        }
+        int ranges = plan.peers().stream().mapToInt(Plan.PeerPlan::ranges).sum();
+        return table.row("total", "", Amounts.count(ranges), Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()));
     }
 
-    private static String balance(Plan plan, Balance after) {
-        String now = plan.balanceBefore().stream()
-                .filter(before -> before.keyspace().equals(after.keyspace())
-                        && before.datacenter().equals(after.datacenter()))
-                .map(PlanPrinter::shares)
-                .findFirst()
-                .orElse("nothing");
-        return after.keyspace() + " in " + after.datacenter() + ": effective ownership min/max now " + now
-                + "  ->  after " + shares(after);
+    private TextTable steps() {
+        var table = new TextTable("Step", ">Streams", ">Time", "Fullest disk", ">Balance", "Verdict");
+        for (Plan plan : forecast.plans()) {
+            table.row(label(plan), Amounts.bytes(plan.totalBytes()), plan.verdict().works() ? Amounts.duration(plan.estimate().likely()) : "",
+                    plan.fullestDisk().map(Plan.DiskUse::toString).orElse(""), ratio(plan.after().rackSkew()), plan.verdict().toString());
+        }
+        return table.row("total", Amounts.bytes(forecast.totalBytes()), forecast.verdict().works() ? Amounts.duration(forecast.duration().likely()) : "", "", "", "");
     }
 
-    private static String shares(Balance balance) {
-        return Amounts.percentage(balance.min()) + "/" + Amounts.percentage(balance.max()) + " (max/mean "
-                + String.format(Locale.ROOT, "%.2f", balance.skew()) + ")";
-    }
-
-    private static void lines(StringBuilder text, String title, List<String> lines) {
-        for (int i = 0; i < lines.size(); i++) {
-            line(text, i == 0 ? title : "", lines.get(i));
+    private void duration() {
+        var total = forecast.duration();
+        Plan slowest = forecast.slowest();
+        var estimate = slowest.estimate();
+        line("Duration", total.high().isZero() ? "not estimated" : Amounts.duration(total.low()) + " / " + Amounts.duration(total.likely()) + " / "
+                + Amounts.duration(total.high()) + " (low / likely / high); limited by " + estimate.limitedBy());
+        raise(slowest, profile).ifPresent(command -> lines("Limit", List.of(
+                estimate.settings().stream().map(limit -> Runbook.setting(limit, profile)).collect(Collectors.joining(", "))
+                        + ". To raise, on " + (slowest.peers().isEmpty() ? "the node:" : "each sender:"),
+                "  " + command)));
+        long entire = forecast.plans().stream().flatMap(plan -> plan.peers().stream()).mapToLong(Plan.PeerPlan::entireBytes).sum();
+        if (entire > 0) {
+            line("", Amounts.percentage((double) entire / forecast.totalBytes()) + " of the bytes are entire SSTables");
+        }
+        forecast.samples().ifPresent(samples -> lines("Samples", List.of(
+                "tokens are " + (forecast.change().hasRandomTokens() ? "random" : "fitted") + ", so this plan is one of " + samples.count()
+                        + " samples (lowest / median / highest):",
+                samples.totalBytes().format(Amounts::bytes) + " in " + samples.duration().format(Amounts::duration) + "; balance "
+                        + samples.balance().format(PlanPrinter::ratio))));
+        var cleanup = forecast.cleanup();
+        if (!cleanup.isEmpty()) {
+            line("Cleanup", "frees " + Amounts.bytes(forecast.freed().values().stream().mapToLong(Long::longValue).sum()) + " on "
+                    + Amounts.count(cleanup.size(), "node") + " in another " + Amounts.duration(forecast.cleanupTime())
+                    + cleanup.get(cleanup.size() - 1).fullestDisk().map(disk -> "; the fullest disk is then " + disk).orElse(""));
         }
     }
 
-    private static void line(StringBuilder text, String title, String value) {
-        text.append(String.format(Locale.ROOT, "%-11s %s\n", title, value));
+    /** Returns the commands that raise the settings which limit an operation, or empty if no setting does. */
+    static Optional<String> raise(Plan plan, Profile profile) {
+        return plan.estimate().settings().stream().filter(any -> profile != Profile.V0_6)
+                .map(limit -> Runbook.raise(limit, profile)).reduce((first, second) -> first + "; " + second);
+    }
+
+    private List<String> balance() {
+        var earlier = forecast.before().balance();
+        return forecast.after().balance().stream()
+                .map(after -> after.keyspace() + " in " + after.datacenter() + ": nodes own "
+                        + earlier.stream().filter(before -> before.keyspace().equals(after.keyspace()) && before.datacenter().equals(after.datacenter()))
+                                .map(PlanPrinter::shares).findFirst().orElse("nothing")
+                        + " before, " + shares(after) + " after")
+                .toList();
+    }
+
+    private static String shares(Balance balance) {
+        return Stream.of(balance.min(), balance.max()).map(Amounts::percentage).distinct().collect(Collectors.joining(" to "));
+    }
+
+    private static String ratio(double value) {
+        return String.format(Locale.ROOT, "%.2f", value);
+    }
+
+    private List<String> availability() {
+        var lines = new ArrayList<String>();
+        var before = levels(forecast.before());
+        phase(lines, "before", before);
+        if (!forecast.verdict().works()) {
+            return lines;
+        }
+        var during = new ArrayList<>(levels(forecast.during()).equals(before) ? List.of("as before") : levels(forecast.during()));
+        if (forecast.plans().stream().anyMatch(plan -> plan.operation().statuses().size() > 1 && !plan.peers().isEmpty())) {
+            during.add("Writes to moving ranges need one more acknowledgement, so a receiver's failure counts like a replica's.");
+        }
+        if (forecast.plans().stream().anyMatch(plan -> plan.operation() instanceof Rebuild)) {
+            during.add("Reads that reach a node before its rebuild has ended can miss data.");
+        }
+        phase(lines, "during", during);
+        phase(lines, "after", levels(forecast.after()).equals(before) ? List.of("as before") : levels(forecast.after()));
+        return lines;
+    }
+
+    private static void phase(List<String> lines, String name, List<String> sentences) {
+        for (int i = 0; i < sentences.size(); i++) {
+            lines.add(String.format(Locale.ROOT, "%-8s%s", i == 0 ? name + ":" : "", sentences.get(i)));
+        }
+    }
+
+    /** Describes the keyspaces, grouping those with the same availability. */
+    private static List<String> levels(Topology topology) {
+        var groups = topology.availability().stream().collect(Collectors.groupingBy(Availability::levels, LinkedHashMap::new, Collectors.toList()));
+        var lines = new ArrayList<String>();
+        groups.forEach((levels, same) -> {
+            lines.add((groups.size() > 1 ? same.stream().map(Availability::keyspace).collect(Collectors.joining(", ", "", ": ")) : "") + same.get(0).brief());
+            levels.stream().filter(level -> level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM)
+                    .forEach(level -> lines.add(level.describe()));
+        });
+        return lines;
+    }
+
+    private void runbook() {
+        int number = 0;
+        for (var instruction : Runbook.of(forecast, ring)) {
+            text.append(number == 0 ? "\nRunbook\n" : "");
+            number++;
+            text.append(number).append(". On ").append(instruction.nodes().stream().map(NodeId::value).collect(Collectors.joining(", ")));
+            text.append(instruction.nodes().size() > 1 ? ", one at a time:\n" : ":\n");
+            instruction.commands().forEach(command -> text.append("     ").append(command).append('\n'));
+            text.append("   Wait until ").append(instruction.waitFor()).append(".\n");
+        }
+    }
+
+    static String names(List<NodeId> nodes) {
+        return String.join(", ", abridged(nodes.stream().map(NodeId::value).toList()));
+    }
+
+    private static List<String> abridged(List<String> all) {
+        return all.size() <= MAX_ROWS ? all : Stream.concat(all.stream().limit(MAX_ROWS), Stream.of("and " + (all.size() - MAX_ROWS) + " more")).toList();
+    }
+
+    private void lines(String title, List<String> lines) {
+        for (int i = 0; i < lines.size(); i++) {
+            line(i == 0 ? title : "", lines.get(i));
+        }
+    }
+
+    private void line(String title, String value) {
+        text.append(String.format(Locale.ROOT, "%-13s %s\n", title, value));
     }
 }

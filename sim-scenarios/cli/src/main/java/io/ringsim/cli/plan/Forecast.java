@@ -1,0 +1,189 @@
+package io.ringsim.cli.plan;
+
+import io.ringsim.operation.Cleanup;
+import io.ringsim.plan.Plan;
+import io.ringsim.plan.Verdict;
+import io.ringsim.plan.Topology;
+import io.ringsim.plan.Estimate;
+import io.ringsim.scenario.plan.TimelinePlan.Entry;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.Limits;
+
+/**
+ * The prediction for a whole change.
+ *
+ * @param cleanup the cleanups that follow the last step
+ * @param samples the spread of the results, if tokens are random or fitted
+ */
+record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology before, Topology after,
+        Optional<Samples> samples, List<String> warnings, List<String> notes) {
+    private static final int MAX_SAMPLES = 51;
+    private static final int MIN_SAMPLES = 5;
+
+    /** The tokens and streamed ranges that all samples together may process, which bounds the time for a large plan. */
+    private static final int SAMPLE_WORK = 200_000;
+
+    record Durations(Duration low, Duration likely, Duration high) {}
+
+    record Spread<T>(T lowest, T median, T highest) {
+        static <T extends Comparable<T>> Spread<T> of(List<T> values) {
+            var sorted = values.stream().sorted().toList();
+            return new Spread<>(sorted.get(0), sorted.get(sorted.size() / 2), sorted.get(sorted.size() - 1));
+        }
+
+        String format(Function<T, String> text) {
+            return text.apply(lowest) + " / " + text.apply(median) + " / " + text.apply(highest);
+        }
+    }
+
+    record Samples(int count, int failing, Spread<Long> totalBytes, Spread<Duration> duration, Spread<Double> balance) {}
+
+    static Forecast of(Change change, LoadedRing ring) {
+        TimelinePlan plan = change.plan(change.scenario().seed());
+        List<Entry> steps = change.reported(plan);
+        if (steps.isEmpty()) {
+            throw BadInput.in(ring.file(), "the timeline has no operation to plan", "add one, or name it: ringsim plan add --ring FILE");
+        }
+        Topology before = steps.get(0).plan().before();
+        Topology after = plan.end().topology();
+        var warnings = new LinkedHashSet<String>();
+        var notes = new LinkedHashSet<String>();
+        for (var step : steps) {
+            step.plan().warnings().forEach(warning -> warnings.add((steps.size() > 1 ? step.plan().label() + ": " : "") + warning));
+            notes.addAll(steps.size() > 1 ? List.of() : step.plan().notes());
+        }
+        var cleanup = works(steps) ? plan.finalCleanup() : List.<Plan>of();
+        if (works(steps)) {
+            warnings.addAll(Risks.ofResult(before, after));
+            notes.addAll(before.ring().equals(after.ring()) ? List.of() : Risks.unevenRacks(after));
+            cleanup.stream().filter(each -> !each.verdict().works()).forEach(each -> warnings.add(each.label() + ": " + each.reason()));
+            if (!plan.unfilled().isEmpty() && steps.stream().anyMatch(step -> !step.plan().unfilled().isEmpty())) {
+                warnings.add("reads can miss data until rebuild or repair has run on " + PlanPrinter.names(plan.unfilled()));
+            }
+        }
+        if (!plan.unplanned().isEmpty()) {
+            warnings.add("only ringsim run shows the effect of these faults: " + String.join(", ", plan.unplanned()));
+        }
+        change.scenario().unplannedLoad().ifPresent(notes::add);
+        var samples = samples(change, ring, steps);
+        samples.filter(all -> all.failing > 0 && all.failing < all.count).ifPresent(all ->
+                warnings.add("the outcome depends on the tokens: " + all.failing + " of " + all.count + " samples fail"));
+        return new Forecast(change, steps, cleanup, before, after, samples, List.copyOf(warnings), List.copyOf(notes));
+    }
+
+    private static Optional<Samples> samples(Change change, LoadedRing ring, List<Entry> first) {
+        var rings = ring.samples();
+        if (!change.hasRandomTokens() && rings.size() == 1) {
+            return Optional.empty();
+        }
+        long work = first.stream().map(Entry::plan)
+                .mapToLong(plan -> plan.before().ring().size() + 10L * plan.peers().stream().mapToInt(Plan.PeerPlan::ranges).sum()).sum();
+        int count = (int) Math.min(change.hasRandomTokens() ? MAX_SAMPLES : rings.size(), Math.max(MIN_SAMPLES, SAMPLE_WORK / work));
+        var bytes = new ArrayList<Long>();
+        var durations = new ArrayList<Duration>();
+        var balances = new ArrayList<Double>();
+        int failing = 0;
+        for (int i = 0; i < count; i++) {
+            var steps = i == 0 ? first : change.reported(change.on(rings.get(i % rings.size()).view().ring()).plan(change.scenario().seed() + i));
+            bytes.add(totalBytes(steps));
+            durations.add(time(steps, Estimate::likely));
+            balances.add(steps.get(steps.size() - 1).plan().after().rackSkew());
+            failing += works(steps) ? 0 : 1;
+        }
+        return Optional.of(new Samples(count, failing, Spread.of(bytes), Spread.of(durations), Spread.of(balances)));
+    }
+
+    private static boolean works(List<Entry> steps) {
+        return steps.stream().allMatch(step -> step.plan().verdict().works());
+    }
+
+    List<Plan> plans() {
+        return steps.stream().map(Entry::plan).toList();
+    }
+
+    /** Returns the first step that does not work. */
+    Optional<Plan> failure() {
+        return Stream.concat(plans().stream(), ownCleanup().stream()).filter(plan -> !plan.verdict().works()).findFirst();
+    }
+
+    /** Returns the cleanups that are part of the change, and not only advice. */
+    private List<Plan> ownCleanup() {
+        return change.kind() == Change.Kind.SEQUENCE ? cleanup : List.of();
+    }
+
+    Verdict verdict() {
+        return failure().map(Plan::verdict).orElse(warnings.isEmpty() ? Verdict.WILL_WORK : Verdict.WITH_RISKS);
+    }
+
+    Plan slowest() {
+        return Collections.max(plans(), Comparator.comparing(plan -> plan.estimate().likely()));
+    }
+
+    /** Returns the topology with the most dead members that any step runs in. */
+    Topology during() {
+        return Collections.max(plans().stream().map(Plan::before).toList(),
+                Comparator.comparingLong(topology -> topology.down().stream().filter(topology.ring()::isMember).count()));
+    }
+
+    long totalBytes() {
+        return totalBytes(steps);
+    }
+
+    private static long totalBytes(List<Entry> steps) {
+        return steps.stream().mapToLong(step -> step.plan().totalBytes()).sum();
+    }
+
+    Durations duration() {
+        return new Durations(time(steps, Estimate::low), time(steps, Estimate::likely), time(steps, Estimate::high));
+    }
+
+    /** Returns the time during which some step runs. Overlaps count once, and pauses do not count. */
+    private static Duration time(List<Entry> steps, Function<Estimate, Duration> which) {
+        double millis = 0;
+        Duration covered = Duration.ZERO;
+        for (var step : steps) {
+            var estimate = step.plan().estimate();
+            if (step.end().compareTo(covered) > 0) {
+                double share = (double) step.end().minus(covered).toMillis() / Math.max(1, estimate.low().toMillis());
+                millis += Math.min(1, share) * which.apply(estimate).toMillis();
+                covered = step.end();
+            }
+        }
+        return Duration.ofMillis(Math.round(millis));
+    }
+
+    /** Returns the likely time to clean up one node after another. */
+    Duration cleanupTime() {
+        return cleanup.stream().map(plan -> plan.estimate().likely()).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Returns the bytes that the final cleanup frees on each node. */
+    SortedMap<NodeId, Long> freed() {
+        var freed = new TreeMap<NodeId, Long>();
+        for (Plan plan : plans()) {
+            plan.cleanup().forEach((node, bytes) -> freed.merge(node, bytes, Long::sum));
+            if (plan.operation() instanceof Cleanup && plan.verdict().works()) {
+                freed.remove(plan.operation().node());
+            }
+        }
+        freed.entrySet().removeIf(each -> each.getValue() == 0 || !after.ring().isMember(each.getKey()));
+        return freed;
+    }
+
+    /** Returns the change as a scenario that declares the new racks and datacenters, and has time to finish. */
+    Scenario scenario() {
+        Scenario planned = Change.followedBy(change.scenario(), ownCleanup().stream().map(plan -> new OperatorAction.Requested(plan.operation())).toList());
+        var datacenters = new LinkedHashMap<String, RingSpec.Datacenter>();
+        planned.ring().datacenters().forEach(dc -> datacenters.put(dc.name(), dc));
+        for (var joining : planned.bootstraps()) {
+            var place = joining.location();
+            datacenters.merge(place.datacenter(),
+                    new RingSpec.Datacenter(place.datacenter(), List.of(place.rack()), joining.numTokens(), List.of()),
+                    (old, added) -> new RingSpec.Datacenter(old.name(),
+                            Stream.concat(old.racks().stream(), added.racks().stream()).distinct().toList(), old.numTokens(), old.nodes()));
+        }
+        long days = duration().high().plus(cleanupTime()).multipliedBy(2).toDays();
+        return planned.with(new RingSpec(planned.ring().partitioner(), List.copyOf(datacenters.values())))
+                .with(new Limits(planned.limits().virtual().plusDays(days), planned.limits().events()));
+    }
+}

@@ -1,0 +1,72 @@
+package io.ringsim.cli.plan;
+
+import io.ringsim.scenario.Model;
+
+/** The options that place new nodes and choose their tokens. */
+final class NewNodeOptions {
+    @Option(names = {"--rack", "--racks"}, split = ",", paramLabel = "NAME",
+            description = "The racks for new nodes. Each node goes to the one with the fewest nodes (default: the existing racks).")
+    private List<String> racks = new ArrayList<>();
+
+    @Option(names = "--num-tokens", paramLabel = "K",
+            description = "The number of tokens per new node (default: the most common number in the datacenter).")
+    private Optional<Integer> numTokens = Optional.empty();
+
+    @Option(names = "--allocation", paramLabel = "HOW",
+            description = "The token allocation: random, or even for Cassandra's allocator (default: even since 4.0, otherwise random).")
+    private String allocation = "";
+
+    boolean choosesTokens() {
+        return numTokens.isPresent() || !allocation.isEmpty();
+    }
+
+    boolean choosesRack() {
+        return !racks.isEmpty();
+    }
+
+    /**
+     * Places nodes in a datacenter.
+     *
+     * @param template the datacenter whose racks and number of tokens are the defaults
+     */
+    List<OperatorAction.Bootstrap> place(LoadedRing ring, List<NodeId> nodes, String datacenter, String template, boolean streams) {
+        int count = numTokens.orElseGet(() -> mostCommonTokenCount(ring, template));
+        PlanCommand.requireRange("--num-tokens", count, 4_096);
+        var sizes = new LinkedHashMap<String, Integer>();
+        var existing = ring.locations().values();
+        (racks.isEmpty() ? existing.stream().filter(place -> place.datacenter().equals(template)).map(Location::rack).distinct().sorted().toList() : racks)
+                .forEach(rack -> sizes.put(rack, Collections.frequency(existing, Arguments.read("--rack", rack, name -> new Location(datacenter, name)))));
+        var joins = new ArrayList<OperatorAction.Bootstrap>();
+        for (NodeId node : nodes) {
+            String rack = Collections.min(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
+            sizes.merge(rack, 1, Integer::sum);
+            joins.add(new OperatorAction.Bootstrap(node, new Location(datacenter, rack), count, List.of(), streams));
+        }
+        return joins;
+    }
+
+    private static int mostCommonTokenCount(LoadedRing ring, String datacenter) {
+        var counts = new TreeMap<Integer, Integer>(Comparator.reverseOrder());
+        ring.view().ring().members().stream()
+                .filter(member -> member.location().datacenter().equals(datacenter))
+                .forEach(member -> counts.merge(member.tokens().size(), 1, Integer::sum));
+        return counts.isEmpty() ? ring.profile().numTokens() : Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+    }
+
+    /** Returns the scenario with the selected allocator. */
+    Scenario allocating(Scenario base, LoadedRing ring, String datacenter) {
+        if (allocation.isEmpty()) {
+            return base;
+        }
+        if (!allocation.equals("random") && !allocation.equals("even")) {
+            throw BadInput.in("--allocation", "'" + allocation + "' is not known", "use random or even");
+        }
+        boolean isEven = allocation.equals("even");
+        if (isEven && base.ring().partitioner().preservesOrder()) {
+            throw BadInput.in("--allocation", base.ring().partitioner().name() + " cannot be balanced without knowing the data",
+                    "use plan bootstrap --tokens");
+        }
+        int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
+        return base.with(base.model().with(base.model().plugins().allocatingFor(isEven ? OptionalInt.of(factor) : OptionalInt.empty(), Optional.empty())));
+    }
+}

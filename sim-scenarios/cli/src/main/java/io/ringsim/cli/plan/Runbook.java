@@ -1,0 +1,249 @@
+package io.ringsim.cli.plan;
+
+import io.ringsim.plan.Plan;
+import io.ringsim.plan.Topology;
+import io.ringsim.plan.Estimate;
+import io.ringsim.operation.Request;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.Move;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Assassinate;
+
+/** The instructions that carry out a change on a Cassandra cluster of the profile's version. */
+final class Runbook {
+    private static final String RETURNS = "the command returns";
+    private static final long MIB = 1 << 20;
+
+    /** The commands to run on some nodes, one node at a time, and the sign that they have finished. */
+    record Instruction(List<NodeId> nodes, List<String> commands, String waitFor) {}
+
+    private final Forecast forecast;
+    private final LoadedRing ring;
+    private final Profile profile;
+    private final List<Instruction> instructions = new ArrayList<>();
+
+    private Runbook(Forecast forecast, LoadedRing ring) {
+        this.forecast = forecast;
+        this.ring = ring;
+        this.profile = forecast.change().scenario().profile();
+    }
+
+    /** Returns the instructions in order, or none if the change does not work. */
+    static List<Instruction> of(Forecast forecast, LoadedRing ring) {
+        return forecast.verdict().works() ? new Runbook(forecast, ring).write() : List.of();
+    }
+
+    private List<Instruction> write() {
+        prepare();
+        var steps = forecast.steps();
+        for (int i = 0; i < steps.size(); i++) {
+            Plan plan = steps.get(i).plan();
+            // One statement sets the factors of all datacenters.
+            boolean isMerged = plan.operation() instanceof Alter && i + 1 < steps.size() && steps.get(i + 1).plan().label().equals(plan.label());
+            if (!isMerged) {
+                step(plan, forecast.change().scenario().timeline().get(steps.get(i).index()).action());
+            }
+        }
+        if (!forecast.cleanup().isEmpty()) {
+            instructions.add(new Instruction(forecast.cleanup().stream().map(plan -> plan.operation().node()).toList(), List.of("nodetool cleanup"), RETURNS));
+        }
+        return instructions;
+    }
+
+    private void prepare() {
+        Topology before = forecast.before();
+        var remaining = forecast.after().ring().datacenters();
+        var checks = new ArrayList<>(List.of(profile == Profile.V0_6 ? "nodetool ring" : "nodetool status; nodetool describecluster"));
+        if (!before.ring().datacenters().equals(remaining)) {
+            checks.add("# clients must use LOCAL_* levels, and a local datacenter that is neither added nor removed");
+        }
+        add(liveNode(before), (before.down().isEmpty() ? "every node is up" : "every node except " + PlanPrinter.names(List.copyOf(before.down())) + " is up")
+                + ", and all have one schema version", checks);
+        for (String datacenter : before.ring().datacenters()) {
+            var live = before.nodesIn(datacenter).stream().filter(before::isUp).toList();
+            if (!remaining.contains(datacenter) && !live.isEmpty()) {
+                instructions.add(new Instruction(live, List.of(
+                        "# saves the writes that reached only " + datacenter + "; needs all replicas up", fullRepair()), RETURNS));
+                if (forecast.plans().stream().noneMatch(plan -> plan.label().equals("alter system_auth"))) {
+                    add(liveNode(forecast.after()), "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
+                            List.of("cqlsh -e \"DESCRIBE FULL SCHEMA\" > schema.cql; grep 'CREATE KEYSPACE system_' schema.cql"));
+                }
+            }
+        }
+    }
+
+    private void step(Plan plan, Step.Action action) {
+        Request request = plan.operation();
+        NodeId node = request.node();
+        String status = profile == Profile.V0_6 ? "nodetool ring" : "nodetool status";
+        String time = " (about " + Amounts.duration(plan.estimate().likely()) + ")";
+        String normal = status + " shows " + node + " as " + (profile == Profile.V0_6 ? "Up" : "UN") + " on every node" + (request instanceof Join ? "" : time);
+        String gone = status + " no longer lists " + node + time;
+        boolean isRunning = request instanceof Bootstrap ? ring.view().joining().containsKey(node)
+                : request instanceof Decommission && ring.view().leaving().contains(node);
+        if (isRunning) {
+            add(node, request instanceof Bootstrap ? normal : gone, List.of("# the " + request.name() + " is already running", "nodetool netstats"));
+        } else if (request instanceof Decommission leaving) {
+            add(node, gone + "; then stop Cassandra there, and take it out of all seed lists",
+                    List.of("nodetool decommission" + (leaving.force() && profile.isAtLeast(Profile.V4_0) ? " --force" : "")));
+        } else if (action instanceof OperatorAction.Resume) {
+            add(node, normal, List.of(profile.isAtLeast(Profile.V3_11) ? "nodetool bootstrap resume" : "# empty the data directory, and restart Cassandra"));
+        } else if (request instanceof Bootstrap || request instanceof Join || request instanceof Replace) {
+            add(node, normal, start(plan));
+        } else if (request.isRunByAnotherNode()) {
+            add(liveNode(plan.after()), gone, List.of(removal(plan, action)));
+        } else if (request instanceof Alter alter) {
+            alter(plan, alter);
+        } else {
+            add(node, plan.estimate().likely().isZero() ? RETURNS : RETURNS + time, List.of(command(request, action)));
+        }
+        if (request.dead().isPresent()) {
+            var gaining = request instanceof Assassinate
+                    ? plan.after().ring().nodes().stream().filter(plan.after()::isUp).toList()
+                    : plan.peers().stream().map(Plan.PeerPlan::to).distinct().sorted().toList();
+            if (!gaining.isEmpty()) {
+                instructions.add(new Instruction(gaining, List.of(fullRepair()), RETURNS));
+            }
+        }
+    }
+
+    private List<String> start(Plan plan) {
+        Request request = plan.operation();
+        Location location = plan.after().ring().location(request.node());
+        boolean streams = !(request instanceof Join);
+        var lines = new ArrayList<String>();
+        if (profile == Profile.V0_6) {
+            return List.of("# storage-conf.xml: the node must not be one of its own seeds", "<AutoBootstrap>" + streams + "</AutoBootstrap>",
+                    "<InitialToken>" + plan.tokens().get(0) + "</InitialToken>", "# with an empty data directory", "bin/cassandra");
+        }
+        lines.addAll(List.of("# cassandra-rackdc.properties", "dc=" + location.datacenter(), "rack=" + location.rack(),
+                "# cassandra.yaml: cluster_name, snitch and seeds as on the other nodes; this node is not a seed",
+                "num_tokens: " + plan.tokens().size()));
+        if (request instanceof Replace replace) {
+            lines.addAll(List.of("# cassandra-env.sh", "JVM_OPTS=\"$JVM_OPTS -Dcassandra.replace_address_first_boot=" + replace.replaced() + "\""));
+        } else {
+            lines.add(tokens(plan));
+        }
+        if (!streams) {
+            lines.add("auto_bootstrap: false");
+        } else if (!forecast.change().scenario().model().consistentRangeMovement()) {
+            lines.addAll(List.of("# cassandra-env.sh", "JVM_OPTS=\"$JVM_OPTS -Dcassandra.consistent.rangemovement=false\""));
+        }
+        lines.add("sudo systemctl start cassandra    # with an empty data directory");
+        return lines;
+    }
+
+    /** Tokens that were derived from nodetool status have the real ring's shape, but not its positions. */
+    private String tokens(Plan plan) {
+        Scenario scenario = forecast.change().scenario();
+        boolean isGiven = scenario.bootstraps().stream().anyMatch(joining -> joining.node().equals(plan.operation().node()) && !joining.tokens().isEmpty());
+        if (ring.hasRealTokens() || isGiven) {
+            return "initial_token: " + plan.tokens().stream().map(Token::toString).collect(Collectors.joining(","));
+        }
+        return ALLOCATOR_LINE;
+    }
+
+    private String removal(Plan plan, Step.Action action) {
+        NodeId dead = plan.operation().node();
+        if (profile == Profile.V0_6) {
+            return "nodetool removetoken " + plan.tokens().stream().map(Token::toString).collect(Collectors.joining());
+        }
+        if (action instanceof OperatorAction.ForceRemoval) {
+            return "nodetool removenode force";
+        }
+        if (plan.operation() instanceof Assassinate) {
+            return profile.isAtLeast(Profile.V3_11) ? "nodetool assassinate " + dead
+                    : "# through JMX, call unsafeAssassinateEndpoint(" + dead + ") on org.apache.cassandra.net:type=Gossiper";
+        }
+        return "nodetool removenode " + ring.reported(dead).map(ImportedNode::hostId).filter(id -> !id.isEmpty())
+                .orElse("HOST_ID    # the Host ID of " + dead + " in nodetool status");
+    }
+
+    private void alter(Plan plan, Alter alter) {
+        var statements = new ArrayList<String>();
+        for (var keyspace : plan.after().keyspaces()) {
+            if (alter.keyspace().orElse(keyspace.name()).equals(keyspace.name())) {
+                if (ring.imported().isPresent() && keyspace.name().equals(RingOptions.DEFAULT_KEYSPACE)) {
+                    statements.add("# for each of your keyspaces, in place of " + keyspace.name());
+                }
+                String name = keyspace.name().matches("[a-z][a-z0-9_]*") ? keyspace.name() : "\\\"" + keyspace.name() + "\\\"";
+                statements.add("cqlsh -e \"ALTER KEYSPACE " + name + " WITH replication = {'class': '" + keyspace.replication().name() + "'"
+                        + keyspace.replication().options().entrySet().stream().filter(option -> !option.getValue().equals("0"))
+                                .map(option -> ", '" + option.getKey() + "': " + option.getValue()).collect(Collectors.joining())
+                        + "}\"");
+            }
+        }
+        add(alter.node(), "nodetool describecluster shows one schema version", statements);
+        boolean isRebuilt = alter.datacenter().filter(dc -> forecast.before().nodesIn(dc).isEmpty()).isPresent();
+        if (alter.keyspace().equals(Optional.of("system_auth")) && alter.replicas() > 0 && !isRebuilt) {
+            instructions.add(new Instruction(plan.after().ring().nodes().stream().filter(plan.after()::isUp).toList(),
+                    List.of(fullRepair() + " system_auth    # at once: logins can fail until it has run"), RETURNS));
+        }
+    }
+
+    private String command(Request request, Step.Action action) {
+        if (request instanceof Rebuild rebuild) {
+            return "nodetool rebuild" + rebuild.keyspace().filter(any -> profile.isAtLeast(Profile.V3_11)).map(name -> " -ks " + name).orElse("")
+                    + rebuild.fromDatacenter().map(name -> " -- " + name).orElse("");
+        }
+        if (request instanceof Move move) {
+            return "nodetool move " + (profile == Profile.V0_6 ? "" : "-- ") + move.token();
+        }
+        if (request instanceof Repair && action instanceof OperatorAction.Requested requested) {
+            return fullRepair() + requested.values().entrySet().stream().filter(value -> !value.getValue().equals("false"))
+                    .sorted(Comparator.comparing(value -> value.getKey().equals("keyspace")))
+                    .map(value -> " " + repairOption(value.getKey(), value.getValue())).collect(Collectors.joining());
+        }
+        return request instanceof UnsafeRecover
+                ? "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node()
+                : "nodetool " + request.nodetoolName();
+    }
+
+    private static String repairOption(String field, String value) {
+        return switch (field) {
+            case "keyspace" -> value;
+            case "primary_range" -> "-pr";
+            case "dc", "hosts" -> "-" + field + " " + value;
+            default -> "--" + field.replace('_', '-') + (value.equals("true") ? "" : " " + value);
+        };
+    }
+
+    /** Repairs are incremental by default since 2.2. */
+    private String fullRepair() {
+        return profile.isAtLeast(Profile.V3_11) ? "nodetool repair -full" : "nodetool repair";
+    }
+
+    private static NodeId liveNode(Topology topology) {
+        return Collections.max(topology.ring().nodes(), Comparator.comparing(topology::isUp));
+    }
+
+    private void add(NodeId node, String waitFor, List<String> commands) {
+        instructions.add(new Instruction(List.of(node), commands, waitFor));
+    }
+
+    /** Returns the name of a limit in the profile's cassandra.yaml. */
+    static String setting(Estimate.Limit limit, Profile profile) {
+        String unit = limit.resource() == Estimate.Resource.COMPACTION ? "_mb_per_sec" : "_megabits_per_sec";
+        return limit.resource().setting() + (profile.isAtLeast(Profile.V4_1) ? "" : unit);
+    }
+
+    /** Returns the command that raises a limit. Without a flag, {@code SetStreamThroughput#execute} reads megabits. */
+    static String raise(Estimate.Limit limit, Profile profile) {
+        long mebibytes = Math.max(100, Math.round(2.0 * limit.bytesPerSecond() / MIB));
+        String rate = profile.isAtLeast(Profile.V4_1) ? "-m " + mebibytes : Long.toString(8 * mebibytes);
+        return "nodetool " + switch (limit.resource()) {
+            case STREAM -> "setstreamthroughput " + rate;
+            case INTER_DC -> "setinterdcstreamthroughput " + rate;
+            case ENTIRE -> "setstreamthroughput -e " + mebibytes;
+            case ENTIRE_INTER_DC -> "setinterdcstreamthroughput -e " + mebibytes;
+            case COMPACTION -> "setcompactionthroughput " + mebibytes;
+            case NETWORK_IN, NETWORK_OUT, DISK_READ, DISK_WRITE -> throw new IllegalArgumentException(limit + " is not a setting");
+        };
+    }
+}
