@@ -54,6 +54,32 @@ public final class Coverage {
         return new Coverage(List.copyOf(common));
     }
 
+    /** Splits this coverage into at most the given number of consecutive parts of about equal width. */
+    public List<Coverage> split(int count) {
+        var width = width().divide(BigInteger.valueOf(count)).add(BigInteger.ONE);
+        var parts = new ArrayList<Coverage>();
+        var part = new ArrayList<TokenRange>();
+        var missing = width;
+        for (var range : ranges) {
+            var rest = range;
+            while (TokenPosition.width(rest).compareTo(missing) > 0) {
+                if (missing.signum() > 0) {
+                    var cut =
+                            TokenPosition.tokenAt(TokenPosition.of(rest.left()).add(missing), rest.left());
+                    part.add(new TokenRange(rest.left(), cut));
+                    rest = new TokenRange(cut, rest.right());
+                }
+                parts.add(new Coverage(List.copyOf(part)));
+                part.clear();
+                missing = width;
+            }
+            part.add(rest);
+            missing = missing.subtract(TokenPosition.width(rest));
+        }
+        parts.add(new Coverage(List.copyOf(part)));
+        return parts;
+    }
+
     /** Returns the index of the first range that may intersect the other coverage. */
     private int firstCandidateIndex(Coverage other) {
         return other.isEmpty()

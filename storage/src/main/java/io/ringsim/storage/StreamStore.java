@@ -103,8 +103,8 @@ public interface StreamStore {
     /** The reply to {@link Open}. The content is readable until the selection is released. */
     record Opened(OutgoingContent content) implements OpenOutcome {}
 
-    /** Prepares the store to receive the files of one table in one stream session. */
-    record Begin(ReceiveId id) implements Incoming {}
+    /** Prepares the store to receive the files of one table in one stream session, with their announced bytes. */
+    record Begin(ReceiveId id, long bytes) implements Incoming {}
 
     /**
      * Appends a chunk to an incoming file.

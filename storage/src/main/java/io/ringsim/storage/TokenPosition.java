@@ -7,6 +7,8 @@ import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.Token.StringToken;
 import io.ringsim.ring.TokenRange;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 
 /**
  * An order-preserving mapping from tokens to integers, so that the difference of two positions is the width of a range.
@@ -56,5 +58,21 @@ public final class TokenPosition {
             position = position.shiftLeft(bitsEach).or(BigInteger.valueOf(digit));
         }
         return position;
+    }
+
+    /** Returns the token at a position, of the same type as the example. */
+    static Token tokenAt(BigInteger position, Token example) {
+        if (example instanceof LongToken) {
+            return new LongToken(position.subtract(LONG_TOKEN_OFFSET).longValueExact());
+        }
+        if (example instanceof BigIntegerToken) {
+            return new BigIntegerToken(position.subtract(BigInteger.ONE));
+        }
+        var hex = position.setBit(KEY_BITS).toString(16).substring(1);
+        return example instanceof BytesToken
+                ? new BytesToken(hex)
+                : new StringToken(ByteBuffer.wrap(HexFormat.of().parseHex(hex))
+                        .asCharBuffer()
+                        .toString());
     }
 }

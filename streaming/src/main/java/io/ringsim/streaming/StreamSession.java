@@ -243,7 +243,7 @@ final class StreamSession implements Handshake.Session {
 
     private ActorRef<ReceiveTask.Command> spawnReceiver(Summary summary, int number) {
         var id = new ReceiveId(setup.id().plan(), setup.peer(), setup.id().index(), summary.table());
-        setup.store().tell(new StreamStore.Begin(id));
+        setup.store().tell(new StreamStore.Begin(id, summary.bytes()));
         var task = ReceiveTask.create(id, summary.files(), setup.store(), context.getSelf());
         return context.spawn(task, "receive-" + number);
     }

@@ -2,6 +2,7 @@ package io.ringsim.streaming;
 
 import io.ringsim.data.Amounts;
 import java.time.Duration;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -144,7 +145,7 @@ public record StreamingSettings(
     public static StreamingSettings defaults() {
         var retrying = profile21();
         var modern = profile41();
-        return retrying.with(modern.throughput()).with(modern.timeouts());
+        return retrying.withThroughput(MEBIBYTES_24, MEBIBYTES_24).with(modern.timeouts());
     }
 
     /**
@@ -193,14 +194,14 @@ public record StreamingSettings(
 
     /**
      * {@return the defaults of Cassandra 4.1 and later} These are 24 MiB/s, no retries, and a socket timeout of two
-     * keep-alive periods (10 minutes).
+     * keep-alive periods (10 minutes). Entire SSTables have a separate limit of 24 MiB/s.
      */
     public static StreamingSettings profile41() {
         return new StreamingSettings(
                 StreamProtocol.V4_1,
                 0,
                 false,
-                Throughput.of(MEBIBYTES_24, MEBIBYTES_24),
+                new Throughput(MEBIBYTES_24, MEBIBYTES_24, Optional.of(Throughput.of(MEBIBYTES_24, MEBIBYTES_24))),
                 1,
                 new Timeouts(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofHours(12)),
                 Chunks.DEFAULT);

@@ -11,17 +11,21 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
+import io.ringsim.ring.TopologyRules;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -29,9 +33,10 @@ import org.apiguardian.api.API;
  * replicas lack their data until each node is repaired. Immutable.
  *
  * @param node the node that makes the schema change
- * @param keyspace the keyspace to change, or empty for all keyspaces
+ * @param keyspace the keyspace to change, or empty for all keyspaces except the unaltered system keyspaces
  * @param replicas the new replication factor
- * @param datacenter the datacenter whose replication factor changes, or empty for all datacenters
+ * @param datacenter the datacenter whose replication factor changes, or empty for all datacenters. Naming one
+ *     converts a system keyspace from SimpleStrategy to NetworkTopologyStrategy.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Alter(NodeId node, Optional<String> keyspace, int replicas, Optional<String> datacenter)
@@ -68,8 +73,8 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
             return Refusal.down(node);
         }
         var changed = new ArrayList<Keyspace>();
-        for (var each : chosen(keyspaces)) {
-            var next = replication(each.replication());
+        for (var each : chosen(keyspaces, choice.rules())) {
+            var next = replication(each, choice.rules());
             if (next.isEmpty()) {
                 return new Refusal("cannot set this replication factor for keyspace " + each.name()
                         + ": its replication is " + each.replication().name() + " "
@@ -77,21 +82,46 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
             }
             changed.add(new Keyspace(each.name(), next.get()));
         }
-        return RangeMovement.replicate(view, node, chosen(keyspaces), changed, choice);
+        return RangeMovement.replicate(view, node, chosen(keyspaces, choice.rules()), changed, choice);
     }
 
-    private List<Keyspace> chosen(List<Keyspace> keyspaces) {
-        return keyspaces.stream()
-                .filter(each -> keyspace.isEmpty() || keyspace.get().equals(each.name()))
-                .toList();
+    /**
+     * {@return the keyspaces after this change, in the same order} A system keyspace is appended when it is first altered.
+     *
+     * @param keyspaces the keyspaces before this change
+     * @param rules the rules that define the system keyspaces
+     */
+    public List<Keyspace> applyTo(List<Keyspace> keyspaces, TopologyRules rules) {
+        var all = new LinkedHashMap<String, Keyspace>();
+        keyspaces.forEach(each -> all.put(each.name(), each));
+        for (var each : chosen(keyspaces, rules)) {
+            replication(each, rules).ifPresent(next -> all.put(each.name(), new Keyspace(each.name(), next)));
+        }
+        return List.copyOf(all.values());
+    }
+
+    private List<Keyspace> chosen(List<Keyspace> keyspaces, TopologyRules rules) {
+        return keyspace.map(
+                        name -> Stream.concat(keyspaces.stream(), rules.unalteredSystemKeyspaces(keyspaces).stream())
+                                .filter(each -> each.name().equals(name))
+                                .toList())
+                .orElse(keyspaces);
     }
 
     /** Returns the strategy with the new replication factor, or empty if the strategy has no matching option. */
-    private Optional<ReplicationStrategy> replication(ReplicationStrategy strategy) {
+    private Optional<ReplicationStrategy> replication(Keyspace current, TopologyRules rules) {
+        var strategy = current.replication();
         var options = new TreeMap<>(strategy.options());
         if (options.containsKey(FACTOR) && datacenter.isEmpty()) {
             options.put(FACTOR, Integer.toString(replicas));
             return Optional.of(ReplicationStrategy.of(strategy.name(), options));
+        }
+        if (options.containsKey(FACTOR)
+                && rules.systemKeyspaces().stream()
+                        .anyMatch(system -> system.name().equals(current.name()))) {
+            options.clear();
+            options.put(datacenter.orElseThrow(), Integer.toString(replicas));
+            return Optional.of(ReplicationStrategy.of("NetworkTopologyStrategy", options));
         }
         if (options.isEmpty() || options.containsKey(FACTOR) || strategy instanceof CustomStrategy) {
             return Optional.empty();
@@ -102,15 +132,16 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
         return Optional.of(ReplicationStrategy.of(strategy.name(), options));
     }
 
-    private Schema alter(Schema schema) {
+    private Schema alter(Schema schema, TopologyRules rules) {
+        var defined =
+                schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
         var next = schema;
-        for (var definition : schema.keyspaces()) {
-            if (keyspace.isEmpty()
-                    || keyspace.get().equals(definition.keyspace().name())) {
-                next = next.with(replication(definition.keyspace().replication())
-                        .map(definition::with)
-                        .orElse(definition));
-            }
+        for (var each : chosen(applyTo(defined, rules), rules)) {
+            next = next.with(schema.keyspaces().stream()
+                    .filter(any -> any.keyspace().name().equals(each.name()))
+                    .findFirst()
+                    .map(definition -> definition.with(each.replication()))
+                    .orElseGet(() -> KeyspaceDefinition.of(each)));
         }
         return next;
     }
@@ -136,7 +167,10 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
             }
             ((RangeMovement) plan).warnings().forEach(steps::report);
             return steps.askMetadata(
-                    replyTo -> new MetadataRequest.ChangeSchema(Optional.empty(), this::alter, replyTo),
+                    replyTo -> new MetadataRequest.ChangeSchema(
+                            Optional.empty(),
+                            schema -> alter(schema, operation.settings().rules()),
+                            replyTo),
                     now,
                     (later, outcome) -> altered(steps, outcome));
         });

@@ -9,6 +9,7 @@ import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -37,7 +38,7 @@ public record Cleanup(NodeId node) implements Request {
         if (!choice.alive().test(node)) {
             return Refusal.down(node);
         }
-        return keyspaces.stream()
+        return Stream.concat(keyspaces.stream(), choice.rules().unalteredSystemKeyspaces(keyspaces).stream())
                         .allMatch(keyspace -> view.pendingRanges(keyspace.replication())
                                 .rangesOf(node)
                                 .isEmpty())

@@ -49,7 +49,7 @@ public record Decommission(NodeId node, boolean force) implements Request {
     @Override
     @API(status = API.Status.INTERNAL)
     public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
-        return RangeMovement.decommission(view, keyspaces, node, force, choice.alive());
+        return RangeMovement.decommission(view, keyspaces, node, force, choice);
     }
 
     @Override
@@ -59,7 +59,7 @@ public record Decommission(NodeId node, boolean force) implements Request {
 
     @Override
     public Duration fixedDelay(OperationSettings settings) {
-        return settings.leavingDelay().plus(settings.ringDelay());
+        return settings.leavingDelay().plus(settings.leftDelay());
     }
 
     @Override

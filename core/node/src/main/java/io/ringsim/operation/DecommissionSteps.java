@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * The steps of Cassandra's {@code StorageService.decommission}.
  * <ol>
- *   <li>Reject the request if too few nodes would remain for the replication factor.
+ *   <li>Reject the request if too few nodes would remain for the replication factor (since Cassandra 4.0).
  *   <li>Announce LEAVING.
  *   <li>Sleep for the ring delay, so that writes also reach the pending replicas.
  *   <li>In profile {@code ringsim}, return to NORMAL if too few nodes would remain now. In Cassandra, nodes that begin to

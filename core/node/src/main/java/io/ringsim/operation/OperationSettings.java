@@ -1,9 +1,14 @@
 package io.ringsim.operation;
 
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Proximity;
 import io.ringsim.ring.StreamSourcePolicy;
+import io.ringsim.ring.TopologyRules;
+import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.ring.movement.SourcePolicies;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
@@ -25,6 +30,7 @@ import org.apiguardian.api.API;
  *     older (default true)
  * @param quorumSources whether a replacement or removal streams each range from enough replicas to receive every write
  *     that a quorum acknowledged; otherwise from one replica, as in Cassandra (default true)
+ * @param rules the checks and system keyspaces of a Cassandra version (default {@link TopologyRules#RINGSIM})
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record OperationSettings(
@@ -36,7 +42,8 @@ public record OperationSettings(
         boolean resumable,
         Optional<LegacyDelays> legacyDelays,
         boolean removalByMajority,
-        boolean quorumSources) {
+        boolean quorumSources,
+        TopologyRules rules) {
     /**
      * The delays that exist only in Cassandra 0.6. Immutable.
      *
@@ -78,7 +85,8 @@ public record OperationSettings(
                 resumable,
                 Optional.empty(),
                 true,
-                true);
+                true,
+                TopologyRules.RINGSIM);
     }
 
     /** {@return the default settings} */
@@ -109,7 +117,8 @@ public record OperationSettings(
                 resumable,
                 legacyDelays,
                 removalByMajority,
-                quorumSources);
+                quorumSources,
+                rules);
     }
 
     /**
@@ -127,7 +136,8 @@ public record OperationSettings(
                 resumable,
                 legacyDelays,
                 removalByMajority,
-                quorumSources);
+                quorumSources,
+                rules);
     }
 
     /**
@@ -145,7 +155,8 @@ public record OperationSettings(
                 resumable,
                 legacyDelays,
                 removalByMajority,
-                quorumSources);
+                quorumSources,
+                rules);
     }
 
     /** Returns how long a decommissioned node gossips LEFT before it stops. */
@@ -170,7 +181,8 @@ public record OperationSettings(
                 false,
                 Optional.of(delays),
                 removalByMajority,
-                quorumSources);
+                quorumSources,
+                rules);
     }
 
     /** {@return a copy in which only gossip spreads the departure of a node, and no operation requires a majority} */
@@ -184,7 +196,8 @@ public record OperationSettings(
                 resumable,
                 legacyDelays,
                 false,
-                quorumSources);
+                quorumSources,
+                rules);
     }
 
     /** {@return a copy in which a replacement or removal streams each range from one replica, and needs a repair afterwards} */
@@ -198,7 +211,8 @@ public record OperationSettings(
                 resumable,
                 legacyDelays,
                 removalByMajority,
-                false);
+                false,
+                rules);
     }
 
     /**
@@ -216,6 +230,37 @@ public record OperationSettings(
                 resumable,
                 legacyDelays,
                 removalByMajority,
-                quorumSources);
+                quorumSources,
+                rules);
+    }
+
+    /**
+     * {@return a copy with the checks and system keyspaces of another version}
+     *
+     * @param other the version's rules
+     */
+    public OperationSettings with(TopologyRules other) {
+        return new OperationSettings(
+                ringDelay,
+                replaceDelay,
+                batchlogTimeout,
+                consistentRangeMovement,
+                sources,
+                resumable,
+                legacyDelays,
+                removalByMajority,
+                quorumSources,
+                other);
+    }
+
+    /**
+     * {@return the source choice with which an operation plans its transfers}
+     *
+     * @param strict whether each range is streamed from the replica that loses it
+     * @param alive tests whether a node is up
+     */
+    @API(status = API.Status.INTERNAL)
+    public SourceChoice sourceChoice(boolean strict, Predicate<NodeId> alive) {
+        return new SourceChoice(strict, alive, Proximity.BY_LOCATION, sources, rules);
     }
 }

@@ -7,11 +7,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.network.Network;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Proximity;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
-import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import java.time.Duration;
@@ -119,8 +117,7 @@ final class RestoreReplicas {
     private RangeMovement movement(RingKnowledge now) {
         // the REMOVING state may arrive before this node has marked the dead node down
         var alive = now.alive(setup.node()).and(node -> !node.equals(setup.dead()));
-        var sources = new SourceChoice(
-                false, alive, Proximity.BY_LOCATION, setup.settings().sources());
+        var sources = setup.settings().sourceChoice(false, alive);
         var plan = RangeMovement.remove(now.view(), now.keyspaces(), setup.dead(), sources);
         if (setup.settings().quorumSources()) {
             plan = new QuorumSources(now.view().ring(), now.keyspaces(), setup.dead(), alive).addTo(plan);

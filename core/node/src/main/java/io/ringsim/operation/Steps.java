@@ -21,7 +21,6 @@ import io.ringsim.operation.Operation.RingChanged;
 import io.ringsim.operation.Operation.Step;
 import io.ringsim.operation.Operation.StoreReplied;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Proximity;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
@@ -516,8 +515,7 @@ final class Steps {
 
     /** Returns the rules for selecting stream sources. */
     SourceChoice sources(boolean strict, Predicate<NodeId> alive) {
-        return new SourceChoice(
-                strict, alive, Proximity.BY_LOCATION, operation.settings().sources());
+        return operation.settings().sourceChoice(strict, alive);
     }
 
     Behavior<Command> refused(String reason) {

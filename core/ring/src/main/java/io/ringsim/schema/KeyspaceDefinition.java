@@ -29,7 +29,7 @@ public record KeyspaceDefinition(Keyspace keyspace, boolean durableWrites, Sorte
     }
 
     /** Returns the definition of a keyspace from the node configuration. */
-    static KeyspaceDefinition of(Keyspace keyspace) {
+    public static KeyspaceDefinition of(Keyspace keyspace) {
         var replication = new TreeMap<>(keyspace.replication().options());
         replication.put(
                 "class",

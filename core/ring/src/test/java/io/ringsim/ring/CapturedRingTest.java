@@ -159,8 +159,9 @@ class CapturedRingTest {
     void sendsBackToEachPeerWhatCassandraMeasured() {
         var view = RingView.of(after());
 
-        var transfers =
-                ((RangeMovement) RangeMovement.decommission(view, BENCH, JOINER, false, any -> true)).transfers();
+        var transfers = ((RangeMovement) RangeMovement.decommission(
+                        view, BENCH, JOINER, false, SourceChoice.relaxed(Proximity.BY_LOCATION)))
+                .transfers();
 
         assertThat(bytes(transfers, "127.0.9.1")).isCloseTo(53_373_119, within(53_373_119 * 0.03));
         assertThat(bytes(transfers, "127.0.9.2")).isCloseTo(37_929_814, within(37_929_814 * 0.03));

@@ -137,7 +137,11 @@ class CassandraAnswersTest {
         for (var answers : read()) {
             var leaver = answers.ring().nodes().get(0);
             var plan = RangeMovement.decommission(
-                    RingView.of(answers.ring()), List.of(answers.keyspace()), leaver, true, any -> true);
+                    RingView.of(answers.ring()),
+                    List.of(answers.keyspace()),
+                    leaver,
+                    true,
+                    SourceChoice.relaxed(Proximity.BY_LOCATION));
             var found = new TreeSet<String>();
             for (var transfer : ((RangeMovement) plan).transfers()) {
                 found.add(transfer.range().left() + " " + transfer.range().right() + " " + transfer.to());

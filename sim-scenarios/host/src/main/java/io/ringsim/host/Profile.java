@@ -7,6 +7,7 @@ import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.TopologyRules;
 import io.ringsim.streaming.StreamingSettings;
 import java.util.Arrays;
 import java.util.Optional;
@@ -124,8 +125,14 @@ public enum Profile {
         var cassandra = OperationSettings.defaults().withRemovalByGossip().withSingleSource();
         return switch (this) {
             case RINGSIM -> OperationSettings.defaults();
-            case V0_6 -> cassandra.withConsistentRangeMovement(false).with(OperationSettings.LegacyDelays.DEFAULTS);
-            case V2_1, V3_11, V4_0, V4_1, V5_0 -> cassandra;
+            case V0_6 ->
+                cassandra
+                        .withConsistentRangeMovement(false)
+                        .with(OperationSettings.LegacyDelays.DEFAULTS)
+                        .with(TopologyRules.V0_6);
+            case V2_1 -> cassandra.with(TopologyRules.V2_1);
+            case V3_11 -> cassandra.with(TopologyRules.V3_11);
+            case V4_0, V4_1, V5_0 -> cassandra.with(TopologyRules.V4_0);
         };
     }
 

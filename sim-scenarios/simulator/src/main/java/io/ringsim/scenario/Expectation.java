@@ -38,6 +38,11 @@ public interface Expectation {
         return false;
     }
 
+    /** Returns whether the {@code within:} deadline has passed, so that this expectation can no longer be met. */
+    default boolean isOverdue(Observations run) {
+        return false;
+    }
+
     /** Returns whether the run is allowed to violate the named invariant. */
     default boolean allowsViolationOf(String invariant) {
         return false;
@@ -73,6 +78,11 @@ public interface Expectation {
     record Finding(String name, boolean holds, boolean isOpen, String detail, Optional<Duration> decided) {
         public Finding(String name, boolean holds, boolean isOpen, String detail) {
             this(name, holds, isOpen, detail, Optional.empty());
+        }
+
+        /** Returns whether the expectation is not met, and later events cannot change that. */
+        public boolean hasFailed() {
+            return !holds && !isOpen;
         }
 
         public Finding since(Optional<Duration> time) {

@@ -2,6 +2,7 @@ package io.ringsim.scenario;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.sim.TableTraffic;
+import io.ringsim.storage.sized.Compaction;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -43,21 +44,32 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
      * A size-only table, modelled as a number of bytes and SSTables on each node.
      *
      * @param dataPerNode the bytes on each node that is not listed in {@code exceptions}
-     * @param sstables the number of SSTables on each node
+     * @param sstables the number of SSTables on each node that contain any one token; 1 for LCS and UCS
      */
     public record Table(
-            String name, long dataPerNode, SortedMap<NodeId, Long> exceptions, int sstables, TableTraffic traffic) {
-        /** Creates a table without background traffic. */
+            String name,
+            long dataPerNode,
+            SortedMap<NodeId, Long> exceptions,
+            int sstables,
+            TableTraffic traffic,
+            Compaction compaction) {
+        /** Creates a size-tiered table without background traffic. */
         public Table(String name, long dataPerNode, SortedMap<NodeId, Long> exceptions, int sstables) {
-            this(name, dataPerNode, exceptions, sstables, TableTraffic.NONE);
+            this(name, dataPerNode, exceptions, sstables, TableTraffic.NONE, Compaction.SIZE_TIERED);
         }
 
         /** Returns a copy with the given background traffic. */
         public Table with(TableTraffic other) {
-            return new Table(name, dataPerNode, exceptions, sstables, other);
+            return new Table(name, dataPerNode, exceptions, sstables, other, compaction);
+        }
+
+        /** Returns a copy with the given compaction strategy. */
+        public Table with(Compaction other) {
+            return new Table(name, dataPerNode, exceptions, sstables, traffic, other);
         }
 
         public Table {
+            sstables = compaction.isSharded() ? 1 : sstables;
             exceptions = Collections.unmodifiableSortedMap(new TreeMap<>(exceptions));
         }
 

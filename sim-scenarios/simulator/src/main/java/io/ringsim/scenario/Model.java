@@ -3,11 +3,17 @@ package io.ringsim.scenario;
 import io.ringsim.data.TableOptions;
 import io.ringsim.host.Profile;
 import io.ringsim.network.simulated.Latency;
+import io.ringsim.ring.NodeId;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.streaming.Throughput;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The simulated network and disks, and the settings that all nodes share. Settings are named as in cassandra.yaml.
@@ -44,10 +50,28 @@ public record Model(
     public record Streaming(
             Rate throughput,
             Rate interDcThroughput,
+            EntireSSTables entire,
             int retries,
             boolean resumesRetries,
             int connectionsPerHost,
-            Duration socketTimeout) {}
+            Duration socketTimeout) {
+        /** Returns the throttles. If only one limit of entire SSTables is set, the other equals its counterpart for sections. */
+        public Throughput limits() {
+            var separate = Throughput.of(
+                    entire.throughput().orElse(throughput).bytesPerSecond(),
+                    entire.interDcThroughput().orElse(interDcThroughput).bytesPerSecond());
+            boolean isSeparate = entire.enabled()
+                    && (entire.throughput().isPresent()
+                            || entire.interDcThroughput().isPresent());
+            return new Throughput(
+                    throughput.bytesPerSecond(),
+                    interDcThroughput.bytesPerSecond(),
+                    isSeparate ? Optional.of(separate) : Optional.empty());
+        }
+    }
+
+    /** The settings for streaming entire SSTables. Without limits of their own, they share those of SSTable sections. */
+    public record EntireSSTables(boolean enabled, Optional<Rate> throughput, Optional<Rate> interDcThroughput) {}
 
     /**
      * The network between the nodes.
@@ -57,8 +81,28 @@ public record Model(
      */
     public record Network(Latency latency, Latency interDcLatency, Rate bandwidth, double loss) {}
 
-    /** The read rate, write rate and capacity (in bytes) of each node's disk. */
-    public record Disk(Rate read, Rate write, long capacity) {}
+    /**
+     * The disk of each node.
+     *
+     * @param capacity the capacity in bytes, or {@link #UNKNOWN}
+     * @param capacities the capacities of the nodes whose disks differ
+     */
+    public record Disk(Rate read, Rate write, long capacity, SortedMap<NodeId, Long> capacities) {
+        /** The capacity of a disk of unknown size, which never fills up in a run. */
+        public static final long UNKNOWN = Long.MAX_VALUE;
+
+        public Disk {
+            capacities = Collections.unmodifiableSortedMap(new TreeMap<>(capacities));
+        }
+
+        public Disk(Rate read, Rate write, long capacity) {
+            this(read, write, capacity, new TreeMap<>());
+        }
+
+        public long capacityOf(NodeId node) {
+            return capacities.getOrDefault(node, capacity);
+        }
+    }
 
     /**
      * The storage engine settings. Small values cause frequent flushes and compactions.
@@ -102,6 +146,10 @@ public record Model(
         return copy(other, threshold, disk, storage);
     }
 
+    public Model with(Disk other) {
+        return copy(streaming, phiConvictThreshold, other, storage);
+    }
+
     public Model with(Storage other) {
         return copy(streaming, phiConvictThreshold, disk, other);
     }
@@ -130,10 +178,15 @@ public record Model(
         var streaming = settings.streaming();
         var network = settings.network();
         var disk = settings.storage();
+        var entire = streaming.throughput().entire();
         return new Model(
                 new Streaming(
                         new Rate(streaming.throughput().outbound()),
                         new Rate(streaming.throughput().interDc()),
+                        new EntireSSTables(
+                                disk.model().entireSSTables(),
+                                entire.map(limits -> new Rate(limits.outbound())),
+                                entire.map(limits -> new Rate(limits.interDc()))),
                         streaming.maxStreamingRetries(),
                         streaming.resumeRetries(),
                         streaming.streamingConnectionsPerHost(),

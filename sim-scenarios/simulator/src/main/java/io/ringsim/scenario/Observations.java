@@ -67,6 +67,9 @@ public interface Observations {
     /** Returns the number of timeline steps that run the given operation on the node. */
     long planned(String operation, NodeId node);
 
+    /** Returns whether a step retries the operation until it completes. */
+    boolean isRetried(String operation, NodeId node);
+
     /**
      * Returns the differences between the running nodes' ring views at the given time. The list is empty unless an
      * expectation requested a comparison at that time.

@@ -2,9 +2,11 @@ package io.ringsim.scenario;
 
 import io.ringsim.check.Check;
 import io.ringsim.data.TableId;
+import io.ringsim.host.Profile;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -36,6 +38,7 @@ public final class ScenarioSymbols {
     private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
     private List<TableId> rowTables = List.of();
     private List<String> keyspaces = List.of();
+    private List<String> systemKeyspaces = List.of();
     private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
     private boolean hasClients;
     private List<Workload> workloads = List.of();
@@ -56,7 +59,10 @@ public final class ScenarioSymbols {
         ring = newRing;
     }
 
-    public void keyspaces(List<KeyspaceSpec> specs) {
+    public void keyspaces(List<KeyspaceSpec> specs, Profile profile) {
+        systemKeyspaces = profile.operations().rules().systemKeyspaces().stream()
+                .map(Keyspace::name)
+                .toList();
         keyspaces = specs.stream().map(KeyspaceSpec::name).toList();
         rowTables = specs.stream()
                 .flatMap(spec -> spec.rowTables().stream().map(table -> new TableId(spec.name(), table.name())))
@@ -100,6 +106,13 @@ public final class ScenarioSymbols {
 
     public List<String> keyspaceNames() {
         return keyspaces;
+    }
+
+    /** Returns the declared keyspaces, followed by the profile's other system keyspaces. */
+    public List<String> alterableKeyspaces() {
+        return Stream.concat(keyspaces.stream(), systemKeyspaces.stream())
+                .distinct()
+                .toList();
     }
 
     public boolean isMember(NodeId node) {

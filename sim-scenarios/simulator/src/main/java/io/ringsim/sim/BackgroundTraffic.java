@@ -266,7 +266,7 @@ final class BackgroundTraffic implements NetworkObserver {
     private long flush(SimulatedNode node, TableId table, Coverage ranges, Replica replica) {
         var disk = node.sizedDisk();
         long bytes =
-                Math.min((long) replica.unflushed, disk.free(settings.storage().capacity()));
+                Math.min((long) replica.unflushed, disk.free(settings.storage().capacityOf(node.id())));
         if (bytes > 0 && !ranges.isEmpty() && !disk.faults().isReadOnly()) {
             disk.grow(newRowsOf(table), ranges, bytes);
         }

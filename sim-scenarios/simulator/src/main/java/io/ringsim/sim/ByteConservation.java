@@ -16,9 +16,12 @@ import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.SizedStore;
 import io.ringsim.storage.sized.SizedTable;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -85,14 +88,21 @@ final class ByteConservation {
             return;
         }
         var pieces = pieces(table);
+        var current = bytesIn(pieces, table);
+        var originals = new TreeMap<NodeId, Map<TokenRange, Long>>();
         for (var piece : pieces) {
             var covered = Coverage.of(List.of(piece));
-            var originals = keyspace.replication().replicas(initialRing, piece.right()).stream()
-                    .map(replica ->
-                            initial.getOrDefault(replica, SizedStore.EMPTY).table(table.id()))
+            var copies = keyspace.replication().replicas(initialRing, piece.right()).stream()
+                    .map(replica -> originals
+                            .computeIfAbsent(
+                                    replica,
+                                    any -> bytesIn(
+                                            pieces,
+                                            initial.getOrDefault(replica, SizedStore.EMPTY)
+                                                    .table(table.id())))
+                            .getOrDefault(piece, 0L))
                     .toList();
-            var copies = originals.stream().map(one -> one.bytesIn(covered)).toList();
-            long held = table.bytesIn(covered);
+            long held = current.getOrDefault(piece, 0L);
             // each stream and cleanup rounds each section of each SSTable to whole bytes
             long rounding = (long) table.sstables().size() * (pieces.size() + 2) * (operations + 1);
             int most = streamsFromQuorums && copiesMax == 1
@@ -111,6 +121,24 @@ final class ByteConservation {
                 return;
             }
         }
+    }
+
+    /** Returns the table's bytes in each piece. An SSTable is compared only with the pieces that it spans. */
+    private static Map<TokenRange, Long> bytesIn(List<TokenRange> pieces, SizedTable table) {
+        var starts = pieces.stream().map(TokenRange::left).toList();
+        var bytes = new LinkedHashMap<TokenRange, Long>();
+        for (var sstable : table.sstables()) {
+            var ranges = sstable.coverage().ranges();
+            var end = ranges.get(ranges.size() - 1).right();
+            int found = Collections.binarySearch(starts, ranges.get(0).left());
+            int first = found >= 0 ? found : Math.max(0, -found - 2);
+            for (int i = first;
+                    i < pieces.size() && (end.isMinimum() || starts.get(i).compareTo(end) < 0);
+                    i++) {
+                bytes.merge(pieces.get(i), sstable.bytesIn(Coverage.of(List.of(pieces.get(i)))), Long::sum);
+            }
+        }
+        return bytes;
     }
 
     private boolean isConserved(long held, List<Long> copies, int most, long rounding) {

@@ -84,12 +84,15 @@ final class NodeDisks {
     private NodeDisk disk(NodeId node, SizedStore store) {
         var queue = new DiskQueue(
                 settings.readBytesPerSecond(), simulation.randomness().fork("disk queue of " + node));
-        var sized = new SizedNodeDisk(new SizedDisk(store, NodeRecord.NEW, queue), settings, simulation.clock());
+        var sized = new SizedNodeDisk(
+                new SizedDisk(store, NodeRecord.NEW, queue),
+                settings.withCapacity(settings.capacityOf(node)),
+                simulation.clock());
         if (!design.hasRows()) {
             return sized;
         }
         var files = SimulatedDisk.empty(new SimulatedDiskSettings(
-                settings.capacity(),
+                settings.capacityOf(node),
                 orUnlimited(settings.readBytesPerSecond()),
                 orUnlimited(settings.writeBytesPerSecond()),
                 NANOS_PER_OPERATION,

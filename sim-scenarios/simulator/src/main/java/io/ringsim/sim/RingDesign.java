@@ -14,6 +14,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.sized.Compaction;
 import io.ringsim.storage.sized.SizedStore;
 import io.ringsim.storage.sized.SizedTable;
 import java.time.Duration;
@@ -79,17 +80,19 @@ public record RingDesign(
      * @param bytes the bytes on each member; a member that is not listed has none
      * @param sstables the number of SSTables into which each member's bytes are split
      * @param traffic the background traffic
+     * @param compaction the compaction strategy; LCS and UCS determine the number of SSTables themselves
      */
-    public record Table(TableId id, SortedMap<NodeId, Long> bytes, int sstables, TableTraffic traffic) {
+    public record Table(
+            TableId id, SortedMap<NodeId, Long> bytes, int sstables, TableTraffic traffic, Compaction compaction) {
         /**
-         * Creates a table without background traffic.
+         * Creates a size-tiered table without background traffic.
          *
          * @param id the table's name
          * @param bytes the bytes on each initial member
          * @param sstables the number of SSTables on each member
          */
         public Table(TableId id, SortedMap<NodeId, Long> bytes, int sstables) {
-            this(id, bytes, sstables, TableTraffic.NONE);
+            this(id, bytes, sstables, TableTraffic.NONE, Compaction.SIZE_TIERED);
         }
 
         /**
@@ -99,6 +102,7 @@ public record RingDesign(
          * @param bytes the bytes on each member; a member that is not listed has none
          * @param sstables the number of SSTables into which each member's bytes are split
          * @param traffic the background traffic
+         * @param compaction the compaction strategy; LCS and UCS determine the number of SSTables themselves
          */
         public Table {
             bytes = Collections.unmodifiableSortedMap(new TreeMap<>(bytes));
@@ -272,7 +276,7 @@ public record RingDesign(
                 for (var table : tables) {
                     if (table.id().keyspace().equals(keyspace.name())) {
                         long bytes = table.bytes().getOrDefault(member.node(), 0L);
-                        var sized = SizedTable.evenly(table.id(), bytes, table.sstables(), covered);
+                        var sized = SizedTable.of(table.id(), bytes, table.sstables(), table.compaction(), covered);
                         stores.merge(member.node(), SizedStore.EMPTY.with(sized), (store, one) -> store.with(sized));
                     }
                 }

@@ -69,7 +69,8 @@ public record RingSettings(
                 ClusterSettings.defaults(List.of()),
                 gossip,
                 profile.streaming(),
-                disks.with(disks.model().withEntireSSTables(profile.streamsEntireSSTables())),
+                disks.with(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
+                        .withStreamSpaceCheck(profile.isAtLeast(Profile.V5_0)),
                 EngineSettings.simulated(),
                 NetworkSettings.defaults(),
                 ServiceCosts.DEFAULTS);

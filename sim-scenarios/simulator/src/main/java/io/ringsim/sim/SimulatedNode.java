@@ -615,4 +615,10 @@ public final class SimulatedNode {
     void operating(RunningOperation next) {
         operation = next;
     }
+
+    /** {@return whether a cleanup is rewriting an SSTable of a size-only table} */
+    @API(status = API.Status.INTERNAL)
+    public boolean isCleaning() {
+        return sizedDisk().isCleaning();
+    }
 }

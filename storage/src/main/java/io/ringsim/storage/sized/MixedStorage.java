@@ -46,7 +46,7 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
     public Behavior<Command> aroundReceive(
             TypedActorContext<Command> same, Command command, ReceiveTarget<Command> rows) {
         var table = streamedTable(command);
-        if (table != null && !hasRows.test(table)) {
+        if (command instanceof SizedStorage.SliceCopied || (table != null && !hasRows.test(table))) {
             toSized(command);
             return Behaviors.same();
         }
@@ -108,6 +108,7 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
         } else if (command instanceof Maintenance.SaveRecordAndReply save) {
             toSized(new LocalStore.SaveRecord(save.record()));
         } else if (command instanceof LocalStore.SaveRecord
+                || command instanceof Maintenance.StopCleanup
                 || command instanceof StreamStore.ReleaseAll
                 || command instanceof StreamStore.Abort) {
             toSized(command);

@@ -1,5 +1,6 @@
 package io.ringsim.storage.sized;
 
+import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
@@ -33,6 +34,7 @@ public final class SizedDisk {
     private NodeRecord record;
     private long storedBytes;
     private long obsoleteBytes;
+    private long cleanupBytes;
     private Consumer<Optional<ReceiveId>> observer = received -> {};
 
     public SizedDisk(SizedStore store) {
@@ -113,11 +115,11 @@ public final class SizedDisk {
     }
 
     /**
-     * Returns the disk space used, in bytes: live SSTables, incoming files, and obsolete SSTables that are still being
-     * streamed.
+     * Returns the disk space used, in bytes: live SSTables, incoming files, a cleanup's copy, and obsolete SSTables that
+     * are still being streamed.
      */
     public long used() {
-        return storedBytes + temporaries.bytes() + obsoleteBytes;
+        return storedBytes + temporaries.bytes() + obsoleteBytes + cleanupBytes;
     }
 
     /** Deletes the incoming files and obsolete SSTables of the previous process. Called at startup. */
@@ -125,14 +127,38 @@ public final class SizedDisk {
         temporaries.clear();
         obsolete.clear();
         obsoleteBytes = 0;
+        cleanupBytes = 0;
     }
 
     public void remember(NodeRecord next) {
         record = next;
     }
 
-    void begin(ReceiveId id) {
-        temporaries.begin(id);
+    /** Opens an incoming stream. If its bytes fail the disk space check, its first write fails. */
+    void begin(ReceiveId id, long bytes, StorageSettings settings) {
+        temporaries.begin(id, bytes);
+        long incoming = temporaries.outstanding();
+        long free = free(settings.capacity());
+        if (settings.refusesStream(incoming, free)) {
+            temporaries.reject(
+                    id,
+                    "Not enough disk space for stream: " + Amounts.bytes(incoming)
+                            + " are incoming, and only 95 % of the free " + Amounts.bytes(free) + " may be used");
+        }
+    }
+
+    Optional<String> rejection(ReceiveId id) {
+        return temporaries.rejection(id);
+    }
+
+    /** Reserves space for the copy that a cleanup is writing, in place of the previous reservation. */
+    void reserveForCleanup(long bytes) {
+        cleanupBytes = bytes;
+    }
+
+    /** Returns whether a cleanup is rewriting an SSTable. */
+    public boolean isCleaning() {
+        return cleanupBytes > 0;
     }
 
     boolean isReceiving(ReceiveId id) {

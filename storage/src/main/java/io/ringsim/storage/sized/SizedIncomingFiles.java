@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,6 +23,8 @@ final class SizedIncomingFiles {
     private static final Temporary EMPTY = new Temporary(0, false, Coverage.NONE);
 
     private final Map<ReceiveId, SortedMap<Integer, Temporary>> files = new LinkedHashMap<>();
+    private final Map<ReceiveId, Long> announced = new LinkedHashMap<>();
+    private final Map<ReceiveId, String> rejections = new LinkedHashMap<>();
     private long bytes;
 
     long bytes() {
@@ -32,8 +35,25 @@ final class SizedIncomingFiles {
         return files.values().stream().mapToInt(each -> each.size()).sum();
     }
 
-    void begin(ReceiveId id) {
+    void begin(ReceiveId id, long size) {
         files.putIfAbsent(id, new TreeMap<>());
+        announced.put(id, size);
+    }
+
+    /** Rejects an open stream, so that none of its files can be written. */
+    void reject(ReceiveId id, String reason) {
+        announced.remove(id);
+        rejections.put(id, reason);
+    }
+
+    Optional<String> rejection(ReceiveId id) {
+        return Optional.ofNullable(rejections.get(id));
+    }
+
+    /** Returns the bytes that the accepted streams have announced but not yet written. */
+    long outstanding() {
+        return Math.max(
+                0, announced.values().stream().mapToLong(Long::longValue).sum() - bytes);
     }
 
     boolean isReceiving(ReceiveId id) {
@@ -67,6 +87,7 @@ final class SizedIncomingFiles {
     List<Temporary> remove(ReceiveId id) {
         var removed = of(id).values();
         files.remove(id);
+        announced.remove(id);
         free(removed);
         return removed.stream().filter(Temporary::sealed).toList();
     }
@@ -76,6 +97,8 @@ final class SizedIncomingFiles {
             var id = entry.getKey();
             boolean aborted = id.plan().equals(plan) && id.peer().equals(peer) && id.session() == session;
             if (aborted) {
+                announced.remove(id);
+                rejections.remove(id);
                 free(entry.getValue().values());
             }
             return aborted;
@@ -84,6 +107,8 @@ final class SizedIncomingFiles {
 
     void clear() {
         files.clear();
+        announced.clear();
+        rejections.clear();
         bytes = 0;
     }
 

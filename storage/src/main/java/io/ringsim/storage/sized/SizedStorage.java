@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.data.TableId;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The actor of a store that models only data sizes. It implements {@link LocalStore} and {@link StreamStore}.
@@ -38,11 +40,28 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         }
     }
 
+    /** A running cleanup: the SSTables that remain, the bytes of the first that have been copied, and the bytes freed so far. */
+    private record Cleaning(
+            ActorRef<? super Maintenance.Result> replyTo,
+            List<CleanupPlan.Rewrite> remaining,
+            long copied,
+            long freed) {}
+
+    /** Signals that the disk has copied a slice for the cleanup with this number. */
+    record SliceCopied(int cleanup) implements LocalStore.Extension {}
+
+    /** The bytes that a cleanup copies at a time, so that it shares the disk with other work. */
+    private static final long CLEANUP_SLICE = 16 << 20;
+
+    private static final String NO_SPACE = "No space left on device";
+
     private final SizedDisk disk;
     private final StorageSettings settings;
     private final Clock clock;
     private final SortedMap<String, List<Reference>> selections = new TreeMap<>();
     private final SortedMap<Reference, Integer> references = new TreeMap<>();
+    private @Nullable Cleaning cleaning;
+    private int cleanups;
 
     private SizedStorage(ActorContext<LocalStore.Command> context, SizedDisk disk, StorageSettings settings) {
         super(context);
@@ -78,7 +97,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(LocalStore.LoadRecord.class, this::onRecall)
                 .onMessage(LocalStore.SaveRecord.class, this::onRemember)
                 .onMessage(Maintenance.Cleanup.class, this::onCleanup)
-                .onMessageEquals(Maintenance.StopCleanup.INSTANCE, () -> this)
+                .onMessageEquals(Maintenance.StopCleanup.INSTANCE, this::onStopCleanup)
+                .onMessage(SliceCopied.class, this::onSliceCopied)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
                 .onMessage(Maintenance.GetSplitToken.class, this::onHalve)
                 .onMessage(Maintenance.GetOpenResources.class, this::onGetOpen)
@@ -149,7 +169,11 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (disk.faults().isReadOnly()) {
             return "Read-only file system";
         }
-        return disk.free(settings.capacity()) < write.length() ? "No space left on device" : "";
+        return disk.rejection(write.id()).orElse(hasRoomFor(write.length()) ? "" : NO_SPACE);
+    }
+
+    private boolean hasRoomFor(long bytes) {
+        return bytes <= disk.free(settings.capacity());
     }
 
     private Behavior<LocalStore.Command> onSelect(StreamStore.Select select) {
@@ -204,7 +228,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
-        disk.begin(begin.id());
+        disk.begin(begin.id(), begin.bytes(), settings);
         return this;
     }
 
@@ -214,7 +238,13 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onSeal(StreamStore.Seal seal) {
-        if (disk.isReceiving(seal.id())) {
+        if (!disk.isReceiving(seal.id())) {
+            return this;
+        }
+        // the receiver builds the components that were not sent
+        if (!hasRoomFor(seal.stored() - disk.received(seal.id(), seal.sequence()))) {
+            seal.replyTo().tell(new StreamStore.IoFailed(NO_SPACE));
+        } else {
             disk.seal(seal.id(), seal.sequence(), seal.coverage(), seal.stored());
             replyAfter(sync(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
         }
@@ -250,22 +280,67 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onCleanup(Maintenance.Cleanup cleanup) {
-        long before = disk.store().bytes();
-        for (var owned : cleanup.owned()) {
-            var coverage = Coverage.of(owned.ranges());
-            for (var table : disk.store().tablesOf(owned.keyspace())) {
-                table.sstables().forEach(sstable -> cleanUp(sstable, coverage));
-            }
+        onStopCleanup();
+        return clean(new Cleaning(
+                cleanup.replyTo(), CleanupPlan.of(disk.store(), cleanup.owned()).rewrites(), 0, 0));
+    }
+
+    private Behavior<LocalStore.Command> onSliceCopied(SliceCopied slice) {
+        return cleaning != null && slice.cleanup() == cleanups ? clean(cleaning) : this;
+    }
+
+    private Behavior<LocalStore.Command> onStopCleanup() {
+        return cleaning == null ? this : endCleanup(cleaning, new Maintenance.Failed("the cleanup was stopped"));
+    }
+
+    /** Replaces the SSTables whose copies are complete, and starts to copy the next slice. */
+    private Behavior<LocalStore.Command> clean(Cleaning state) {
+        var remaining = state.remaining();
+        long copied = state.copied();
+        long freed = state.freed();
+        while (!remaining.isEmpty() && copied == remaining.get(0).kept()) {
+            disk.reserveForCleanup(0);
+            freed += replace(remaining.get(0));
+            remaining = remaining.subList(1, remaining.size());
+            copied = 0;
         }
-        cleanup.replyTo().tell(new Maintenance.Done(before - disk.store().bytes()));
+        if (remaining.isEmpty()) {
+            return endCleanup(state, new Maintenance.Done(freed));
+        }
+        var next = remaining.get(0);
+        if (copied == 0 && !hasRoomFor(next.kept())) {
+            return endCleanup(
+                    state,
+                    new Maintenance.Failed(NO_SPACE + ": cleanup needs " + Amounts.bytes(next.kept()) + " to rewrite "
+                            + next.sstable()));
+        }
+        disk.reserveForCleanup(next.kept());
+        long slice = Math.min(CLEANUP_SLICE, next.kept() - copied);
+        long nanos = Math.max(
+                settings.cleanupTime(slice).toNanos(), disk.queue().transfer(clock.nanos(), settings.copyNanos(slice)));
+        cleaning = new Cleaning(state.replyTo(), remaining, copied + slice, freed);
+        getContext().scheduleOnce(Duration.ofNanos(nanos), getContext().getSelf(), new SliceCopied(cleanups));
         return this;
     }
 
-    private void cleanUp(SizedSSTable sstable, Coverage owned) {
-        if (!sstable.coverage().intersect(owned).equals(sstable.coverage())) {
-            var reference = new Reference(sstable.table(), sstable.name());
-            disk.shrink(sstable, owned, references.containsKey(reference));
-        }
+    /** Replaces an SSTable with its copy, and returns the bytes freed. Background writes may have grown it meanwhile. */
+    private long replace(CleanupPlan.Rewrite rewrite) {
+        var reference =
+                new Reference(rewrite.sstable().table(), rewrite.sstable().name());
+        var current = disk.store().table(reference.table()).sstables().stream()
+                .filter(any -> any.name().equals(reference.sstable()))
+                .findFirst()
+                .orElseThrow();
+        disk.shrink(current, rewrite.owned(), references.containsKey(reference));
+        return current.bytes() - current.bytesIn(rewrite.owned());
+    }
+
+    private Behavior<LocalStore.Command> endCleanup(Cleaning state, Maintenance.Result result) {
+        disk.reserveForCleanup(0);
+        cleaning = null;
+        cleanups++;
+        state.replyTo().tell(result);
+        return this;
     }
 
     /** Builds the Merkle trees, and charges the time to read the data that a real store would hash. */

@@ -31,6 +31,23 @@ public record SizedTable(TableId id, List<SizedSSTable> sstables) {
     }
 
     /**
+     * Returns a table with the SSTables that a compaction strategy produces.
+     *
+     * @param sstables the number of SSTables, unless the strategy {@linkplain Compaction#isSharded determines it}
+     */
+    public static SizedTable of(TableId id, long bytes, int sstables, Compaction compaction, Coverage coverage) {
+        if (!compaction.isSharded() || bytes == 0 || coverage.isEmpty()) {
+            return evenly(id, bytes, sstables, coverage);
+        }
+        var whole = new SizedSSTable(id, nameOf(0), bytes, coverage);
+        var shards = new ArrayList<SizedSSTable>();
+        for (var part : coverage.split((int) Math.min(bytes, compaction.shards(bytes)))) {
+            shards.add(new SizedSSTable(id, nameOf(shards.size() + 1), whole.bytesIn(part), part));
+        }
+        return new SizedTable(id, shards);
+    }
+
+    /**
      * Returns a table whose bytes are split evenly over the given number of SSTables, each of which spans the whole
      * coverage. SSTable sizes differ by at most one byte. The table has no SSTables if the size is 0 or the coverage is
      * empty.

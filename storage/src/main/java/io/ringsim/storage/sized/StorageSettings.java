@@ -1,6 +1,11 @@
 package io.ringsim.storage.sized;
 
+import io.ringsim.ring.NodeId;
+import io.ringsim.storage.disk.DiskQueue;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
@@ -11,10 +16,23 @@ import org.apiguardian.api.API;
  * @param writeBytesPerSecond the write throughput; 0 makes writes instantaneous
  * @param syncTime the duration of an fsync; not negative
  * @param capacity the disk capacity in bytes; {@link Long#MAX_VALUE} for no limit
+ * @param capacities the capacities in bytes of the nodes whose disks differ
+ * @param cleanupBytesPerSecond the throttle of a cleanup ({@code compaction_throughput}); 0 for no limit
+ * @param checksStreamSpace whether a stream that does not fit is rejected at its start, as in Cassandra 5.0
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record StorageSettings(
-        SizeModel model, long readBytesPerSecond, long writeBytesPerSecond, Duration syncTime, long capacity) {
+        SizeModel model,
+        long readBytesPerSecond,
+        long writeBytesPerSecond,
+        Duration syncTime,
+        long capacity,
+        SortedMap<NodeId, Long> capacities,
+        long cleanupBytesPerSecond,
+        boolean checksStreamSpace) {
+    /** The default of {@code max_space_usable_for_compactions_in_percentage}. */
+    private static final double USABLE_SPACE = 0.95;
+
     /**
      * Validates the settings.
      *
@@ -23,19 +41,36 @@ public record StorageSettings(
      * @param writeBytesPerSecond the write throughput
      * @param syncTime the duration of an fsync
      * @param capacity the disk capacity in bytes
+     * @param capacities the capacities in bytes of the nodes whose disks differ
+     * @param cleanupBytesPerSecond the throttle of a cleanup ({@code compaction_throughput}); 0 for no limit
+     * @param checksStreamSpace whether a stream that does not fit is rejected at its start, as in Cassandra 5.0
      * @throws IllegalArgumentException if a throughput, the sync time or the capacity is negative
      */
     public StorageSettings {
-        if (readBytesPerSecond < 0 || writeBytesPerSecond < 0 || syncTime.isNegative() || capacity < 0) {
+        if (readBytesPerSecond < 0
+                || writeBytesPerSecond < 0
+                || syncTime.isNegative()
+                || capacity < 0
+                || cleanupBytesPerSecond < 0
+                || capacities.values().stream().anyMatch(bytes -> bytes < 0)) {
             throw new IllegalArgumentException("disk throughput, sync time and capacity must not be negative");
         }
+        capacities = Collections.unmodifiableSortedMap(new TreeMap<>(capacities));
     }
 
     /**
      * {@return the settings of a typical SSD: 400 MiB/s for reads, 300 MiB/s for writes, 2 ms per fsync, and 2 TiB}
      */
     public static StorageSettings defaults() {
-        return new StorageSettings(SizeModel.defaults(), 400L << 20, 300L << 20, Duration.ofMillis(2), 2L << 40);
+        return new StorageSettings(
+                SizeModel.defaults(),
+                400L << 20,
+                300L << 20,
+                Duration.ofMillis(2),
+                2L << 40,
+                new TreeMap<>(),
+                64L << 20,
+                false);
     }
 
     /**
@@ -44,7 +79,15 @@ public record StorageSettings(
      * @param other the new size model
      */
     public StorageSettings with(SizeModel other) {
-        return new StorageSettings(other, readBytesPerSecond, writeBytesPerSecond, syncTime, capacity);
+        return new StorageSettings(
+                other,
+                readBytesPerSecond,
+                writeBytesPerSecond,
+                syncTime,
+                capacity,
+                capacities,
+                cleanupBytesPerSecond,
+                checksStreamSpace);
     }
 
     /**
@@ -55,7 +98,8 @@ public record StorageSettings(
      * @throws IllegalArgumentException if a throughput is negative
      */
     public StorageSettings withSpeed(long readBytes, long writeBytes) {
-        return new StorageSettings(model, readBytes, writeBytes, syncTime, capacity);
+        return new StorageSettings(
+                model, readBytes, writeBytes, syncTime, capacity, capacities, cleanupBytesPerSecond, checksStreamSpace);
     }
 
     /**
@@ -65,6 +109,97 @@ public record StorageSettings(
      * @throws IllegalArgumentException if the capacity is negative
      */
     public StorageSettings withCapacity(long bytes) {
-        return new StorageSettings(model, readBytesPerSecond, writeBytesPerSecond, syncTime, bytes);
+        return new StorageSettings(
+                model,
+                readBytesPerSecond,
+                writeBytesPerSecond,
+                syncTime,
+                bytes,
+                capacities,
+                cleanupBytesPerSecond,
+                checksStreamSpace);
+    }
+
+    /**
+     * {@return a copy in which some nodes have their own disk capacity}
+     *
+     * @param bytes the capacity of each such node in bytes; {@link Long#MAX_VALUE} for no limit
+     */
+    public StorageSettings withCapacities(SortedMap<NodeId, Long> bytes) {
+        return new StorageSettings(
+                model,
+                readBytesPerSecond,
+                writeBytesPerSecond,
+                syncTime,
+                capacity,
+                bytes,
+                cleanupBytesPerSecond,
+                checksStreamSpace);
+    }
+
+    /**
+     * {@return a copy with the given cleanup throttle}
+     *
+     * @param bytesPerSecond the limit, by default 64 MiB/s; 0 for no limit
+     */
+    public StorageSettings withCleanupThroughput(long bytesPerSecond) {
+        return new StorageSettings(
+                model,
+                readBytesPerSecond,
+                writeBytesPerSecond,
+                syncTime,
+                capacity,
+                capacities,
+                bytesPerSecond,
+                checksStreamSpace);
+    }
+
+    /**
+     * {@return a copy with the disk space check for streams enabled or disabled}
+     *
+     * @param checks whether a stream that does not fit is rejected at its start
+     */
+    public StorageSettings withStreamSpaceCheck(boolean checks) {
+        return new StorageSettings(
+                model,
+                readBytesPerSecond,
+                writeBytesPerSecond,
+                syncTime,
+                capacity,
+                capacities,
+                cleanupBytesPerSecond,
+                checks);
+    }
+
+    /**
+     * {@return a node's disk capacity in bytes; {@link Long#MAX_VALUE} for no limit}
+     *
+     * @param node the node
+     */
+    public long capacityOf(NodeId node) {
+        return capacities.getOrDefault(node, capacity);
+    }
+
+    /**
+     * {@return whether a receiver rejects a stream at its start} See {@code StreamSession#checkDiskSpace}.
+     *
+     * @param incoming the bytes that this stream and all other streams to the node have yet to write
+     * @param free the node's free disk space in bytes
+     */
+    public boolean refusesStream(long incoming, long free) {
+        return checksStreamSpace && incoming > free * USABLE_SPACE;
+    }
+
+    /**
+     * {@return the duration of a cleanup on an idle disk}
+     *
+     * @param bytes the bytes that the cleanup rewrites
+     */
+    public Duration cleanupTime(long bytes) {
+        return Duration.ofNanos(Math.max(copyNanos(bytes), DiskQueue.nanosFor(bytes, cleanupBytesPerSecond)));
+    }
+
+    long copyNanos(long bytes) {
+        return DiskQueue.nanosFor(bytes, readBytesPerSecond) + DiskQueue.nanosFor(bytes, writeBytesPerSecond);
     }
 }

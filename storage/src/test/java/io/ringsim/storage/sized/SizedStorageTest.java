@@ -112,7 +112,7 @@ class SizedStorageTest {
     @Test
     void receivedFilesBecomeVisibleAtomically() {
         var store = start();
-        store.tell(new StreamStore.Begin(RECEIVING));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         for (int i = 0; i < 2; i++) {
             int sequence = i;
             tell(store, replyTo -> write(sequence, MIB, replyTo));
@@ -134,7 +134,7 @@ class SizedStorageTest {
     @Test
     void anAbortedSessionLeavesNoFilesAndRejectsWrites() {
         var store = start();
-        store.tell(new StreamStore.Begin(RECEIVING));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         tell(store, replyTo -> write(0, MIB, replyTo));
 
         store.tell(new StreamStore.Abort("plan", PEER, 0));
@@ -150,7 +150,7 @@ class SizedStorageTest {
         var store = start();
         var record = NodeRecord.NEW.startedAt(Instant.EPOCH).with(Stage.COMPLETED);
         store.tell(new LocalStore.SaveRecord(record));
-        store.tell(new StreamStore.Begin(RECEIVING));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         tell(store, replyTo -> write(0, MIB, replyTo));
         assertThat(disk.used()).isEqualTo(10 * MIB);
 
@@ -165,7 +165,7 @@ class SizedStorageTest {
     @Test
     void theDiskServesRequestsSequentially() {
         var store = start(StorageSettings.defaults().withSpeed(0, MIB));
-        store.tell(new StreamStore.Begin(RECEIVING));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
         var began = simulation.now();
 
         for (int i = 0; i < 3; i++) {
@@ -180,7 +180,7 @@ class SizedStorageTest {
     @Test
     void aFullDiskRejectsWritesThatDoNotFit() {
         var store = start(StorageSettings.defaults().withCapacity(10 * MIB));
-        store.tell(new StreamStore.Begin(RECEIVING));
+        store.tell(new StreamStore.Begin(RECEIVING, 0));
 
         tell(store, replyTo -> write(0, MIB, replyTo));
         tell(store, replyTo -> write(1, 1, replyTo));

@@ -5,6 +5,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.TopologyRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,7 +105,11 @@ record FetchPlanner(
     }
 
     private Refusal strictSourceDown(TokenRange range, NodeId source) {
-        return Refusal.inconsistent("A node required to move the data consistently is down (" + source
+        // RangeStreamer#calculateRangesToFetchWithPreferredEndpoints; before 4.0, #getAllRangesWithStrictSourcesFor
+        var message = choice.rules() == TopologyRules.V4_0
+                ? "Necessary replicas for strict consistency were removed by source filters: a required node is down ("
+                : "A node required to move the data consistently is down (";
+        return Refusal.inconsistent(message + source
                 + ", which loses " + range + " of keyspace " + keyspace.name() + "). Start " + source
                 + ", or remove it if it will not return");
     }

@@ -43,7 +43,8 @@ public record RangeMovement(NodeId node, List<Transfer> transfers, List<MissingD
             Location location,
             List<Token> tokens,
             SourceChoice choice) {
-        return BootstrapPlanner.bootstrap(view, keyspaces, node, location, tokens, choice);
+        return SystemKeyspaceChecks.fetch(
+                keyspaces, choice, some -> BootstrapPlanner.bootstrap(view, some, node, location, tokens, choice));
     }
 
     /**
@@ -54,18 +55,23 @@ public record RangeMovement(NodeId node, List<Transfer> transfers, List<MissingD
      */
     public static MovementPlan replace(
             RingView view, List<Keyspace> keyspaces, NodeId dead, NodeId node, Location location, SourceChoice choice) {
-        return BootstrapPlanner.replace(view, keyspaces, dead, node, location, choice);
+        return SystemKeyspaceChecks.fetch(
+                keyspaces, choice, some -> BootstrapPlanner.replace(view, some, dead, node, location, choice));
     }
 
     /**
      * Plans a decommission. The node sends each of its ranges to every node that gains it, even if that node is down.
      *
      * @param force whether to proceed even if a keyspace will have fewer replicas than its replication factor
-     * @param alive tests whether a node is alive; also applied to the leaving node
+     * @param choice provides the rules and liveness, also of the leaving node
      */
     public static MovementPlan decommission(
-            RingView view, List<Keyspace> keyspaces, NodeId node, boolean force, Predicate<NodeId> alive) {
-        return DecommissionPlanner.decommission(view, keyspaces, node, force, alive);
+            RingView view, List<Keyspace> keyspaces, NodeId node, boolean force, SourceChoice choice) {
+        boolean unchecked = force || !choice.rules().checksReplicationFactor();
+        return SystemKeyspaceChecks.send(
+                keyspaces,
+                choice,
+                some -> DecommissionPlanner.decommission(view, some, node, unchecked, choice.alive()));
     }
 
     /**
@@ -74,24 +80,28 @@ public record RangeMovement(NodeId node, List<Transfer> transfers, List<MissingD
      * @param choice provides liveness and proximity; its strictness is ignored
      */
     public static MovementPlan remove(RingView view, List<Keyspace> keyspaces, NodeId dead, SourceChoice choice) {
-        return DecommissionPlanner.remove(view, keyspaces, dead, choice);
+        return SystemKeyspaceChecks.fetch(
+                keyspaces, choice, some -> DecommissionPlanner.remove(view, some, dead, choice));
     }
 
     /** Plans the move of a single-token member to another token. */
     public static MovementPlan move(
             RingView view, List<Keyspace> keyspaces, NodeId node, Token token, SourceChoice choice) {
-        return TokenMovePlanner.plan(view, keyspaces, node, token, choice);
+        return SystemKeyspaceChecks.fetch(
+                keyspaces, choice, some -> TokenMovePlanner.plan(view, some, node, token, choice));
     }
 
     /** Plans a rebuild, in which a member fetches all of its ranges again. */
     public static MovementPlan rebuild(RingView view, List<Keyspace> keyspaces, NodeId node, SourceChoice choice) {
-        return RebuildPlanner.fromAnywhere(view, keyspaces, node, choice);
+        return SystemKeyspaceChecks.fetch(
+                keyspaces, choice, some -> RebuildPlanner.fromAnywhere(view, some, node, choice));
     }
 
     /** Plans a rebuild from the nodes of one datacenter. */
     public static MovementPlan rebuild(
             RingView view, List<Keyspace> keyspaces, NodeId node, String fromDatacenter, SourceChoice choice) {
-        return RebuildPlanner.from(view, keyspaces, node, fromDatacenter, choice);
+        return SystemKeyspaceChecks.rebuild(
+                keyspaces, choice, some -> RebuildPlanner.from(view, some, node, fromDatacenter, choice));
     }
 
     /**

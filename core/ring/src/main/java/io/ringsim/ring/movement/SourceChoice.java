@@ -6,6 +6,7 @@ import io.ringsim.ring.Proximity;
 import io.ringsim.ring.StreamSourcePolicy;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.TopologyRules;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,20 +21,22 @@ import java.util.function.Predicate;
  * @param alive tests whether a node is available as a source
  * @param proximity the order of preference among several sources
  * @param policy chooses among the sources that remain
+ * @param rules the version's checks and system keyspaces
  */
-public record SourceChoice(boolean strict, Predicate<NodeId> alive, Proximity proximity, StreamSourcePolicy policy) {
+public record SourceChoice(
+        boolean strict, Predicate<NodeId> alive, Proximity proximity, StreamSourcePolicy policy, TopologyRules rules) {
     /** Returns the policy for consistent range movement, assuming that all nodes are alive. */
     public static SourceChoice strict(Proximity proximity) {
-        return new SourceChoice(true, node -> true, proximity, SourcePolicies.NEAREST);
+        return new SourceChoice(true, node -> true, proximity, SourcePolicies.NEAREST, TopologyRules.RINGSIM);
     }
 
     /** Returns the policy that fetches from the nearest replica, assuming that all nodes are alive. */
     public static SourceChoice relaxed(Proximity proximity) {
-        return new SourceChoice(false, node -> true, proximity, SourcePolicies.NEAREST);
+        return new SourceChoice(false, node -> true, proximity, SourcePolicies.NEAREST, TopologyRules.RINGSIM);
     }
 
     public SourceChoice withAlive(Predicate<NodeId> alive) {
-        return new SourceChoice(strict, alive, proximity, policy);
+        return new SourceChoice(strict, alive, proximity, policy, rules);
     }
 
     /** Returns the policy's source for each range, in the order of the candidates. */

@@ -15,6 +15,7 @@ import io.ringsim.ring.Rings;
 import io.ringsim.ring.SimpleStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.TopologyRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -110,7 +111,11 @@ class RangeMovementTest {
                     random.nextBoolean()
                             ? choice
                             : new SourceChoice(
-                                    choice.strict(), choice.alive(), choice.proximity(), SourcePolicies.BALANCED));
+                                    choice.strict(),
+                                    choice.alive(),
+                                    choice.proximity(),
+                                    SourcePolicies.BALANCED,
+                                    TopologyRules.RINGSIM));
             if (plan instanceof Refusal refusal) {
                 assertNobodyHas(keyspaces, before, after, refusal);
                 continue;
@@ -217,8 +222,8 @@ class RangeMovementTest {
                     .filter(keyspace -> !(keyspace.replication() instanceof OldNetworkTopologyStrategy))
                     .toList();
 
-            var movement =
-                    movement(RangeMovement.decommission(RingView.of(before), keyspaces, node, true, any -> true));
+            var movement = movement(RangeMovement.decommission(
+                    RingView.of(before), keyspaces, node, true, SourceChoice.relaxed(Proximity.BY_LOCATION)));
 
             assertMovesWhatChanges("seed " + seed, keyspaces, before, before.without(node), movement);
             assertThat(movement.transfers())

@@ -139,30 +139,37 @@ class RefusalTest {
     @Test
     void decommissionOfANonMemberAndOfTheLastNode() {
         assertRefused(
-                RangeMovement.decommission(three(), simple(1), N9, false, any -> true),
+                RangeMovement.decommission(three(), simple(1), N9, false, SourceChoice.relaxed(Proximity.BY_LOCATION)),
                 "n9 is not a member of the token ring yet");
         var alone = RingView.of(TokenRing.empty(Partitioner.MURMUR3).with(N1, HERE, tokens(10)));
         assertRefused(
-                RangeMovement.decommission(alone, simple(1), N1, true, any -> true),
+                RangeMovement.decommission(alone, simple(1), N1, true, SourceChoice.relaxed(Proximity.BY_LOCATION)),
                 "no other normal nodes in the ring; decommission would be pointless");
         var leaving = with(with(three(), N2, Status.LEAVING, 20), N3, Status.LEAVING, 30);
         assertRefused(
-                RangeMovement.decommission(leaving, simple(1), N1, true, any -> true),
+                RangeMovement.decommission(leaving, simple(1), N1, true, SourceChoice.relaxed(Proximity.BY_LOCATION)),
                 "decommission would be pointless");
     }
 
     @Test
     void decommissionThatLeavesTooFewReplicas() {
         assertRefused(
-                RangeMovement.decommission(three(), simple(3), N1, false, any -> true),
+                RangeMovement.decommission(three(), simple(3), N1, false, SourceChoice.relaxed(Proximity.BY_LOCATION)),
                 "Not enough live nodes to maintain replication factor in keyspace k (RF = 3, N = 3). Perform a"
                         + " forceful decommission to ignore.");
-        assertThat(RangeMovement.decommission(three(), simple(3), N1, true, any -> true))
+        assertThat(RangeMovement.decommission(
+                        three(), simple(3), N1, true, SourceChoice.relaxed(Proximity.BY_LOCATION)))
                 .isInstanceOf(RangeMovement.class);
-        assertThat(RangeMovement.decommission(three(), simple(2), N1, false, any -> true))
+        assertThat(RangeMovement.decommission(
+                        three(), simple(2), N1, false, SourceChoice.relaxed(Proximity.BY_LOCATION)))
                 .isInstanceOf(RangeMovement.class);
         assertRefused(
-                RangeMovement.decommission(with(three(), N2, Status.LEAVING, 20), simple(2), N1, false, any -> true),
+                RangeMovement.decommission(
+                        with(three(), N2, Status.LEAVING, 20),
+                        simple(2),
+                        N1,
+                        false,
+                        SourceChoice.relaxed(Proximity.BY_LOCATION)),
                 "N = 2");
     }
 
@@ -174,10 +181,13 @@ class RefusalTest {
         factors.put("dc2", 1);
         var keyspaces = List.of(new Keyspace("k", new NetworkTopologyStrategy(factors)));
 
-        assertThat(RangeMovement.decommission(RingView.of(ring), keyspaces, N1, false, any -> true))
+        assertThat(RangeMovement.decommission(
+                        RingView.of(ring), keyspaces, N1, false, SourceChoice.relaxed(Proximity.BY_LOCATION)))
                 .isInstanceOf(RangeMovement.class);
         assertRefused(
-                RangeMovement.decommission(RingView.of(ring), keyspaces, N9, false, any -> true), "(RF = 1, N = 1)");
+                RangeMovement.decommission(
+                        RingView.of(ring), keyspaces, N9, false, SourceChoice.relaxed(Proximity.BY_LOCATION)),
+                "(RF = 1, N = 1)");
     }
 
     @Test
@@ -185,9 +195,9 @@ class RefusalTest {
         var view = with(three(), N2, Status.LEAVING, 20);
 
         assertRefused(
-                RangeMovement.decommission(view, simple(1), N3, false, any -> true),
+                RangeMovement.decommission(view, simple(1), N3, false, SourceChoice.relaxed(Proximity.BY_LOCATION)),
                 "data is currently moving to n3 (keyspace k); unable to leave the ring");
-        assertThat(RangeMovement.decommission(view, simple(1), N2, false, any -> true))
+        assertThat(RangeMovement.decommission(view, simple(1), N2, false, SourceChoice.relaxed(Proximity.BY_LOCATION)))
                 .isInstanceOf(RangeMovement.class);
     }
 
@@ -221,7 +231,7 @@ class RefusalTest {
         var down = STRICT.withAlive(node -> !node.equals(N1));
 
         assertThat(List.of(
-                        RangeMovement.decommission(three(), simple(2), N1, true, down.alive()),
+                        RangeMovement.decommission(three(), simple(2), N1, true, down),
                         RangeMovement.move(three(), simple(2), N1, tokens(15).get(0), down),
                         RangeMovement.rebuild(three(), simple(2), N1, down),
                         RangeMovement.rebuild(three(), simple(2), N1, "dc1", down)))
@@ -233,12 +243,12 @@ class RefusalTest {
         var down = RELAXED.withAlive(node -> !node.equals(N3));
 
         assertThat(List.of(
-                        RangeMovement.decommission(three(), simple(2), N1, false, down.alive()),
+                        RangeMovement.decommission(three(), simple(2), N1, false, down),
                         RangeMovement.move(three(), simple(1), N2, tokens(5).get(0), down)))
                 .allSatisfy(plan -> assertThat(((RangeMovement) plan).warnings())
                         .containsExactly("n3 is down but must receive 1 range: streaming to it will fail, and so will"
                                 + " the operation"));
-        assertThat(((RangeMovement) RangeMovement.decommission(three(), simple(1), N1, false, down.alive())).warnings())
+        assertThat(((RangeMovement) RangeMovement.decommission(three(), simple(1), N1, false, down)).warnings())
                 .isEmpty();
     }
 

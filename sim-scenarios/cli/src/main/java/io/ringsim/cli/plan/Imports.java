@@ -155,6 +155,7 @@ final class Imports {
                 new Model.Streaming(
                         rate(config.streamThroughput(), streaming.throughput()),
                         rate(config.interDcStreamThroughput(), streaming.interDcThroughput()),
+                        streaming.entire(),
                         config.maxStreamingRetries().orElse(streaming.retries()),
                         streaming.resumesRetries(),
                         config.streamingConnectionsPerHost().orElse(streaming.connectionsPerHost()),

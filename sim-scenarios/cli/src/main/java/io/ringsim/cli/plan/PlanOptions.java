@@ -165,7 +165,8 @@ final class PlanOptions {
                 strict.orElseGet(() -> ScenarioRing.isStrict(version, model(loaded, version))),
                 peer -> !dead.contains(peer) && !loaded.isDown(peer),
                 Proximity.BY_LOCATION,
-                model(loaded, version).plugins().newSourcePolicy());
+                model(loaded, version).plugins().newSourcePolicy(),
+                version.operations().rules());
         return new PlanRequest(
                 loaded.view(),
                 loaded.keyspaces(),

@@ -259,7 +259,8 @@ final class DryRun {
                         ScenarioRing.isStrict(scenario.profile(), model),
                         node -> !down.contains(node),
                         Proximity.BY_LOCATION,
-                        model.plugins().newSourcePolicy()),
+                        model.plugins().newSourcePolicy(),
+                        scenario.profile().operations().rules()),
                 ScenarioRing.sizes(scenario.profile()),
                 model.disk().capacity(),
                 speeds);

@@ -28,12 +28,17 @@ final class FailedStreams {
     /** A part of the remedy that ends every error about a damaged SSTable. */
     private static final String DAMAGED_SSTABLE = "restore the SSTable";
 
+    /** The errors of a disk whose configured capacity is too small, which needs no fault. */
+    private static final List<String> DISK_TOO_SMALL =
+            List.of("No space left on device", "Not enough disk space for stream");
+
     private FailedStreams() {}
 
     /** Returns one violation message per unexplained failure. */
     static List<String> withoutCause(List<SessionRun> sessions, List<FaultRun> faults) {
         return sessions.stream()
                 .filter(session -> session.state().equals("FAILED"))
+                .filter(session -> DISK_TOO_SMALL.stream().noneMatch(session.failure()::contains))
                 .filter(session -> faults.stream().noneMatch(fault -> explains(fault, session)))
                 .map(session -> "the stream session of " + session.node() + " with " + session.peer() + " failed at "
                         + session.ended().toMillis() / 1_000.0 + "s, but no fault affected it: " + session.failure())

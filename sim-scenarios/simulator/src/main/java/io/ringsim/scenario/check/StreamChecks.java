@@ -2,10 +2,12 @@ package io.ringsim.scenario.check;
 
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
+import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.streaming.Throughput;
 import java.util.ArrayList;
 
 /** Checks the streaming invariants at the end of a run. */
@@ -13,6 +15,7 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
     public void check() {
         var sessions = log.sessions();
         var settings = scenario.model().streaming();
+        var limit = totalLimit(settings.limits());
         var ended = sessions.ended();
         var causes = new ArrayList<>(log.faults());
         ring.operations().stream()
@@ -34,8 +37,16 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
                                 SilentPeers.tooLong(sessions.silences(), log.faults(), settings.socketTimeout())));
         invariants.report(
                 Check.THROUGHPUT_IS_LIMITED,
-                settings.throughput().isUnlimited()
+                limit.isUnlimited()
                         ? CheckResult.notApplicable("stream throughput is unlimited")
-                        : CheckResult.of(ended.size(), SendingRates.tooFast(ended, settings.throughput())));
+                        : CheckResult.of(ended.size(), SendingRates.tooFast(ended, limit)));
+    }
+
+    /** Returns the most that a node may send. Entire SSTables with a separate limit do not count against the other one. */
+    private static Rate totalLimit(Throughput limits) {
+        return new Rate(limits.entire()
+                .map(entire ->
+                        entire.outbound() == 0 || limits.outbound() == 0 ? 0 : entire.outbound() + limits.outbound())
+                .orElse(limits.outbound()));
     }
 }

@@ -126,6 +126,14 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
         return new Finding(name, false, isOpen, detail).since(decisionTime(attempts));
     }
 
+    @Override
+    public boolean isOverdue(Observations run) {
+        return run.startedOperations(operation, node).stream()
+                        .anyMatch(attempt -> TimeLimits.isLate(took(attempt, run), within))
+                && !run.isRetried(operation, node)
+                && evaluate(run).hasFailed();
+    }
+
     /** Returns the time at which the last attempt ended or exceeded its time limit. */
     private Optional<Duration> decisionTime(List<RunningOperation> attempts) {
         return attempts.stream()

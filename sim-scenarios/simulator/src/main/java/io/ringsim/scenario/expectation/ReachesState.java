@@ -87,4 +87,9 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
         return new Finding(name, isInTime, isInTime, "since " + TimeLimits.format(last.at()))
                 .since(isInTime ? Optional.of(last.at()) : within);
     }
+
+    @Override
+    public boolean isOverdue(Observations run) {
+        return TimeLimits.isLate(run.ring().now(), within) && evaluate(run).hasFailed();
+    }
 }

@@ -12,6 +12,7 @@ import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.sim.TableTraffic;
+import io.ringsim.storage.sized.Compaction;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
@@ -138,7 +139,8 @@ final class KeyspaceReader {
         if (!keys.has("rows") && (keys.has("data_per_node") || !keys.has("row"))) {
             return false;
         }
-        for (var size : keys.present(List.of("data_per_node", "sstables", "reads", "writes", "consistency"))) {
+        for (var size :
+                keys.present(List.of("data_per_node", "sstables", "compaction", "reads", "writes", "consistency"))) {
             keys.error(
                     size,
                     size + " applies only to size-only tables, but this table has rows",
@@ -242,8 +244,22 @@ final class KeyspaceReader {
             keys.require("data_per_node", "use data_per_node: 420GiB, or rows: 20k and row: 1KiB");
         }
         var traffic = traffic(keys);
+        var compaction = keys.read("compaction", KeyspaceReader::compaction).orElse(Compaction.SIZE_TIERED);
+        if (compaction.isSharded() && keys.has("sstables")) {
+            keys.error(
+                    "sstables",
+                    "sstables has no effect with " + compaction + ", where the size determines the number of SSTables",
+                    "remove the key");
+        }
         keys.finish();
-        return data.flatMap(value -> sized(name, value, sstables)).map(table -> table.with(traffic));
+        return data.flatMap(value -> sized(name, value, sstables))
+                .map(table -> table.with(traffic).with(compaction));
+    }
+
+    private static Compaction compaction(String text) {
+        return Compaction.named(text)
+                .orElseThrow(() -> new MalformedText(
+                        "'" + text + "' is not a known compaction strategy", "use STCS, TWCS, LCS or UCS"));
     }
 
     private Optional<KeyspaceSpec.Table> sized(String name, Yaml value, int sstables) {

@@ -6,20 +6,26 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Units;
 import io.ringsim.nodetool.NodeConfig;
 import io.ringsim.plugin.ConfiguredPlugin;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.SourcePolicies;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.Rate;
+import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.sim.TokenAllocation;
+import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Reads and writes {@code model:}. */
 final class ModelReader {
@@ -27,6 +33,16 @@ final class ModelReader {
     private static final long SEGMENT_MIN = 4 << 10;
 
     private static final int CORES_MAX = 1024;
+
+    private static final String ENTIRE = "stream_entire_sstables";
+    private static final String ENTIRE_THROUGHPUT = "entire_sstable_stream_throughput_outbound";
+    private static final String ENTIRE_INTER_DC = "entire_sstable_inter_dc_stream_throughput_outbound";
+    private static final String SHARED = "shared";
+    private static final String UNKNOWN = "unknown";
+    private static final String OTHERS = "others";
+    private static final String RATE_OR_SHARED =
+            "{ \"anyOf\": [ { \"$ref\": \"#/$defs/rate\" }, { \"const\": \"shared\" } ] }";
+    private static final String CAPACITY = "{ \"$ref\": \"#/$defs/size\" }, { \"const\": \"unknown\" }";
 
     private static final MappingSchema STORAGE = MappingSchema.EMPTY
             .optionalKey("memtable", "size")
@@ -38,6 +54,9 @@ final class ModelReader {
     static final MappingSchema SHAPE = MappingSchema.EMPTY
             .optionalKey("stream_throughput_outbound", "rate")
             .optionalKey("inter_dc_stream_throughput_outbound", "rate")
+            .optionalKey(ENTIRE, "flag")
+            .optionalKey(ENTIRE_THROUGHPUT, RATE_OR_SHARED)
+            .optionalKey(ENTIRE_INTER_DC, RATE_OR_SHARED)
             .optionalKey("max_streaming_retries", "{ \"$ref\": \"#/$defs/count\", \"maximum\": 1000 }")
             .optionalKey("resume_streaming_retries", "flag")
             .optionalKey(
@@ -67,7 +86,11 @@ final class ModelReader {
                     MappingSchema.EMPTY
                             .optionalKey("read", "finite_rate")
                             .optionalKey("write", "finite_rate")
-                            .optionalKey("capacity", "size")
+                            .optionalKey(
+                                    "capacity",
+                                    "{ \"anyOf\": [ " + CAPACITY
+                                            + ", { \"type\": \"object\", \"additionalProperties\": { \"anyOf\": [ "
+                                            + CAPACITY + " ] } } ] }")
                             .optionalKey("iops", "count")
                             .optionalKey("read_size", "size")
                             .json())
@@ -83,6 +106,7 @@ final class ModelReader {
 
     private final Latencies latencies;
     private final Problems problems;
+    private final List<Yaml> namedNodes = new ArrayList<>();
 
     ModelReader(Problems problems) {
         this.problems = problems;
@@ -100,7 +124,7 @@ final class ModelReader {
         Optional<Keys> disk = keys.map("disk");
         var costs = costs(keys.map("cpu"), disk, model.costs());
         var read = new Model(
-                streaming(keys, model.streaming()),
+                streaming(keys, model.streaming(), profile),
                 keys.read("ring_delay", Units::time).orElse(model.ringDelay()),
                 keys.read("gossip_interval", ModelReader::interval).orElse(model.gossipInterval()),
                 keys.read("phi_convict_threshold", NodeConfig::phi).orElse(model.phiConvictThreshold()),
@@ -148,20 +172,52 @@ final class ModelReader {
         return read;
     }
 
+    /** Reports the unknown nodes that the settings name. Call this after the timeline has declared its nodes. */
+    void checkNodes(ScenarioSymbols known) {
+        namedNodes.forEach(node -> known.node(node, "capacity"));
+    }
+
     private static void reject(Keys keys, String key, String cause, String remedy) {
         keys.error(key, key + " has no effect with " + cause, remedy + ", or remove the key");
     }
 
-    private static Model.Streaming streaming(Keys keys, Model.Streaming streaming) {
+    private static Model.Streaming streaming(Keys keys, Model.Streaming streaming, Profile profile) {
         return new Model.Streaming(
                 rate(keys, "stream_throughput_outbound", streaming.throughput()),
                 rate(keys, "inter_dc_stream_throughput_outbound", streaming.interDcThroughput()),
+                entire(keys, streaming.entire(), profile),
                 keys.read("max_streaming_retries", text -> number(text, 0, 1_000))
                         .orElse(streaming.retries()),
                 keys.bool("resume_streaming_retries").orElse(streaming.resumesRetries()),
                 keys.read("streaming_connections_per_host", text -> number(text, 1, 100))
                         .orElse(streaming.connectionsPerHost()),
                 keys.read("streaming_socket_timeout", Units::time).orElse(streaming.socketTimeout()));
+    }
+
+    private static Model.EntireSSTables entire(Keys keys, Model.EntireSSTables defaults, Profile profile) {
+        boolean enabled = keys.bool(ENTIRE).orElse(defaults.enabled());
+        if (enabled && !defaults.enabled()) {
+            reject(keys, ENTIRE, "profile " + profile + ", which streams only sections", "use profile 4.0 or later");
+        }
+        return new Model.EntireSSTables(
+                enabled,
+                entireLimit(keys, ENTIRE_THROUGHPUT, defaults.throughput(), profile),
+                entireLimit(keys, ENTIRE_INTER_DC, defaults.interDcThroughput(), profile));
+    }
+
+    private static Optional<Rate> entireLimit(Keys keys, String key, Optional<Rate> fallback, Profile profile) {
+        var limit = keys.read(
+                        key,
+                        text -> text.equals(SHARED) ? Optional.<Rate>empty() : Optional.of(new Rate(Units.rate(text))))
+                .orElse(fallback);
+        if (profile != Profile.RINGSIM && limit.isPresent() != fallback.isPresent()) {
+            keys.error(
+                    key,
+                    "profile " + profile + (limit.isPresent() ? " has no" : " always has a")
+                            + " separate limit for entire SSTables",
+                    (limit.isPresent() ? "use profile 4.1 or later" : "use a rate") + ", or remove the key");
+        }
+        return limit;
     }
 
     private Model.Network network(Keys keys, Model.Network network) {
@@ -189,11 +245,31 @@ final class ModelReader {
         return read;
     }
 
-    private static Model.Disk disk(Keys keys, Model.Disk disk) {
+    private static long capacity(String text) {
+        return text.equals(UNKNOWN) ? Model.Disk.UNKNOWN : Units.size(text);
+    }
+
+    private Model.Disk disk(Keys keys, Model.Disk disk) {
+        var capacities = new TreeMap<NodeId, Long>();
+        var byNode =
+                keys.value("capacity").filter(Yaml.Mapping.class::isInstance).flatMap(any -> keys.map("capacity"));
+        var capacity = byNode.isPresent()
+                ? byNode.get().read(OTHERS, ModelReader::capacity)
+                : keys.read("capacity", ModelReader::capacity);
+        byNode.ifPresent(map -> map.forEach((name, size) -> {
+            if (!name.equals(OTHERS)) {
+                var node = new Yaml.Scalar(map.placeOf(name), name, false, false, false);
+                namedNodes.add(node);
+                Keys.read(node, "capacity", NodeId::new, problems)
+                        .ifPresent(id -> Keys.read(size, name, ModelReader::capacity, problems)
+                                .ifPresent(bytes -> capacities.put(id, bytes)));
+            }
+        }));
         var read = new Model.Disk(
                 Rate.readFinite(keys, "read", disk.read()),
                 Rate.readFinite(keys, "write", disk.write()),
-                keys.read("capacity", Units::size).orElse(disk.capacity()));
+                capacity.orElse(disk.capacity()),
+                capacities);
         keys.finish();
         return read;
     }
@@ -262,6 +338,15 @@ final class ModelReader {
         Model.Streaming streaming = model.streaming();
         yaml.line(1, "stream_throughput_outbound", rate(streaming.throughput()));
         yaml.line(1, "inter_dc_stream_throughput_outbound", rate(streaming.interDcThroughput()));
+        yaml.line(1, ENTIRE, Boolean.toString(streaming.entire().enabled()));
+        yaml.line(
+                1,
+                ENTIRE_THROUGHPUT,
+                streaming.entire().throughput().map(ModelReader::rate).orElse(SHARED));
+        yaml.line(
+                1,
+                ENTIRE_INTER_DC,
+                streaming.entire().interDcThroughput().map(ModelReader::rate).orElse(SHARED));
         yaml.line(1, "max_streaming_retries", Integer.toString(streaming.retries()));
         yaml.line(1, "resume_streaming_retries", Boolean.toString(streaming.resumesRetries()));
         yaml.line(1, "streaming_connections_per_host", Integer.toString(streaming.connectionsPerHost()));
@@ -282,7 +367,7 @@ final class ModelReader {
         yaml.line(1, "disk", "");
         yaml.line(2, "read", rate(model.disk().read()));
         yaml.line(2, "write", rate(model.disk().write()));
-        yaml.line(2, "capacity", Units.formatSize(model.disk().capacity()));
+        yaml.line(2, "capacity", formatCapacities(model.disk()));
         var costs = model.costs();
         yaml.line(2, "iops", Long.toString(costs.iops()));
         yaml.line(2, "read_size", Units.formatSize(costs.readBytes()));
@@ -316,5 +401,15 @@ final class ModelReader {
 
     private static String rate(Rate rate) {
         return Units.formatRate(rate.bytesPerSecond());
+    }
+
+    private static String formatCapacities(Model.Disk disk) {
+        var byNode = new InlineYaml().put(OTHERS, formatCapacity(disk.capacity()));
+        disk.capacities().forEach((node, bytes) -> byNode.put(YamlText.quoted(node.value()), formatCapacity(bytes)));
+        return disk.capacities().isEmpty() ? formatCapacity(disk.capacity()) : byNode.toString();
+    }
+
+    private static String formatCapacity(long bytes) {
+        return bytes == Model.Disk.UNKNOWN ? UNKNOWN : Units.formatSize(bytes);
     }
 }

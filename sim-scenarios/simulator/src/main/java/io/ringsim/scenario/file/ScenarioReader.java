@@ -149,9 +149,10 @@ public final class ScenarioReader {
                 .orElse(RingSettings.of(profile).membership());
         var rings = new RingReader(known, profile);
         Optional<ImportedRing> imported = ring(keys, rings);
-        List<KeyspaceSpec> keyspaces = keyspaces(keys, imported);
+        List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
+        var modelReader = new ModelReader(problems);
         Model model = keys.map("model")
-                .map(map -> new ModelReader(problems).read(map, profile, membership))
+                .map(map -> modelReader.read(map, profile, membership))
                 .orElse(Model.defaults(profile));
         List<Workload> workloads = new WorkloadReader(known, keyspaces).readAll(keys);
         if (keys.has("workload") || keys.has("workloads")) {
@@ -172,6 +173,7 @@ public final class ScenarioReader {
                     .ifPresent(entry -> expect.addAll(Expectations.readAll(entry, known, timeline)));
         }
         keys.finish();
+        modelReader.checkNodes(known);
         checkCapacity(keys, keyspaces, model);
         timelineReader.check(timeline, workloads);
         if (!(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership")) {
@@ -258,7 +260,7 @@ public final class ScenarioReader {
         return imported;
     }
 
-    private List<KeyspaceSpec> keyspaces(Keys keys, Optional<ImportedRing> imported) {
+    private List<KeyspaceSpec> keyspaces(Keys keys, Optional<ImportedRing> imported, Profile profile) {
         Map<NodeId, Long> loads = imported.map(ImportReader::loads).orElse(new TreeMap<>());
         List<KeyspaceSpec> keyspaces = keys.map("keyspaces")
                 .map(map -> new KeyspaceReader(known, loads).read(map))
@@ -266,7 +268,7 @@ public final class ScenarioReader {
         if (!keys.has("keyspaces")) {
             keys.require("keyspaces", "use keyspaces: with a replication and tables");
         }
-        known.keyspaces(keyspaces);
+        known.keyspaces(keyspaces, profile);
         return keyspaces;
     }
 
@@ -354,12 +356,12 @@ public final class ScenarioReader {
                     .mapToLong(table -> TABLE_OVERHEAD + table.rows() * (table.rowBytes() + ROW_OVERHEAD))
                     .sum();
             long all = sum(sizes, rows);
-            if (all > model.disk().capacity()) {
+            if (all > model.disk().capacityOf(node.node())) {
                 keys.error(
                         keys.has("model") ? "model" : "keyspaces",
                         node.node() + (rows > 0 ? " may hold " : " holds ") + Units.formatSize(all)
                                 + " on a disk of "
-                                + Units.formatSize(model.disk().capacity()),
+                                + Units.formatSize(model.disk().capacityOf(node.node())),
                         "lower " + (rows > 0 ? "rows" : "data_per_node") + " or raise model.disk.capacity");
                 return;
             }

@@ -9,6 +9,7 @@ import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sim.TableTraffic;
+import io.ringsim.storage.sized.Compaction;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.YamlText;
 import java.math.BigDecimal;
@@ -182,7 +183,9 @@ public final class ScenarioWriter {
     private void table(KeyspaceSpec.Table table) {
         String name = YamlText.quoted(table.name());
         var traffic = table.traffic();
-        if (table.exceptions().isEmpty() && traffic.equals(TableTraffic.NONE)) {
+        if (table.compaction() == Compaction.SIZE_TIERED
+                && table.exceptions().isEmpty()
+                && traffic.equals(TableTraffic.NONE)) {
             yaml.line(
                     3,
                     name,
@@ -191,7 +194,12 @@ public final class ScenarioWriter {
             return;
         }
         yaml.line(3, name, "");
-        yaml.line(4, "sstables", Integer.toString(table.sstables()));
+        if (table.compaction() != Compaction.SIZE_TIERED) {
+            yaml.line(4, "compaction", table.compaction().toString());
+        }
+        if (!table.compaction().isSharded()) {
+            yaml.line(4, "sstables", Integer.toString(table.sstables()));
+        }
         if (!traffic.equals(TableTraffic.NONE)) {
             yaml.line(
                     4,

@@ -34,7 +34,7 @@ public final class StepReader {
         requireValid(keys, problems);
         var known = new ScenarioSymbols(problems);
         known.ring(withNodes(scenario.ring(), nodes));
-        known.keyspaces(scenario.keyspaces());
+        known.keyspaces(scenario.keyspaces(), scenario.profile());
         if (!scenario.workloads().isEmpty()) {
             known.clients(scenario.workloads());
         }

@@ -367,7 +367,10 @@ final class TimelineReader {
                 ? step.value("by").flatMap(value -> known.node(value, "by"))
                 : Optional.empty();
         Optional<NodeId> node = node(step);
-        var formValues = new FormValues(known.ring().partitioner(), known.datacenters(), known.keyspaceNames());
+        var formValues = new FormValues(
+                known.ring().partitioner(),
+                known.datacenters(),
+                form.name().equals("alter") ? known.alterableKeyspaces() : known.keyspaceNames());
         var values = new TreeMap<String, String>();
         boolean isValid = true;
         for (var field : form.fields()) {

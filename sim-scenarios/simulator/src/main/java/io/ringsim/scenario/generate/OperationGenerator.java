@@ -150,6 +150,12 @@ public final class OperationGenerator {
         long near = members.stream()
                 .filter(other -> other.location().datacenter().equals(datacenter))
                 .count();
-        return replications.stream().allMatch(replication -> near > replication.replicationFactor(datacenter));
+        var rules = scenario.profile().operations().rules();
+        boolean keepsSystemReplicas = !rules.checksReplicationFactor()
+                || rules.systemKeyspaces().stream()
+                        .allMatch(
+                                system -> members.size() > system.replication().replicationFactor());
+        return keepsSystemReplicas
+                && replications.stream().allMatch(replication -> near > replication.replicationFactor(datacenter));
     }
 }

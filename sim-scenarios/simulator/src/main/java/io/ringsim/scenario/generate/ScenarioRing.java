@@ -103,7 +103,11 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 var bytes = new TreeMap<NodeId, Long>();
                 members.forEach(member -> bytes.put(member.node(), table.dataOn(member.node())));
                 tables.add(new RingDesign.Table(
-                        new TableId(keyspace.name(), table.name()), bytes, table.sstables(), table.traffic()));
+                        new TableId(keyspace.name(), table.name()),
+                        bytes,
+                        table.sstables(),
+                        table.traffic(),
+                        table.compaction()));
             }
         }
         return tables;
@@ -133,9 +137,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 .withConsistentRangeMovement(isStrict(profile, model));
         var requests = defaults.requests();
         var streaming = defaults.streaming()
-                .withThroughput(
-                        model.streaming().throughput().bytesPerSecond(),
-                        model.streaming().interDcThroughput().bytesPerSecond())
+                .with(model.streaming().limits())
                 .withRetries(model.streaming().retries())
                 .withResumedRetries(model.streaming().resumesRetries())
                 .withConnectionsPerHost(model.streaming().connectionsPerHost())
@@ -151,7 +153,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                         .withThreshold(model.phiConvictThreshold()))
                 .with(streaming)
                 .with(model.costs())
-                .with(storage(defaults.storage(), model.disk()))
+                .with(storage(defaults.storage(), model))
                 .with(engine(defaults.engine(), model))
                 .with(network(defaults.network(), model.network()));
         return model.plugins()
@@ -204,9 +206,14 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                         compaction, true, model.compactionThroughput().bytesPerSecond()));
     }
 
-    private static StorageSettings storage(StorageSettings defaults, Model.Disk disk) {
+    private static StorageSettings storage(StorageSettings defaults, Model model) {
+        var disk = model.disk();
         return defaults.withSpeed(disk.read().bytesPerSecond(), disk.write().bytesPerSecond())
-                .withCapacity(disk.capacity());
+                .withCapacity(disk.capacity())
+                .withCapacities(disk.capacities())
+                .withCleanupThroughput(model.compactionThroughput().bytesPerSecond())
+                .with(defaults.model()
+                        .withEntireSSTables(model.streaming().entire().enabled()));
     }
 
     /** Returns whether a joining node must stream each range from the replica that loses it. */

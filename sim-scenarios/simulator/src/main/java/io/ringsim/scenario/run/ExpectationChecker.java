@@ -178,4 +178,10 @@ final class ExpectationChecker implements Observations {
     public Map<String, CheckResult> checks() {
         return invariants.soFar();
     }
+
+    @Override
+    public boolean isRetried(String operation, NodeId node) {
+        return scenario.timeline().stream()
+                .anyMatch(step -> step.retry().isPresent() && OperatorAction.matches(step, operation, node));
+    }
 }

@@ -105,7 +105,8 @@ final class HangDetector {
         boolean isDiskBusy = newDiskTimes.size() != diskTimes.size()
                 || IntStream.range(0, diskTimes.size())
                         .anyMatch(i -> newDiskTimes.get(i) - diskTimes.get(i) > INTERVAL.toNanos() / 2);
-        if (isDiskBusy || !newStreams.equals(streams)) {
+        boolean isCleaning = ring.nodes().stream().anyMatch(node -> node.isRunning() && node.isCleaning());
+        if (isDiskBusy || isCleaning || !newStreams.equals(streams)) {
             lastWork = ring.now();
         }
         streams = newStreams;

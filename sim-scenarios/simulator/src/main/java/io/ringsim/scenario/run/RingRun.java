@@ -115,6 +115,7 @@ final class RingRun implements AutoCloseable {
     private Optional<Availability> availability = Optional.empty();
     private Optional<String> testFailure = Optional.empty();
     private boolean hasBegun;
+    private boolean isOverdue;
     private boolean hasFinishedSteps;
     private boolean hasFinishedClients;
     private int ended;
@@ -404,10 +405,11 @@ final class RingRun implements AutoCloseable {
         }
     }
 
-    /** Looks for hanging operations, now and periodically. */
+    /** Looks for hanging operations and missed deadlines, now and periodically. */
     private void pollHangs() {
         rethrowPluginFailure();
         hangs.poll();
+        isOverdue = scenario.expect().stream().anyMatch(expectation -> expectation.isOverdue(checker));
         scheduledChecks.at(ring.now().plus(HangDetector.INTERVAL), this::pollHangs);
     }
 
@@ -528,6 +530,9 @@ final class RingRun implements AutoCloseable {
         }
         if (deadline().filter(end -> ring.now().compareTo(end) >= 0).isPresent()) {
             return Optional.of("the ring did not settle");
+        }
+        if (isOverdue) {
+            return Optional.of("the deadline of an expectation passed");
         }
         if (ring.now().compareTo(scenario.limits().virtual()) >= 0) {
             return Optional.of("the limit of "

@@ -93,7 +93,7 @@ final class AnyScenario {
                 random.nextLong(),
                 ring,
                 keyspaces,
-                model(profile != Profile.V4_1, membership != MembershipKind.AKKA_CLUSTER),
+                model(profile, membership != MembershipKind.AKKA_CLUSTER),
                 isAltered ? List.of() : workload(keyspaces, ring),
                 timeline,
                 Optional.empty(),
@@ -183,7 +183,9 @@ final class AnyScenario {
                 rowTables));
     }
 
-    private Model model(boolean mayRetry, boolean mayTuneDetection) {
+    private Model model(Profile profile, boolean mayTuneDetection) {
+        boolean mayRetry = profile.streaming().maxStreamingRetries() > 0;
+        var entire = Model.defaults(profile).streaming().entire();
         List<Latency> latencies = List.of(
                 new Latency.Constant(time()),
                 new Latency.LogNormal(Duration.ofMillis(1), Duration.ofMillis(1 + random.nextInt(9))),
@@ -192,6 +194,10 @@ final class AnyScenario {
                 new Model.Streaming(
                         rate(),
                         rate(),
+                        new Model.EntireSSTables(
+                                entire.enabled() && random.withProbability(0.5),
+                                entire.throughput().map(any -> rate()),
+                                entire.interDcThroughput()),
                         mayRetry ? random.nextInt(10) : 0,
                         mayRetry && random.withProbability(0.5),
                         1 + random.nextInt(4),

@@ -1,0 +1,54 @@
+package io.ringsim.ring;
+
+import java.util.List;
+import org.apiguardian.api.API;
+
+/**
+ * The checks of topology operations that differ between Cassandra versions. They include the replicated system
+ * keyspaces, which hold almost no data but can prevent an operation like any other keyspace.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public enum TopologyRules {
+    /** RingSim: no system keyspaces; a decommission must keep the replication factor. */
+    RINGSIM,
+    /** Cassandra 0.6: no replicated system keyspaces. */
+    V0_6,
+    /** Cassandra 2.1: {@code system_auth} and {@code system_traces}. */
+    V2_1,
+    /** Cassandra 3.11: also {@code system_distributed}. */
+    V3_11,
+    /** Cassandra 4.0 to 5.0: the same keyspaces; a decommission must keep the replication factor. */
+    V4_0;
+
+    private static final Keyspace AUTH = new Keyspace("system_auth", new SimpleStrategy(1));
+    private static final Keyspace TRACES = new Keyspace("system_traces", new SimpleStrategy(2));
+    private static final Keyspace DISTRIBUTED = new Keyspace("system_distributed", new SimpleStrategy(3));
+
+    /** {@return the replicated system keyspaces with their default replication, as an immutable list sorted by name} */
+    public List<Keyspace> systemKeyspaces() {
+        return switch (this) {
+            case RINGSIM, V0_6 -> List.of();
+            case V2_1 -> List.of(AUTH, TRACES);
+            case V3_11, V4_0 -> List.of(AUTH, DISTRIBUTED, TRACES);
+        };
+    }
+
+    /**
+     * {@return the system keyspaces that still have their default replication, as an immutable list sorted by name}
+     *
+     * @param defined the keyspaces of the schema, which contains a system keyspace once it has been declared or altered
+     */
+    public List<Keyspace> unalteredSystemKeyspaces(List<Keyspace> defined) {
+        return systemKeyspaces().stream()
+                .filter(system -> defined.stream().noneMatch(any -> any.name().equals(system.name())))
+                .toList();
+    }
+
+    /**
+     * {@return whether a decommission is rejected if fewer nodes than replicas would remain} Cassandra has this check
+     * since 4.0 ({@code StorageService#decommission}, CASSANDRA-12510).
+     */
+    public boolean checksReplicationFactor() {
+        return this == RINGSIM || this == V4_0;
+    }
+}

@@ -1,0 +1,74 @@
+package io.ringsim.storage.sized;
+
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.storage.Coverage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The work of a cleanup of size-only tables. Each table's SSTables that lie outside the owned ranges are deleted, and
+ * those that lie partly outside are rewritten, smallest first ({@code CompactionManager#performCleanup}).
+ *
+ * @param rewrites the affected SSTables, in the order in which they are processed
+ * @param after the store after the cleanup
+ */
+public record CleanupPlan(List<Rewrite> rewrites, SizedStore after) {
+    /** An SSTable and the bytes of it that lie in the owned ranges. */
+    public record Rewrite(SizedSSTable sstable, Coverage owned, long kept) {
+        long freed() {
+            return sstable.bytes() - kept;
+        }
+    }
+
+    public CleanupPlan {
+        rewrites = List.copyOf(rewrites);
+    }
+
+    /** Plans the cleanup of the given keyspaces. Other keyspaces are unaffected. */
+    public static CleanupPlan of(SizedStore store, List<KeyspaceRanges> owned) {
+        var all = new ArrayList<Rewrite>();
+        var after = store;
+        for (var keyspace : owned) {
+            var coverage = Coverage.of(keyspace.ranges());
+            for (var table : store.tablesOf(keyspace.keyspace())) {
+                var rewrites = new ArrayList<Rewrite>();
+                var remaining = new ArrayList<SizedSSTable>();
+                for (var sstable : table.sstables()) {
+                    var inside = sstable.coverage().intersect(coverage);
+                    long kept = sstable.bytesIn(inside);
+                    if (!inside.equals(sstable.coverage())) {
+                        rewrites.add(new Rewrite(sstable, coverage, kept));
+                    }
+                    if (kept > 0) {
+                        remaining.add(new SizedSSTable(table.id(), sstable.name(), kept, inside));
+                    }
+                }
+                rewrites.sort(Comparator.comparingLong(
+                        rewrite -> rewrite.kept() == 0 ? 0 : rewrite.sstable().bytes()));
+                all.addAll(rewrites);
+                after = after.with(new SizedTable(table.id(), remaining));
+            }
+        }
+        return new CleanupPlan(all, after);
+    }
+
+    public long bytesRewritten() {
+        return rewrites.stream().mapToLong(Rewrite::kept).sum();
+    }
+
+    public long bytesFreed() {
+        return rewrites.stream().mapToLong(Rewrite::freed).sum();
+    }
+
+    /** Returns the free bytes needed at the start, so that each copy fits beside its original. */
+    public long room() {
+        long room = 0;
+        long freed = 0;
+        for (var rewrite : rewrites) {
+            room = Math.max(room, rewrite.kept() - freed);
+            freed += rewrite.freed();
+        }
+        return room;
+    }
+}

@@ -1,0 +1,72 @@
+package io.ringsim.storage.sized;
+
+import java.util.Arrays;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * The compaction strategy of a size-only table. It determines the tokens that each SSTable spans. An SSTable streams
+ * entirely only if one receiver requests all of those tokens ({@code CassandraOutgoingFile#contained}).
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public enum Compaction {
+    /** SizeTieredCompactionStrategy, the default: every SSTable spans all ranges of its node. */
+    SIZE_TIERED("STCS", "SizeTieredCompactionStrategy"),
+    /** TimeWindowCompactionStrategy: every SSTable spans all ranges of its node. */
+    TIME_WINDOW("TWCS", "TimeWindowCompactionStrategy"),
+    /** LeveledCompactionStrategy: disjoint SSTables of 160 MiB. */
+    LEVELED("LCS", "LeveledCompactionStrategy"),
+    /** UnifiedCompactionStrategy: at least 4 disjoint shards of about 1 GiB, which grow with the table. */
+    UNIFIED("UCS", "UnifiedCompactionStrategy");
+
+    /** The limit on the disjoint SSTables per table and node, which bounds the cost of simulating a large table. */
+    private static final int SHARDS_MAX = 4096;
+
+    private static final long LEVELED_BYTES = 160L << 20;
+    private static final long UNIFIED_BYTES = 1L << 30;
+    private static final int BASE_SHARDS = 4;
+    private static final double SSTABLE_GROWTH = 0.333;
+
+    private final String abbreviation;
+    private final String className;
+
+    Compaction(String abbreviation, String className) {
+        this.abbreviation = abbreviation;
+        this.className = className;
+    }
+
+    /**
+     * {@return the strategy with the given name, or empty if the name is unknown}
+     *
+     * @param name a simple class name, or an abbreviation such as {@code LCS}
+     */
+    public static Optional<Compaction> named(String name) {
+        return Arrays.stream(values())
+                .filter(any -> any.abbreviation.equals(name) || any.className.equals(name))
+                .findFirst();
+    }
+
+    /** {@return whether the SSTables are disjoint, in which case their number follows from the table's size} */
+    public boolean isSharded() {
+        return this == LEVELED || this == UNIFIED;
+    }
+
+    /** Returns the number of disjoint parts of a table. The formula for UCS is that of {@code Controller#getNumShards}. */
+    int shards(long bytes) {
+        long shards = switch (this) {
+            case SIZE_TIERED, TIME_WINDOW -> 1;
+            case LEVELED -> (bytes - 1) / LEVELED_BYTES + 1;
+            case UNIFIED -> {
+                double doublings =
+                        StrictMath.log(Math.max(1, (double) bytes / (UNIFIED_BYTES * BASE_SHARDS))) / StrictMath.log(2);
+                yield (long) BASE_SHARDS << Math.round(doublings * (1 - SSTABLE_GROWTH));
+            }
+        };
+        return (int) Math.min(shards, SHARDS_MAX);
+    }
+
+    @Override
+    public String toString() {
+        return abbreviation;
+    }
+}
