@@ -13,6 +13,7 @@ keyspaces:
     tables:
       orders: { rows: 60, row: 100B }
 model:
+  token_allocator: random
   ring_delay: 8s # with 5s, gossip takes longer than the ring delay in about one run of 2,000
   stream_throughput_outbound: 512B/s
   commitlog_sync: batch

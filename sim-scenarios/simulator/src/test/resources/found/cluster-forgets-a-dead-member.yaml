@@ -4,7 +4,7 @@ profile: ringsim
 ring: { datacenters: { dc1: { racks: [r1, r2, r3], nodes: 4, num_tokens: 4 } } }
 keyspaces:
   shop: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { orders: { rows: 60, row: 100B } } }
-model: { ring_delay: 5s, commitlog_sync: batch }
+model: { ring_delay: 5s, commitlog_sync: batch, token_allocator: random }
 timeline:
   - { at: 5s, fault: crash, node: n1 }
   - { at: 5s, fault: crash, node: [n2, n3, n4], restart_after: 1s }

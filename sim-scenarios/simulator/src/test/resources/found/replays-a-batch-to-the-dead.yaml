@@ -29,6 +29,7 @@ keyspaces:
     tables:
       orders: { rows: 60, row: 100B }
 model:
+  token_allocator: random
   stream_throughput_outbound: 1KiB/s
   inter_dc_stream_throughput_outbound: 1KiB/s
   max_streaming_retries: 0

@@ -21,6 +21,7 @@ keyspaces:
     tables:
       orders: { rows: 60, row: 100B }
 model:
+  token_allocator: random
   stream_throughput_outbound: 512B/s
   streaming_socket_timeout: 15s
   ring_delay: 8s

@@ -3,7 +3,7 @@
 ringsim: 1
 name: alter-on-the-minority-side
 description: A host that is cut off rejects schema changes, so the rows of the majority survive the partition.
-hosts: { count: 3, num_tokens: 4 }
+hosts: { count: 3, num_tokens: 4, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
   - { at: 30s, do: create, table: t, via: host1 }

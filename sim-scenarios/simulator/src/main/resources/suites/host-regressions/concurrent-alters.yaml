@@ -3,7 +3,7 @@
 ringsim: 1
 name: concurrent-alters
 description: Concurrent ALTER statements through two hosts all take effect.
-hosts: { count: 3, num_tokens: 4 }
+hosts: { count: 3, num_tokens: 4, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
   - { at: 30s, do: create, table: t, via: host1 }

@@ -5,6 +5,7 @@ name: departure-is-not-recorded
 description: A decommission ends although all hosts restart before a majority has recorded it.
 seed: 575
 hosts:
+  token_allocator: random
   count: 4
   seeds: 3
   nodes: 2

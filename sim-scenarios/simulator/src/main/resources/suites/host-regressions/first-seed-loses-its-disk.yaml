@@ -3,7 +3,7 @@
 ringsim: 1
 name: first-seed-loses-its-disk
 description: A first seed with an empty disk founds no second ring.
-hosts: { count: 3, num_tokens: 4 }
+hosts: { count: 3, num_tokens: 4, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
   - { at: 30s, do: create, table: t, via: host1 }

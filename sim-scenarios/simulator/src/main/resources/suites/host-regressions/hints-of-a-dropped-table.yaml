@@ -2,7 +2,7 @@
 ringsim: 1
 name: hints-of-a-dropped-table
 description: "Hints of a dropped table are not delivered into its successor."
-hosts: { count: 3, num_tokens: 4 }
+hosts: { count: 3, num_tokens: 4, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
   - { at: 30s, do: create, table: t, via: host1 }

@@ -3,7 +3,7 @@
 ringsim: 1
 name: leaving-host-stops
 description: QUORUM stays available while a host with two nodes is down in the middle of its decommission.
-hosts: { count: 4, nodes: 2, num_tokens: 4, ring_delay: 4s }
+hosts: { count: 4, nodes: 2, num_tokens: 4, ring_delay: 4s, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3, host4] }
   - { at: 40s, do: create, table: t, via: host1 }

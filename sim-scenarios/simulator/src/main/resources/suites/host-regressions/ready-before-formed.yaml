@@ -3,7 +3,7 @@
 ringsim: 1
 name: ready-before-formed
 description: The first seed accepts no write until all seeds have met and founded the ring.
-hosts: { count: 3, num_tokens: 4 }
+hosts: { count: 3, num_tokens: 4, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: host1 }
   - { at: 20s, do: create, table: t, via: host1, retry: 1s }

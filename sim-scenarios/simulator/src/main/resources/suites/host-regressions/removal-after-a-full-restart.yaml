@@ -2,7 +2,7 @@
 ringsim: 1
 name: removal-after-a-full-restart
 description: A removal completes although the hosts have saved different generations of the dead node.
-hosts: { count: 4, seeds: 3, nodes: 1, num_tokens: 4, ring_delay: 2s }
+hosts: { count: 4, seeds: 3, nodes: 1, num_tokens: 4, ring_delay: 2s, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
   - { at: 15s, do: start, host: host4 }

@@ -3,7 +3,7 @@
 ringsim: 1
 name: removal-is-forgotten
 description: A removed host cannot rejoin after all other hosts have restarted.
-hosts: { count: 4, num_tokens: 4 }
+hosts: { count: 4, num_tokens: 4, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
   - { at: 30s, do: create, table: t, via: host1 }

@@ -3,7 +3,7 @@
 ringsim: 1
 name: removal-misses-writes
 description: After a removal, the new replicas have the writes that only one of the survivors had.
-hosts: { count: 4, nodes: 1, num_tokens: 8, ring_delay: 2s }
+hosts: { count: 4, nodes: 1, num_tokens: 8, ring_delay: 2s, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3, host4] }
   - { at: 40s, do: create, table: t, via: host1 }

@@ -2,7 +2,7 @@
 ringsim: 1
 name: undeliverable-hint
 description: "Hints for a dropped table do not block other hints."
-hosts: { count: 3, num_tokens: 4 }
+hosts: { count: 3, num_tokens: 4, token_allocator: random }
 timeline:
   - { at: 0s, do: start, host: [host1, host2, host3] }
   - { at: 30s, do: create, table: a, via: host1 }

@@ -62,8 +62,9 @@ final class StartupSteps {
         } else if (!launch.tokens().isEmpty()) {
             return text(launch.tokens()) + " (" + launch.tokenOrigin().text() + ")";
         }
-        boolean replaces = launch.tokenOrigin() == Launch.TokenOrigin.REPLACED;
-        return "no token yet (" + (replaces ? launch.tokenOrigin().text() : "chosen by load") + ")";
+        boolean isFromRing = launch.tokenOrigin() == Launch.TokenOrigin.REPLACED
+                || launch.tokenOrigin() == Launch.TokenOrigin.ALLOCATED;
+        return "no token yet (" + (isFromRing ? launch.tokenOrigin().text() : "chosen by load") + ")";
     }
 
     private static String text(List<Token> tokens) {

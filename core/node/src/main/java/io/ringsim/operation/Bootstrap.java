@@ -22,20 +22,34 @@ import org.apiguardian.api.API;
  *
  * @param node the joining node
  * @param location the datacenter and rack of the node
- * @param tokens the tokens that the node will own; if empty, the Cassandra 0.6 profile chooses a token by load and
- *     other profiles reject the request
+ * @param tokens the tokens that the node will own; if empty and there is no {@code allocation}, the Cassandra 0.6
+ *     profile chooses a token by load and other profiles reject the request
+ * @param allocation how the node allocates its tokens if {@code tokens} is empty
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record Bootstrap(NodeId node, Location location, List<Token> tokens) implements Request {
+public record Bootstrap(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
+        implements Request {
     /**
      * Creates the request with an unmodifiable copy of the tokens.
      *
      * @param node the joining node
      * @param location the datacenter and rack of the node
      * @param tokens the tokens that the node will own
+     * @param allocation how the node allocates its tokens if {@code tokens} is empty
      */
     public Bootstrap {
         tokens = List.copyOf(tokens);
+    }
+
+    /**
+     * Creates a request without token allocation.
+     *
+     * @param node the joining node
+     * @param location the datacenter and rack of the node
+     * @param tokens the tokens that the node will own
+     */
+    public Bootstrap(NodeId node, Location location, List<Token> tokens) {
+        this(node, location, tokens, Optional.empty());
     }
 
     @Override

@@ -4,17 +4,19 @@ import akka.actor.typed.Behavior;
 import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
+import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.spi.Membership.Announce;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * The steps of Cassandra's {@code StorageService.joinTokenRing}.
  * <ol>
  *   <li>Learn the ring state, and reject the request if a member with this name already exists.
- *   <li>Wait for ring information and schema agreement.
+ *   <li>Wait for ring information and schema agreement. Choose tokens, if the request has none.
  *   <li>Reject the request if a token is taken or, with consistent range movement, other nodes are changing their
  *       ranges.
  *   <li>Announce BOOT with the tokens.
@@ -53,7 +55,31 @@ final class BootstrapSteps {
                 free -> steps.awaitRing(
                         free,
                         known -> steps.confirmNoCollision(
-                                known, request.tokens().isEmpty() ? this::awaitLoads : this::announce)));
+                                known, request.tokens().isEmpty() ? this::chooseTokens : this::announce)));
+    }
+
+    private Behavior<Command> chooseTokens(RingKnowledge now) {
+        if (request.allocation().isEmpty()) {
+            return awaitLoads(now);
+        }
+        var choice = request.allocation().get();
+        var allocated = with(choice.allocate(now.view(), request.node(), request.location()));
+        return allocated.announce(now, later -> allocated.reviseTokens(choice, later));
+    }
+
+    /** After the ring delay, the nodes that allocated their tokens at the same time are known, and no data has moved yet. */
+    private Behavior<Command> reviseTokens(TokenChoice choice, RingKnowledge now) {
+        var tokens = choice.revise(now.view(), request.node(), request.location(), request.tokens());
+        var revised = with(tokens);
+        if (tokens.equals(request.tokens()) || revised.movement(now, node -> true) instanceof Refusal) {
+            return stream(now);
+        }
+        steps.report("JOINING: allocating new tokens, because another node allocated its tokens at the same time");
+        return revised.announce(now);
+    }
+
+    private BootstrapSteps with(List<Token> tokens) {
+        return new BootstrapSteps(operation, steps, new Bootstrap(request.node(), request.location(), tokens));
     }
 
     /** Waits for the members to gossip their load, then requests a token from the most loaded member. */
@@ -83,20 +109,22 @@ final class BootstrapSteps {
                 .tokenService()
                 .orElseThrow()
                 .tell(new BootstrapTokenService.RequestToken(member.node(), member.range(), steps.self()));
-        return steps.awaitBootstrapToken(now, member.node(), (known, token) -> {
-            var chosen = new Bootstrap(request.node(), request.location(), List.of(token));
-            return new BootstrapSteps(operation, steps, chosen).announce(known);
-        });
+        return steps.awaitBootstrapToken(
+                now, member.node(), (known, token) -> with(List.of(token)).announce(known));
     }
 
     private Behavior<Command> announce(RingKnowledge now) {
+        return announce(now, this::stream);
+    }
+
+    private Behavior<Command> announce(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         // Validate as if all nodes were up: only an invalid request is rejected here, not a source that is down.
         if (movement(now, node -> true) instanceof Refusal refusal) {
             return steps.refused(refusal.reason());
         }
         steps.persistJoining(request.tokens());
         operation.membership().tell(new Announce(Status.BOOT, request.tokens(), List.of()));
-        return steps.awaitPendingRanges(now, this::stream);
+        return steps.awaitPendingRanges(now, next);
     }
 
     private Behavior<Command> stream(RingKnowledge now) {

@@ -23,18 +23,32 @@ import org.apiguardian.api.API;
  * @param node the joining node
  * @param location the datacenter and rack of the node
  * @param tokens the tokens that the node will own
+ * @param allocation how the node allocates its tokens if {@code tokens} is empty
  */
 @API(status = API.Status.EXPERIMENTAL)
-public record Join(NodeId node, Location location, List<Token> tokens) implements Request {
+public record Join(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
+        implements Request {
     /**
      * Creates the request with an unmodifiable copy of the tokens.
      *
      * @param node the joining node
      * @param location the datacenter and rack of the node
      * @param tokens the tokens that the node will own
+     * @param allocation how the node allocates its tokens if {@code tokens} is empty
      */
     public Join {
         tokens = List.copyOf(tokens);
+    }
+
+    /**
+     * Creates a request without token allocation.
+     *
+     * @param node the joining node
+     * @param location the datacenter and rack of the node
+     * @param tokens the tokens that the node will own
+     */
+    public Join(NodeId node, Location location, List<Token> tokens) {
+        this(node, location, tokens, Optional.empty());
     }
 
     @Override
@@ -74,11 +88,15 @@ public record Join(NodeId node, Location location, List<Token> tokens) implement
                 steps -> steps.discoverRing(
                         now,
                         known -> known.view().ring().nodes().isEmpty()
-                                ? joined(steps)
-                                : steps.confirmNoCollision(known, free -> joined(steps))));
+                                ? joined(steps, known)
+                                : steps.confirmNoCollision(known, free -> joined(steps, free))));
     }
 
-    private Behavior<Operation.Command> joined(Steps steps) {
-        return steps.joined(tokens, new Completed(List.of()), "NORMAL: joined without streaming");
+    private Behavior<Operation.Command> joined(Steps steps, RingKnowledge now) {
+        var own = allocation
+                .filter(any -> tokens.isEmpty())
+                .map(choice -> choice.allocate(now.view(), node, location))
+                .orElse(tokens);
+        return steps.joined(own, new Completed(List.of()), "NORMAL: joined without streaming");
     }
 }

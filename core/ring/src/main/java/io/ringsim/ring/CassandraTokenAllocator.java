@@ -20,12 +20,12 @@ public final class CassandraTokenAllocator implements TokenAllocator {
     private final boolean ignoresLocations;
     private final boolean isLenient;
 
-    /** A ring in which Cassandra's allocator fails, so that the new node does not start. */
+    /** A ring or keyspace for which Cassandra's allocator fails, so that the new node does not start. */
     public static final class Rejected extends IllegalArgumentException {
         private static final long serialVersionUID = 1;
 
         private Rejected(String reason) {
-            super("Token allocation failed: " + reason);
+            super(reason);
         }
     }
 
@@ -52,15 +52,29 @@ public final class CassandraTokenAllocator implements TokenAllocator {
      * {@return the allocator of {@code allocate_tokens_for_keyspace}}
      *
      * @param replication the replication of the keyspace
-     * @throws IllegalArgumentException unless the strategy is SimpleStrategy or NetworkTopologyStrategy
+     * @throws Rejected unless the strategy is SimpleStrategy or NetworkTopologyStrategy
      */
     public static CassandraTokenAllocator forKeyspace(ReplicationStrategy replication) {
         if (!(replication instanceof SimpleStrategy || replication instanceof NetworkTopologyStrategy)) {
-            throw new IllegalArgumentException(
-                    "Token allocation does not support replication strategy " + replication.name());
+            throw new Rejected("Token allocation does not support replication strategy " + replication.name());
         }
         return new CassandraTokenAllocator(
                 replication::replicationFactor, replication instanceof SimpleStrategy, false);
+    }
+
+    /**
+     * {@return the allocator of {@code allocate_tokens_for_keyspace}}
+     *
+     * @param name the name of the keyspace
+     * @param keyspaces the existing keyspaces
+     * @throws Rejected if the keyspace does not exist, or its strategy is not supported
+     */
+    public static CassandraTokenAllocator forKeyspace(String name, List<Keyspace> keyspaces) {
+        return forKeyspace(keyspaces.stream()
+                .filter(keyspace -> keyspace.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Rejected("Problem opening token allocation keyspace " + name))
+                .replication());
     }
 
     /**
@@ -139,8 +153,8 @@ public final class CassandraTokenAllocator implements TokenAllocator {
             } else if (racks.size() > replicas) {
                 return AllocationRing.groupedByRack(ring, racks, location, replicas);
             } else if (!isLenient) {
-                throw new Rejected("the number of racks " + racks.size() + " in datacenter " + location.datacenter()
-                        + " is lower than its replication factor " + replicas + ".");
+                throw new Rejected("Token allocation failed: the number of racks " + racks.size() + " in datacenter "
+                        + location.datacenter() + " is lower than its replication factor " + replicas + ".");
             }
         }
         return AllocationRing.groupedByNode(ring, isLocal, replicas);
@@ -159,6 +173,7 @@ public final class CassandraTokenAllocator implements TokenAllocator {
             return RangeSplits.ofLargestRanges(ring, count, random);
         }
         // Cassandra has no message here: NoReplicationTokenAllocator#addUnit throws NoSuchElementException.
-        throw new Rejected("the nodes that own the most have too few ranges to split for " + count + " tokens.");
+        throw new Rejected("Token allocation failed: the nodes that own the most have too few ranges to split for "
+                + count + " tokens.");
     }
 }

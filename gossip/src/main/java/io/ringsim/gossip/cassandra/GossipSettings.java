@@ -85,6 +85,7 @@ public record GossipSettings(
      *     1.0)
      * @param quarantinesAll whether quarantine also blocks gossip about nodes whose state is still known (since 1.0)
      * @param wire the serialization format used to compute message sizes
+     * @param release the RELEASE_VERSION that a node announces, such as {@code 4.1.0}
      */
     public record Rules(
             ShadowRound shadowRound,
@@ -93,7 +94,8 @@ public record GossipSettings(
             boolean announcesShutdown,
             boolean sparesDeadStates,
             boolean quarantinesAll,
-            WireFormat wire) {}
+            WireFormat wire,
+            String release) {}
 
     /**
      * The settings of the phi accrual failure detector. Immutable.
@@ -194,7 +196,7 @@ public record GossipSettings(
                         RING_DELAY,
                         Duration.ZERO,
                         Duration.ofDays(36_500)),
-                new Rules(ShadowRound.NEVER, false, false, false, false, false, WireFormat.V0_6),
+                new Rules(ShadowRound.NEVER, false, false, false, false, false, WireFormat.V0_6, "0.6.0"),
                 new FailureDetection(
                         8, INTERVAL.dividedBy(2), Duration.ofDays(1), 1_000, Duration.ofDays(1), Optional.empty()));
     }
@@ -208,7 +210,7 @@ public record GossipSettings(
         return of(
                 seeds,
                 timeouts(RING_DELAY),
-                new Rules(ShadowRound.FIRST_START, true, true, true, true, true, WireFormat.V2_1),
+                new Rules(ShadowRound.FIRST_START, true, true, true, true, true, WireFormat.V2_1, "2.1.0"),
                 modern());
     }
 
@@ -218,10 +220,21 @@ public record GossipSettings(
      * @param seeds the seed nodes
      */
     public static GossipSettings profile41(List<NodeId> seeds) {
+        return ofRelease("4.1.0", WireFormat.V4_1, seeds);
+    }
+
+    /**
+     * {@return the settings of Cassandra 3.11 to 5.0, which differ only in their version and message format}
+     *
+     * @param release the RELEASE_VERSION, such as {@code 5.0.0}
+     * @param wire the message format
+     * @param seeds the seed nodes
+     */
+    public static GossipSettings ofRelease(String release, WireFormat wire, List<NodeId> seeds) {
         return of(
                 seeds,
                 timeouts(RING_DELAY.multipliedBy(2)),
-                new Rules(ShadowRound.EVERY_START, true, true, true, true, true, WireFormat.V4_1),
+                new Rules(ShadowRound.EVERY_START, true, true, true, true, true, wire, release),
                 modern());
     }
 

@@ -47,8 +47,10 @@ final class LocalState {
         states.put(ApplicationState.DC, endpoint.location().datacenter());
         states.put(ApplicationState.RACK, endpoint.location().rack());
         states.put(ApplicationState.HOST_ID, StateText.hostId(endpoint.node()));
-        states.put(ApplicationState.NET_VERSION, rules.wire() == WireFormat.V4_1 ? "12" : "8");
-        states.put(ApplicationState.RELEASE_VERSION, rules.wire() == WireFormat.V4_1 ? "4.1.0" : "2.1.0");
+        states.put(
+                ApplicationState.NET_VERSION,
+                rules.wire() == WireFormat.V4_1 ? "12" : rules.release().startsWith("3.") ? "11" : "8");
+        states.put(ApplicationState.RELEASE_VERSION, rules.release());
         states.put(ApplicationState.RPC_ADDRESS, "127.0.0.1");
         states.put(ApplicationState.SCHEMA, StateText.uuid(endpoint.schema()));
         addStates(states);

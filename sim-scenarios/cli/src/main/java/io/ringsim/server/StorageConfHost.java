@@ -319,6 +319,7 @@ public final class StorageConfHost {
         keys.put("datacenter", octets[1]);
         keys.put("rack", octets[2]);
         keys.put("num-tokens", 1);
+        keys.put("allocate-tokens-for-local-replication-factor", 0);
         keys.put("auto-bootstrap", conf.flag(AUTO_BOOTSTRAP));
         keys.put("partitioner", conf.text(PARTITIONER));
         keys.put("profile", "0.6");

@@ -5,6 +5,7 @@ import io.ringsim.host.cluster.FoundingNode;
 import io.ringsim.host.cluster.FoundingProposal;
 import io.ringsim.host.cluster.FoundingState;
 import io.ringsim.metadata.Founding;
+import io.ringsim.operation.TokenChoice;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -55,6 +56,7 @@ final class FoundingNodes {
             hasMembers |= records(node).read().isMember();
         }
         return new FormationSettings(
+                ring.partitioner(),
                 List.of(ring.cluster(), ring.partitioner().name()).toString(),
                 Integer.toHexString((keyspaces.toList() + " " + tables.toList()).hashCode()),
                 hasMembers,
@@ -72,7 +74,10 @@ final class FoundingNodes {
                         node.value(),
                         starts.locationOf(node).datacenter(),
                         starts.locationOf(node).rack(),
-                        starts.tokensOf(node).stream().map(Token::toString).toList()))
+                        starts.tokensOf(node).stream().map(Token::toString).toList(),
+                        starts.allocationOf(node)
+                                .map(TokenChoice::replicationFactor)
+                                .orElse(0)))
                 .toList();
     }
 
@@ -97,7 +102,7 @@ final class FoundingNodes {
         var disk = disks.ofHost();
         var found = FoundingState.read(disk, random);
         if (isWholeRing && found.ring().isEmpty() && !found.isPrepared() && isEmpty()) {
-            found = found.foundAlone(disk, ownNodes(), random);
+            found = found.foundAlone(disk, ownNodes(), settings.ring().partitioner(), random);
         }
         if (found.isPrepared() || found.founding().isEmpty()) {
             return found;

@@ -406,6 +406,7 @@ public final class HostKeys {
                 read("auto-bootstrap", true, config -> config.getBoolean("auto-bootstrap"), "use on or off"),
                 seeds.contains(own),
                 count("num-tokens"),
+                allocateFor(),
                 read(
                         "bootstrap-retry",
                         Joining.defaults().retry(),
@@ -413,6 +414,16 @@ public final class HostKeys {
                         "use a duration such as 30s"),
                 replaced(),
                 initialHosts(seeds));
+    }
+
+    private int allocateFor() {
+        var key = "allocate-tokens-for-local-replication-factor";
+        var remedy = "use the number of replicas in this datacenter, or 0 for random tokens";
+        int replicas = read(key, 0, config -> config.getInt(key), remedy);
+        if (replicas < 0) {
+            invalid(key, replicas + " is negative", remedy);
+        }
+        return Math.max(0, replicas);
     }
 
     private OptionalInt initialHosts(List<String> seeds) {

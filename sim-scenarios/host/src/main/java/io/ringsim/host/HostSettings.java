@@ -5,6 +5,7 @@ import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.operation.OperationSettings;
+import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -31,7 +32,7 @@ import org.apiguardian.api.API;
  * @param location the datacenter and rack of the nodes that {@code locations} does not list
  * @param locations the datacenters and racks of individual nodes; empty by default
  * @param directory the data directory, with a subdirectory for each node
- * @param nodes the nodes of this host in name order, each with its initial tokens; an empty list means random tokens
+ * @param nodes the nodes of this host in name order, each with its initial tokens; an empty list lets the node choose
  * @param joining how new nodes join the ring
  * @param tuning the settings of each node's subsystems
  * @param channels the TCP channels for streamed files. If empty (the default), files are sent as messages, which is
@@ -86,7 +87,9 @@ public record HostSettings(
      *
      * @param bootstrap whether the nodes stream their data from other nodes ({@code auto_bootstrap})
      * @param seed whether this host is a seed, and so one of the founders of a new ring, even if no seed list names it
-     * @param tokens the number of random tokens of each node, at least 1 ({@code num_tokens})
+     * @param tokens the number of tokens of each node, at least 1 ({@code num_tokens})
+     * @param allocateFor the number of replicas per datacenter for which tokens are allocated, or 0 for random tokens
+     *     ({@code allocate_tokens_for_local_replication_factor}, default 3)
      * @param retry the delay before a failed bootstrap is retried
      * @param replaced for each replacing node of this host, the dead node that it replaces, which is the node itself if
      *     its directory was lost. Ignored once the node is a member ({@code cassandra.replace_address_first_boot})
@@ -97,6 +100,7 @@ public record HostSettings(
             boolean bootstrap,
             boolean seed,
             int tokens,
+            int allocateFor,
             Duration retry,
             SortedMap<NodeId, NodeId> replaced,
             OptionalInt initialHosts) {
@@ -105,18 +109,23 @@ public record HostSettings(
          *
          * @param bootstrap whether the nodes stream their data from other nodes ({@code auto_bootstrap})
          * @param seed whether this host is a seed, and so one of the founders of a new ring, even if no seed list names it
-         * @param tokens the number of random tokens of each node, at least 1 ({@code num_tokens})
+         * @param tokens the number of tokens of each node, at least 1 ({@code num_tokens})
+         * @param allocateFor the number of replicas per datacenter for which tokens are allocated, or 0 for random tokens
+         *     ({@code allocate_tokens_for_local_replication_factor}, default 3)
          * @param retry the delay before a failed bootstrap is retried
          * @param replaced for each replacing node of this host, the dead node that it replaces, which is the node itself if
          *     its directory was lost. Ignored once the node is a member ({@code cassandra.replace_address_first_boot})
          * @param initialHosts how many hosts without a ring must meet to found one, or 0 if only {@link RingHost.Init} founds
          *     it. If empty (the default), all seeds must meet
-         * @throws IllegalArgumentException if {@code tokens} is less than 1, or {@code initialHosts} is negative
+         * @throws IllegalArgumentException if {@code tokens} is less than 1, or {@code allocateFor} or {@code initialHosts} is negative
          */
         public Joining {
             replaced = Collections.unmodifiableSortedMap(new TreeMap<>(replaced));
             if (tokens < 1) {
                 throw new IllegalArgumentException("a node needs at least one token, not " + tokens);
+            }
+            if (allocateFor < 0) {
+                throw new IllegalArgumentException("allocateFor must not be negative: " + allocateFor);
             }
             if (initialHosts.orElse(0) < 0) {
                 throw new IllegalArgumentException("initialHosts must not be negative: " + initialHosts.getAsInt());
@@ -129,6 +138,7 @@ public record HostSettings(
                     true,
                     false,
                     Profile.RINGSIM.numTokens(),
+                    CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR,
                     Duration.ofSeconds(30),
                     Collections.emptySortedMap(),
                     OptionalInt.empty());
@@ -136,7 +146,7 @@ public record HostSettings(
 
         /** {@return a copy for a seed host, which takes part in founding a new ring} */
         public Joining asSeed() {
-            return new Joining(bootstrap, true, tokens, retry, replaced, initialHosts);
+            return new Joining(bootstrap, true, tokens, allocateFor, retry, replaced, initialHosts);
         }
 
         /**
@@ -147,7 +157,7 @@ public record HostSettings(
          * @throws IllegalArgumentException if {@code hosts} is negative
          */
         public Joining withInitialHosts(int hosts) {
-            return new Joining(bootstrap, seed, tokens, retry, replaced, OptionalInt.of(hosts));
+            return new Joining(bootstrap, seed, tokens, allocateFor, retry, replaced, OptionalInt.of(hosts));
         }
 
         /**
@@ -157,7 +167,7 @@ public record HostSettings(
          * @return the copy
          */
         public Joining replacing(SortedMap<NodeId, NodeId> dead) {
-            return new Joining(bootstrap, seed, tokens, retry, dead, initialHosts);
+            return new Joining(bootstrap, seed, tokens, allocateFor, retry, dead, initialHosts);
         }
 
         /**
@@ -238,7 +248,7 @@ public record HostSettings(
      * @param location the datacenter and rack of the nodes that {@code locations} does not list
      * @param locations the datacenters and racks of individual nodes; empty by default
      * @param directory the data directory, with a subdirectory for each node
-     * @param nodes the nodes of this host in name order, each with its initial tokens; an empty list means random tokens
+     * @param nodes the nodes of this host in name order, each with its initial tokens; an empty list lets the node choose
      * @param joining how new nodes join the ring
      * @param tuning the settings of each node's subsystems
      * @param channels the TCP channels for streamed files. If empty (the default), files are sent as messages, which is
@@ -254,7 +264,7 @@ public record HostSettings(
     }
 
     /**
-     * Returns the settings of a host whose nodes bootstrap with 16 random tokens each, with the defaults of
+     * Returns the settings of a host whose nodes bootstrap with 16 allocated tokens each, with the defaults of
      * {@link Profile#RINGSIM}.
      *
      * @param ring the settings that all hosts share
@@ -298,7 +308,7 @@ public record HostSettings(
     }
 
     /**
-     * Returns a copy with other nodes, which have random tokens and the host's location.
+     * Returns a copy with other nodes, which choose their tokens and have the host's location.
      *
      * @param host the name of the host, unique in the ring; its nodes are named {@code host-1}, {@code host-2} and so on
      * @param count the number of nodes, at least 1

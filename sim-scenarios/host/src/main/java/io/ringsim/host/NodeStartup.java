@@ -8,6 +8,7 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
+import io.ringsim.operation.TokenChoice;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -18,6 +19,7 @@ import io.ringsim.storage.NodeRecordFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -80,10 +82,12 @@ final class NodeStartup {
                 .toList();
     }
 
-    /** Durably registers a node that the settings do not list. Without tokens, the node gets random ones. */
+    /** Durably registers a node that the settings do not list. Without tokens, the node chooses its own. */
     void add(NodeId node, Location location, List<Token> tokens) throws IOException {
         var next = new TreeMap<>(added);
-        next.put(node, new Bootstrap(node, location, tokens.isEmpty() ? random(node) : tokens));
+        next.put(
+                node,
+                new Bootstrap(node, location, tokens.isEmpty() && allocation().isEmpty() ? random(node) : tokens));
         new LinesFile(disks.ofHost(), ADDED)
                 .write(next.values().stream().map(NodeStartup::line).toList());
         added.putAll(next);
@@ -117,8 +121,10 @@ final class NodeStartup {
     /** Returns the operation by which a new node joins the ring. */
     Request joining(NodeId node) {
         var addedNode = added.get(node);
+        var allocation = allocationOf(node);
+        List<Token> tokens = allocation.isPresent() ? List.of() : tokensOf(node);
         if (addedNode != null) {
-            return addedNode;
+            return new Bootstrap(node, addedNode.location(), tokens, allocation);
         }
         var joining = settings.joining();
         var replaced = joining.replaced(node);
@@ -131,8 +137,8 @@ final class NodeStartup {
             return new Bootstrap(node, locationOf(node), List.of());
         }
         return joining.bootstrap()
-                ? new Bootstrap(node, locationOf(node), tokensOf(node))
-                : new Join(node, locationOf(node), tokensOf(node));
+                ? new Bootstrap(node, locationOf(node), tokens, allocation)
+                : new Join(node, locationOf(node), tokens, allocation);
     }
 
     /** Returns the tokens with which a node would join; empty if it obtains them from the ring. */
@@ -145,7 +151,9 @@ final class NodeStartup {
     }
 
     TokenOrigin tokenOrigin(NodeId node) {
-        if (added.containsKey(node)) {
+        if (allocationOf(node).isPresent()) {
+            return TokenOrigin.ALLOCATED;
+        } else if (added.containsKey(node)) {
             return TokenOrigin.ADDED;
         } else if (settings.joining().replaced(node).isPresent()) {
             return TokenOrigin.REPLACED;
@@ -153,9 +161,29 @@ final class NodeStartup {
         return settings.nodes().getOrDefault(node, List.of()).isEmpty() ? TokenOrigin.RANDOM : TokenOrigin.CONFIGURED;
     }
 
+    /** Returns how a node's tokens are allocated; empty if they are given, random, or those of a replaced node. */
+    Optional<TokenChoice> allocationOf(NodeId node) {
+        return allocation()
+                .filter(any -> givenTokens(node).isEmpty()
+                        && settings.joining().replaced(node).isEmpty());
+    }
+
+    private Optional<TokenChoice> allocation() {
+        var joining = settings.joining();
+        boolean isOff = joining.allocateFor() == 0
+                || settings.ring().partitioner().preservesOrder()
+                || settings.tuning().operations().legacyDelays().isPresent();
+        return isOff ? Optional.empty() : Optional.of(new TokenChoice(joining.tokens(), joining.allocateFor()));
+    }
+
+    private List<Token> givenTokens(NodeId node) {
+        var addedNode = added.get(node);
+        return addedNode != null ? addedNode.tokens() : settings.nodes().getOrDefault(node, List.of());
+    }
+
     /** Returns the configured tokens of a node, or random ones. Repeated calls return the same tokens. */
     List<Token> tokensOf(NodeId node) {
-        var given = settings.nodes().getOrDefault(node, List.of());
+        var given = givenTokens(node);
         return given.isEmpty() ? random(node) : given;
     }
 

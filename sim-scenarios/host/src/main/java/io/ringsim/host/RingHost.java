@@ -93,7 +93,7 @@ public final class RingHost {
      * @param node a name that is new to the ring and ends in a number, such as {@code host1-4}. The number selects the
      *     CQL port
      * @param location the node's datacenter and rack
-     * @param tokens the node's tokens; if empty, it gets {@link HostSettings.Joining#tokens()} random ones
+     * @param tokens the node's tokens; if empty, it chooses {@link HostSettings.Joining#tokens()} tokens
      * @param replyTo receives the outcome of the bootstrap
      */
     public record AddNode(
@@ -105,7 +105,7 @@ public final class RingHost {
          * @param node a name that is new to the ring and ends in a number, such as {@code host1-4}. The number selects the
          *     CQL port
          * @param location the node's datacenter and rack
-         * @param tokens the node's tokens; if empty, it gets {@link HostSettings.Joining#tokens()} random ones
+         * @param tokens the node's tokens; if empty, it chooses {@link HostSettings.Joining#tokens()} tokens
          * @param replyTo receives the outcome of the bootstrap
          */
         public AddNode {
@@ -372,7 +372,7 @@ public final class RingHost {
     }
 
     /**
-     * Starts another node in the host's datacenter and rack, and bootstraps it with random tokens. The node starts with the
+     * Starts another node in the host's datacenter and rack, and bootstraps it. The node starts with the
      * host from now on. If the bootstrap is refused or fails, call this method again, or {@link RingNode#cancelJoin}.
      *
      * @param name a name that is new to the ring and ends in a number, such as {@code shop-4}

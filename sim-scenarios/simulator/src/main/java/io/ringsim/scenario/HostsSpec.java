@@ -22,6 +22,7 @@ public record HostsSpec(
         int seeds,
         int nodes,
         int numTokens,
+        boolean hasRandomTokens,
         Duration ringDelay,
         long streamThroughput,
         Optional<Clients> clients,
@@ -71,7 +72,16 @@ public record HostsSpec(
     }
 
     public HostsSpec withoutRandomSteps() {
-        return new HostsSpec(count, seeds, nodes, numTokens, ringDelay, streamThroughput, clients, Optional.empty());
+        return new HostsSpec(
+                count,
+                seeds,
+                nodes,
+                numTokens,
+                hasRandomTokens,
+                ringDelay,
+                streamThroughput,
+                clients,
+                Optional.empty());
     }
 
     /** Returns the ring that consists of the nodes of these hosts. */

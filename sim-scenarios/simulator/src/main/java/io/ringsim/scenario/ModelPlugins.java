@@ -1,8 +1,12 @@
 package io.ringsim.scenario;
 
 import io.ringsim.gossip.FailureDetector;
+import io.ringsim.host.Profile;
+import io.ringsim.input.Units;
 import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.plugin.PluginKind;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.StreamSourcePolicy;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.movement.SourcePolicies;
@@ -10,20 +14,75 @@ import io.ringsim.sim.TokenAllocation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 
-/** The plug-ins that {@code model:} selects. An empty component stands for the default of the profile. */
+/**
+ * The plug-ins that {@code model:} selects. An empty component stands for the default of the profile.
+ *
+ * @param tokenAllocator an allocator other than Cassandra's
+ * @param allocateForReplicas {@code allocate_tokens_for_local_replication_factor}
+ * @param allocateForKeyspace {@code allocate_tokens_for_keyspace}
+ */
 public record ModelPlugins(
         Optional<ConfiguredPlugin<FailureDetector>> failureDetector,
         Optional<ConfiguredPlugin<TokenAllocator>> tokenAllocator,
-        Optional<ConfiguredPlugin<StreamSourcePolicy>> streamSources) {
-    public static final ModelPlugins NONE = new ModelPlugins(Optional.empty(), Optional.empty(), Optional.empty());
+        Optional<ConfiguredPlugin<StreamSourcePolicy>> streamSources,
+        OptionalInt allocateForReplicas,
+        Optional<String> allocateForKeyspace) {
+    public static final ModelPlugins NONE = new ModelPlugins(
+            Optional.empty(), Optional.empty(), Optional.empty(), OptionalInt.empty(), Optional.empty());
 
     /** Each membership has its own variant of phi accrual. */
     public static final PluginKind<FailureDetector> DETECTORS =
             new PluginKind<>("failure detector", FailureDetector.class, List.of(), List.of("phi-accrual"));
 
-    public TokenAllocator newTokenAllocator() {
-        return tokenAllocator.map(ConfiguredPlugin::get).orElse(TokenAllocation.RANDOM);
+    /** Returns a copy that allocates tokens like a cassandra.yaml with these keys: the keyspace takes precedence, and without either, tokens are random. */
+    public ModelPlugins allocatingFor(OptionalInt replicas, Optional<String> keyspace) {
+        return new ModelPlugins(
+                failureDetector,
+                replicas.isPresent() || keyspace.isPresent()
+                        ? Optional.empty()
+                        : Optional.of(TokenAllocation.KIND.configure(
+                                TokenAllocation.RANDOM.name(), new TreeMap<>(), Units::time)),
+                streamSources,
+                keyspace.isPresent() ? OptionalInt.empty() : replicas,
+                keyspace);
+    }
+
+    /** Returns whether Cassandra's allocator chooses the tokens, which then depend on the ring at the time of the join. */
+    public boolean usesCassandraAllocator(Profile profile) {
+        return tokenAllocator.isEmpty()
+                && (allocateForReplicas.isPresent()
+                        || allocateForKeyspace.isPresent()
+                        || profile.tokenAllocator().isPresent());
+    }
+
+    public boolean hasRandomTokens(Profile profile) {
+        return tokenAllocator
+                .map(plugin -> plugin.name().equals(TokenAllocation.RANDOM.name()))
+                .orElse(!usesCassandraAllocator(profile));
+    }
+
+    /** Returns whether a bootstrapping node asks the most loaded member for a token. */
+    public boolean choosesTokenByLoad(Profile profile) {
+        return profile == Profile.V0_6 && tokenAllocator.isEmpty() && !usesCassandraAllocator(profile);
+    }
+
+    /**
+     * Returns the allocator for a node that joins a ring with the given keyspaces.
+     *
+     * @throws CassandraTokenAllocator.Rejected if {@code allocate_tokens_for_keyspace} names no suitable keyspace
+     */
+    public TokenAllocator newTokenAllocator(Profile profile, List<Keyspace> keyspaces) {
+        if (!usesCassandraAllocator(profile)) {
+            return tokenAllocator.map(ConfiguredPlugin::get).orElse(TokenAllocation.RANDOM);
+        }
+        var allocator = allocateForKeyspace
+                .map(name -> CassandraTokenAllocator.forKeyspace(name, keyspaces))
+                .orElseGet(() -> CassandraTokenAllocator.forLocalReplicationFactor(
+                        allocateForReplicas.orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR)));
+        return profile == Profile.RINGSIM ? allocator.lenient() : allocator;
     }
 
     public StreamSourcePolicy newSourcePolicy() {

@@ -56,7 +56,7 @@ public sealed interface OperatorAction extends Step.Action {
     /**
      * The bootstrap of a new node.
      *
-     * @param tokens the node's tokens; if empty, {@code numTokens} tokens are generated from the seed
+     * @param tokens the node's tokens; if empty, {@code numTokens} tokens come from the token allocator
      * @param streams whether the node streams its data before it joins: {@code auto_bootstrap}
      */
     record Bootstrap(NodeId node, Location location, int numTokens, List<Token> tokens, boolean streams)

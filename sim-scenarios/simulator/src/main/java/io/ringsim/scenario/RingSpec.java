@@ -38,7 +38,7 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Op
     /**
      * A node of the initial ring.
      *
-     * @param tokens the node's tokens; if empty, {@code numTokens} tokens are generated from the seed
+     * @param tokens the node's tokens; if empty, {@code numTokens} tokens come from the token allocator
      */
     public record Node(NodeId node, Location location, int numTokens, List<Token> tokens) {
         public Node {

@@ -7,14 +7,12 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.ring.Token;
-import io.ringsim.runtime.Randomness;
+import io.ringsim.ring.TokenAllocator;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Builds a simple {@link SimulatedRing}: nodes n1, n2, ... spread over racks r1 to r3 of datacenter dc1, and one
@@ -27,6 +25,8 @@ public final class RingBuilder {
     private final int nodes;
     private Partitioner partitioner = Profile.RINGSIM.partitioner();
     private int tokens = Profile.RINGSIM.numTokens();
+    private Profile profile = Profile.RINGSIM;
+    private boolean hasRandomTokens;
     private int replicationFactor = 3;
     private long bytesPerNode = 1L << 30;
     private int sstables = 8;
@@ -61,6 +61,17 @@ public final class RingBuilder {
      */
     public RingBuilder tokens(int perNode) {
         tokens = perNode;
+        return this;
+    }
+
+    /**
+     * Generates all tokens from the seed. By default, profile {@code ringsim} and profiles 4.0 and later use Cassandra's
+     * token allocator.
+     *
+     * @return this builder
+     */
+    public RingBuilder randomTokens() {
+        hasRandomTokens = true;
         return this;
     }
 
@@ -115,16 +126,18 @@ public final class RingBuilder {
     }
 
     /**
-     * Sets the subsystem settings to those of a profile. The tokens and the partitioner remain unchanged.
+     * Sets the subsystem settings and the token allocator to those of a profile. The number of tokens and the partitioner
+     * remain unchanged.
      *
      * @param name the name in scenario files, such as {@code 4.1}; the default is {@code ringsim}
      * @return this builder
      * @throws IllegalArgumentException if the profile is unknown
      */
     public RingBuilder profile(String name) {
-        return settings(RingSettings.of(Profile.of(name)
+        profile = Profile.of(name)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "profile '" + name + "' is not known; use one of " + List.of(Profile.values())))));
+                        "profile '" + name + "' is not known; use one of " + Profile.names()));
+        return settings(RingSettings.of(profile));
     }
 
     /**
@@ -145,19 +158,23 @@ public final class RingBuilder {
      * @throws IllegalStateException if the members do not come up
      */
     public SimulatedRing start() {
-        return SimulatedRing.start(
+        var ring = SimulatedRing.start(
                 design(), settings, SimulationSettings.defaults().seed(seed));
+        ring.allocateTokensWith(allocator());
+        return ring;
+    }
+
+    private TokenAllocator allocator() {
+        return hasRandomTokens ? TokenAllocation.RANDOM : TokenAllocation.defaultOf(profile);
     }
 
     RingDesign design() {
-        var randomness = Randomness.of(seed);
-        var taken = new TreeSet<Token>();
+        var allocation = TokenAllocation.ofInitialRing(allocator(), partitioner, List.of(), seed);
         var members = new ArrayList<RingDesign.Member>();
         var bytes = new TreeMap<NodeId, Long>();
         for (int i = 1; i <= nodes; i++) {
             var node = new NodeId("n" + i);
-            members.add(new RingDesign.Member(
-                    node, location(i), RingDesign.generateTokens(partitioner, randomness, node, tokens, taken)));
+            members.add(new RingDesign.Member(node, location(i), allocation.allocate(node, location(i), tokens)));
             bytes.put(node, bytesPerNode);
         }
         var options = new TreeMap<String, String>();

@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.gossip.cassandra.GossipSettings;
+import io.ringsim.gossip.cassandra.WireFormat;
 import io.ringsim.gossip.simulated.ClusterSettings;
 import io.ringsim.host.Profile;
 import io.ringsim.network.simulated.NetworkSettings;
@@ -57,8 +58,10 @@ public record RingSettings(
     public static RingSettings of(Profile profile) {
         var gossip = switch (profile) {
             case V0_6 -> GossipSettings.profile06(List.of());
-            case V2_1, V3_11 -> GossipSettings.profile21(List.of());
-            case V4_0, V4_1, V5_0, RINGSIM -> GossipSettings.profile41(List.of());
+            case V2_1 -> GossipSettings.profile21(List.of());
+            case V3_11 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V2_1, List.of());
+            case V4_0, V5_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, List.of());
+            case V4_1, RINGSIM -> GossipSettings.profile41(List.of());
         };
         var disks = StorageSettings.defaults();
         return new RingSettings(

@@ -10,6 +10,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.gossip.GossipState;
+import io.ringsim.host.Profile;
 import io.ringsim.metadata.Founding;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.WireMessage;
@@ -58,7 +59,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -133,6 +133,7 @@ public final class SimulatedRing implements AutoCloseable {
     private Duration began = Duration.ZERO;
     private @Nullable RingDriver driver;
     private final SortedMap<NodeId, Launch.TokenOrigin> tokenOrigins = new TreeMap<>();
+    private TokenAllocator tokenAllocator = TokenAllocation.defaultOf(Profile.RINGSIM);
     private Optional<Consumer<Duration>> inspection = Optional.empty();
     private Optional<DiskObserver> diskObserver = Optional.empty();
 
@@ -299,30 +300,37 @@ public final class SimulatedRing implements AutoCloseable {
     private SimulatedNode add(NodeId id, Optional<Location> location) {
         var place = location.orElse(RingBuilder.location(nodes.size() + 1));
         int count = design.members().get(0).tokens().size();
-        tokenOrigins.putIfAbsent(id, Launch.TokenOrigin.RANDOM);
+        tokenOrigins.putIfAbsent(
+                id,
+                tokenAllocator.equals(TokenAllocation.RANDOM)
+                        ? Launch.TokenOrigin.RANDOM
+                        : Launch.TokenOrigin.ALLOCATED);
         return route(
                 run -> run.add(id, location),
-                () -> add(id, place, newTokens(TokenAllocation.RANDOM, id, place, count)));
+                () -> add(id, place, newTokens(tokenAllocator, id, place, count, List.of())));
+    }
+
+    void allocateTokensWith(TokenAllocator allocator) {
+        tokenAllocator = allocator;
     }
 
     /**
-     * {@return unused tokens for a new node, generated from the seed}
+     * {@return unused tokens for a new node} Nodes that have yet to join count as members.
      *
      * @param allocator chooses the tokens
      * @param id the name of the node
      * @param location the datacenter and rack of the node
      * @param count the number of tokens
+     * @param reserved the tokens of nodes that will be added later
      */
     @API(status = API.Status.INTERNAL)
-    public List<Token> newTokens(TokenAllocator allocator, NodeId id, Location location, int count) {
+    public List<Token> newTokens(
+            TokenAllocator allocator, NodeId id, Location location, int count, List<Token> reserved) {
         var allocation = new TokenAllocation(allocator, design.partitioner(), design.keyspaces(), seed);
-        var taken = new TreeSet<Token>();
-        for (var node : nodes.values()) {
-            var own = node.tokens().stream().filter(taken::add).toList(); // a replacement repeats a dead node's tokens
-            if (!own.isEmpty()) {
-                allocation.add(node.id(), node.location(), own);
-            }
-        }
+        allocation.reserve(reserved);
+        nodes.values().stream()
+                .filter(SimulatedNode::isPresent)
+                .forEach(node -> allocation.add(node.id(), node.location(), node.tokens()));
         return allocation.allocate(id, location, count);
     }
 

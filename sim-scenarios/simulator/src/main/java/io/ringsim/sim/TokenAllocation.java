@@ -1,7 +1,9 @@
 package io.ringsim.sim;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.host.Profile;
 import io.ringsim.plugin.PluginKind;
+import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -24,20 +27,37 @@ public final class TokenAllocation {
     public static final TokenAllocator RANDOM = new RandomTokens();
 
     public static final PluginKind<TokenAllocator> KIND =
-            new PluginKind<>("token allocator", TokenAllocator.class, List.of(RANDOM), List.of());
+            new PluginKind<>("token allocator", TokenAllocator.class, List.of(RANDOM), List.of("cassandra"));
 
     private final TokenAllocator allocator;
     private final Partitioner partitioner;
     private final List<Keyspace> keyspaces;
     private final Randomness randomness;
-    private final List<TokenRing.Member> members = new ArrayList<>();
+    private final List<TokenRing.Member> unmerged = new ArrayList<>();
     private final Set<Token> taken = new TreeSet<>();
+    private final Set<Token> owned = new TreeSet<>();
+    private TokenRing ring;
 
     public TokenAllocation(TokenAllocator allocator, Partitioner partitioner, List<Keyspace> keyspaces, long seed) {
         this.allocator = allocator;
         this.partitioner = partitioner;
         this.keyspaces = List.copyOf(keyspaces);
         this.randomness = Randomness.of(seed);
+        this.ring = TokenRing.empty(partitioner);
+    }
+
+    /** Returns an allocation for nodes that are members from the start, which no rack layout can prevent from joining. */
+    public static TokenAllocation ofInitialRing(
+            TokenAllocator allocator, Partitioner partitioner, List<Keyspace> keyspaces, long seed) {
+        return new TokenAllocation(
+                allocator instanceof CassandraTokenAllocator strict ? strict.lenient() : allocator,
+                partitioner,
+                keyspaces,
+                seed);
+    }
+
+    static TokenAllocator defaultOf(Profile profile) {
+        return profile.tokenAllocator().map(TokenAllocator.class::cast).orElse(RANDOM);
     }
 
     /** Keeps tokens free for a node that is not a member yet. */
@@ -48,14 +68,18 @@ public final class TokenAllocation {
     /** Adds a member with the given tokens, and returns them. */
     public List<Token> add(NodeId node, Location location, List<Token> tokens) {
         reserve(tokens);
-        members.add(new TokenRing.Member(node, location, tokens));
+        // A token can occur twice: a replacement repeats a dead node's, and a bootstrap may ask for one that is in use.
+        var own = tokens.stream().filter(owned::add).toList();
+        if (!own.isEmpty()) {
+            unmerged.add(new TokenRing.Member(node, location, own));
+        }
         return tokens;
     }
 
     /** Adds a member with new tokens, and returns them in ascending order. */
     public List<Token> allocate(NodeId node, Location location, int count) {
         var tokens = allocator.allocate(
-                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), members, taken));
+                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), this::ring, taken));
         var usable = tokens.stream()
                 .filter(token -> isOfPartitioner(token) && !taken.contains(token))
                 .distinct()
@@ -74,6 +98,26 @@ public final class TokenAllocation {
     public boolean areRandom(NodeId node, List<Token> tokens) {
         return randomTokens(partitioner, randomOf(node), tokens.size(), taken::contains)
                 .equals(tokens);
+    }
+
+    /** Removes a member, and frees its tokens. */
+    public void remove(NodeId node) {
+        for (var token : ring().tokensOf(node)) {
+            taken.remove(token);
+            owned.remove(token);
+        }
+        ring = ring.without(node);
+    }
+
+    /** Builds the ring on demand, because that would dominate the start of a large ring with random tokens. */
+    private TokenRing ring() {
+        if (ring.size() == 0) {
+            ring = TokenRing.of(partitioner, unmerged);
+        } else {
+            unmerged.forEach(member -> ring = ring.with(member.node(), member.location(), member.tokens()));
+        }
+        unmerged.clear();
+        return ring;
     }
 
     private RandomGenerator randomOf(NodeId node) {
@@ -120,13 +164,12 @@ public final class TokenAllocation {
             Partitioner partitioner,
             List<Keyspace> keyspaces,
             RandomGenerator random,
-            List<TokenRing.Member> members,
+            Supplier<TokenRing> members,
             Set<Token> taken)
             implements TokenAllocator.NewNode {
-        /** Builds the ring on demand, because that would dominate the start of a large ring with random tokens. */
         @Override
         public TokenRing ring() {
-            return TokenRing.of(partitioner, members);
+            return members.get();
         }
 
         @Override

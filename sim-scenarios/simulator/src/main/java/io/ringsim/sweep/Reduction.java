@@ -142,15 +142,15 @@ enum Reduction {
         boolean isListed =
                 scenario.ring().nodes().stream().anyMatch(node -> !node.tokens().isEmpty());
         for (int count = 1; count < most; count *= 4) {
-            candidates.add(withRandomTokens(scenario, count));
+            candidates.add(withGeneratedTokens(scenario, count));
         }
         if (isListed) {
-            candidates.add(withRandomTokens(scenario, most));
+            candidates.add(withGeneratedTokens(scenario, most));
         }
         return candidates;
     }
 
-    private static Scenario withRandomTokens(Scenario scenario, int count) {
+    private static Scenario withGeneratedTokens(Scenario scenario, int count) {
         var ring = onRing(
                 scenario, node -> List.of(new Node(node.node(), node.location(), count, List.of())), tokens -> count);
         return ring.withTimeline(scenario.timeline().stream()

@@ -303,6 +303,6 @@ final class PlanOptions {
         return loaded.scenario()
                 .map(scenario -> scenario.model().plugins())
                 .orElse(ModelPlugins.NONE)
-                .newTokenAllocator();
+                .newTokenAllocator(version(loaded), loaded.keyspaces());
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.host.cluster;
 
+import io.ringsim.ring.Partitioner;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -18,6 +19,7 @@ import java.util.OptionalInt;
  * @param role the role of the cluster members that may run hosts; empty if all may
  */
 public record FormationSettings(
+        Partitioner partitioner,
         String cluster,
         String schema,
         boolean hasMembers,
@@ -32,6 +34,7 @@ public record FormationSettings(
 
     /** Returns the settings of a host of a ring that exists already. */
     public static FormationSettings ofMember() {
-        return new FormationSettings("", "", true, List.of(), false, OptionalInt.empty(), false, Optional.empty());
+        return new FormationSettings(
+                Partitioner.MURMUR3, "", "", true, List.of(), false, OptionalInt.empty(), false, Optional.empty());
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.host.cluster;
 
 import io.ringsim.host.cluster.FoundingProposal.FoundingHost;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.Disk;
@@ -75,7 +76,7 @@ public record FoundingState(
         for (var row : rows.subList(1, rows.size())) {
             nodes.computeIfAbsent(row.get(0), any -> new ArrayList<>())
                     .add(new FoundingNode(
-                            row.get(1), row.get(2), row.get(3), row.get(4), row.subList(TOKENS_FROM, row.size())));
+                            row.get(1), row.get(2), row.get(3), row.get(4), row.subList(TOKENS_FROM, row.size()), 0));
         }
         var founders = new ArrayList<FoundingHost>();
         nodes.forEach((directory, own) -> founders.add(new FoundingHost(directory, own)));
@@ -104,8 +105,12 @@ public record FoundingState(
     }
 
     /** Founds a ring that consists of the given nodes of this host, and returns the stored state. */
-    public FoundingState foundAlone(Disk disk, List<FoundingNode> nodes, Randomness random) throws IOException {
-        var proposal = new FoundingProposal(randomId(random), attempt, List.of(new FoundingHost(directory, nodes)));
+    public FoundingState foundAlone(Disk disk, List<FoundingNode> nodes, Partitioner partitioner, Randomness random)
+            throws IOException {
+        var proposal = new FoundingProposal(
+                randomId(random),
+                attempt,
+                FoundingTokens.allocate(List.of(new FoundingHost(directory, nodes)), partitioner, random));
         return accept(disk, Optional.of(proposal)).settle(disk, proposal.ring());
     }
 

@@ -80,7 +80,11 @@ final class RingFounder {
         var hosts = new ArrayList<FoundingHost>();
         founders.forEach(offer -> hosts.add(isOwn(offer.host()) ? 0 : hosts.size(), offer.host()));
         state = state.accept(
-                disk, Optional.of(new FoundingProposal(FoundingState.randomId(random), state.attempt(), hosts)));
+                disk,
+                Optional.of(new FoundingProposal(
+                        FoundingState.randomId(random),
+                        state.attempt(),
+                        FoundingTokens.allocate(hosts, settings.partitioner(), random))));
     }
 
     /** Withdraws the host's own proposal, if it has one. */

@@ -188,8 +188,9 @@ public final class EmbeddedRing implements AutoCloseable {
     private static HostSettings settings(RingLayout layout, Path directory, HostSettings.ClientPorts ports) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         var locations = new TreeMap<NodeId, Location>();
+        var ring = layout.initialRing(EmbeddedRing::idOf);
         for (int number = 1; number <= layout.nodes(); number++) {
-            tokens.put(idOf(number), layout.tokensOf(number));
+            tokens.put(idOf(number), ring.tokensOf(idOf(number)));
             locations.put(idOf(number), layout.locationOf(number));
         }
         return new HostSettings(
@@ -691,7 +692,7 @@ public final class EmbeddedRing implements AutoCloseable {
     public synchronized int add() throws IOException {
         int number = ++lastNumber;
         var node = idOf(number);
-        var tokens = layout.vnodes() == 1 ? List.of(middleOfLargestRange()) : layout.tokensOf(number);
+        var tokens = layout.tokensToJoin(state().knowledge().view().ring(), number);
         var address = loopback.assign(number);
         if (!LoopbackAddresses.isFree(address)) {
             throw new BindException(node + " cannot listen: " + address + " is in use");
@@ -718,14 +719,6 @@ public final class EmbeddedRing implements AutoCloseable {
         nodes.add(node);
         started(node, awaitStart(node).join());
         awaitSides(side -> side.pendingVoter(settings.name()));
-    }
-
-    private Token middleOfLargestRange() {
-        var ring = state().knowledge().view().ring();
-        var largest = ring.ranges().stream()
-                .max(Comparator.comparing(ring.partitioner()::width))
-                .orElseThrow();
-        return ring.partitioner().midpoint(largest.left(), largest.right());
     }
 
     /**

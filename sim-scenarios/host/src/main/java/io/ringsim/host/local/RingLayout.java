@@ -1,12 +1,16 @@
 package io.ringsim.host.local;
 
+import io.ringsim.host.Profile;
 import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The nodes, datacenters, racks and tokens of an {@link EmbeddedRing}. Immutable.
@@ -19,7 +23,7 @@ import java.util.stream.Stream;
  *     more than once, for datacenters of different sizes
  * @param racks the distinct names of the racks in each datacenter; "rack1" by default
  * @param vnodes the number of tokens of each node ({@code num_tokens}); 1 by default. Single tokens are evenly spaced. Several
- *     are pseudorandom, and the same in every run
+ *     come from Cassandra's token allocator, and are the same in every run
  */
 public record RingLayout(int nodes, List<String> sequence, List<String> racks, int vnodes) {
     /**
@@ -98,14 +102,29 @@ public record RingLayout(int nodes, List<String> sequence, List<String> racks, i
                 .count();
     }
 
-    /** Returns the tokens of a node. A single token is defined only for the nodes of the start. */
-    List<Token> tokensOf(int number) {
-        if (vnodes == 1) {
-            return List.of(new Token.LongToken(Long.MIN_VALUE + 1 + Long.MAX_VALUE / nodes * 2 * (number - 1)));
+    /** Returns the ring of the nodes of the start. */
+    TokenRing initialRing(IntFunction<NodeId> idOf) {
+        var ring = TokenRing.empty(Partitioner.MURMUR3);
+        for (int number = 1; number <= nodes; number++) {
+            List<Token> tokens = vnodes == 1
+                    ? List.of(new Token.LongToken(Long.MIN_VALUE + 1 + Long.MAX_VALUE / nodes * 2 * (number - 1)))
+                    : tokensToJoin(ring, number);
+            ring = ring.with(idOf.apply(number), locationOf(number), tokens);
         }
-        var random = Randomness.of(number);
-        return Stream.generate(() -> Partitioner.MURMUR3.randomToken(random))
-                .limit(vnodes)
-                .toList();
+        return ring;
+    }
+
+    /** Returns the tokens with which a node joins a ring. A single token halves the largest range. */
+    List<Token> tokensToJoin(TokenRing ring, int number) {
+        if (vnodes > 1) {
+            return Profile.RINGSIM
+                    .tokenAllocator()
+                    .orElseThrow()
+                    .allocate(ring, locationOf(number), vnodes, Randomness.of(number));
+        }
+        var largest = ring.ranges().stream()
+                .max(Comparator.comparing(ring.partitioner()::width))
+                .orElseThrow();
+        return List.of(ring.partitioner().midpoint(largest.left(), largest.right()));
     }
 }

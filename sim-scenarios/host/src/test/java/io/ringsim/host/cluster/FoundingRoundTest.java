@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.host.cluster.FoundingProposal.FoundingHost;
 import io.ringsim.host.cluster.HostGreeting.Standing;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.storage.disk.MemoryDisk;
 import java.io.IOException;
@@ -26,7 +27,7 @@ class FoundingRoundTest {
     }
 
     private static List<FoundingNode> nodesOf(String host) {
-        return List.of(new FoundingNode(host, host + "-1", "dc 1", "", List.of(host)));
+        return List.of(new FoundingNode(host, host + "-1", "dc 1", "", List.of(host), 0));
     }
 
     private static SortedMap<String, FoundingOffer> met(String... hosts) {
@@ -56,7 +57,15 @@ class FoundingRoundTest {
             return new RingFounder(
                     disk,
                     new FormationSettings(
-                            "", "", false, nodesOf(name), false, OptionalInt.empty(), false, Optional.empty()),
+                            Partitioner.MURMUR3,
+                            "",
+                            "",
+                            false,
+                            nodesOf(name),
+                            false,
+                            OptionalInt.empty(),
+                            false,
+                            Optional.empty()),
                     random);
         }
 

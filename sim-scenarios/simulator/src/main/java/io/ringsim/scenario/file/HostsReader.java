@@ -39,6 +39,7 @@ final class HostsReader {
             .optionalKey("seeds", integer(HostsSpec.REPLICATION_FACTOR, HOSTS_MAX))
             .optionalKey("nodes", integer(1, NODES_MAX))
             .optionalKey("num_tokens", integer(1, TOKENS_MAX))
+            .optionalKey("token_allocator", MappingSchema.enumOf(List.of("cassandra", "random")))
             .optionalKey("ring_delay", "time")
             .optionalKey("stream_throughput_outbound", "finite_rate")
             .optionalKey(
@@ -74,6 +75,7 @@ final class HostsReader {
                 keys.read("seeds", between(least, count)).orElse(least),
                 keys.read("nodes", between(1, NODES_MAX)).orElse(2),
                 keys.read("num_tokens", between(1, TOKENS_MAX)).orElse(16),
+                keys.read("token_allocator", HostsReader::isRandom).orElse(false),
                 keys.read("ring_delay", HostsReader::positive).orElse(Duration.ofSeconds(10)),
                 keys.read("stream_throughput_outbound", HostsReader::throughput).orElse(24L << 20),
                 keys.map("clients").flatMap(HostsReader::clients),
@@ -108,6 +110,15 @@ final class HostsReader {
             throw new MalformedText(text + " is too short", "use at least 1ms");
         }
         return time;
+    }
+
+    private static boolean isRandom(String allocator) {
+        return switch (allocator) {
+            case "random" -> true;
+            case "cassandra" -> false;
+            default ->
+                throw new MalformedText("hosts have no token allocator '" + allocator + "'", "use cassandra or random");
+        };
     }
 
     private static long throughput(String text) {
@@ -151,6 +162,7 @@ final class HostsReader {
                 .line(1, "seeds", Integer.toString(hosts.seeds()))
                 .line(1, "nodes", Integer.toString(hosts.nodes()))
                 .line(1, "num_tokens", Integer.toString(hosts.numTokens()))
+                .line(1, "token_allocator", hosts.hasRandomTokens() ? "random" : "cassandra")
                 .line(1, "ring_delay", Units.formatDuration(hosts.ringDelay()))
                 .line(1, "stream_throughput_outbound", Units.formatRate(hosts.streamThroughput()));
         hosts.clients()

@@ -3,10 +3,15 @@ package io.ringsim.scenario.file;
 import io.ringsim.host.Profile;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
+import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.nodetool.NodeConfig;
 import io.ringsim.plugin.ConfiguredPlugin;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.movement.SourcePolicies;
+import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.PluginSyntax;
@@ -19,7 +24,9 @@ import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Reads and writes {@code model:}. */
 final class ModelReader {
@@ -27,6 +34,9 @@ final class ModelReader {
     private static final long SEGMENT_MIN = 4 << 10;
 
     private static final int CORES_MAX = 1024;
+    private static final int REPLICAS_MAX = 100;
+    private static final String FOR_REPLICAS = "allocate_tokens_for_local_replication_factor";
+    private static final String FOR_KEYSPACE = "allocate_tokens_for_keyspace";
 
     private static final MappingSchema STORAGE = MappingSchema.EMPTY
             .optionalKey("memtable", "size")
@@ -49,6 +59,8 @@ final class ModelReader {
             .optionalKey("phi_convict_threshold", "{ \"type\": \"number\", \"minimum\": 5, \"maximum\": 16 }")
             .optionalKey("failure_detector", "plugin")
             .optionalKey("token_allocator", "plugin")
+            .optionalKey(FOR_REPLICAS, integer(1, REPLICAS_MAX))
+            .optionalKey(FOR_KEYSPACE, "{ \"type\": \"string\" }")
             .optionalKey("stream_sources", "plugin")
             .optionalKey("consistent_range_movement", "flag")
             .optionalKey("max_hint_window", "time")
@@ -94,7 +106,7 @@ final class ModelReader {
     }
 
     /** Reads the settings, and rejects those that would have no effect with this profile and membership. */
-    Model read(Keys keys, Profile profile, MembershipKind membership) {
+    Model read(Keys keys, Profile profile, MembershipKind membership, List<KeyspaceSpec> keyspaces) {
         var model = Model.defaults(profile);
         Optional<Keys> network = keys.map("network");
         Optional<Keys> disk = keys.map("disk");
@@ -113,10 +125,7 @@ final class ModelReader {
                 costs,
                 rate(keys, "compaction_throughput", model.compactionThroughput()),
                 storage(keys, model.storage()),
-                new ModelPlugins(
-                        PluginSyntax.read(ModelPlugins.DETECTORS, keys, "failure_detector", problems),
-                        PluginSyntax.read(TokenAllocation.KIND, keys, "token_allocator", problems),
-                        PluginSyntax.read(SourcePolicies.KIND, keys, "stream_sources", problems)));
+                plugins(keys, keyspaces));
         keys.finish();
         var detector = read.plugins().failureDetector();
         if (detector.isPresent() && read.phiConvictThreshold() != model.phiConvictThreshold()) {
@@ -146,6 +155,55 @@ final class ModelReader {
             }
         }
         return read;
+    }
+
+    private ModelPlugins plugins(Keys keys, List<KeyspaceSpec> keyspaces) {
+        var detector = PluginSyntax.read(ModelPlugins.DETECTORS, keys, "failure_detector", problems);
+        var allocator = PluginSyntax.read(TokenAllocation.KIND, keys, "token_allocator", problems);
+        var replicas = keys.read(FOR_REPLICAS, text -> number(text, 1, REPLICAS_MAX));
+        var keyspace = keys.read(FOR_KEYSPACE, name -> allocationKeyspace(name, keyspaces));
+        if (allocator.isPresent()) {
+            keys.present(List.of(FOR_REPLICAS, FOR_KEYSPACE))
+                    .forEach(key -> reject(keys, key, allocator.get().toString(), "use token_allocator: cassandra"));
+        } else if (replicas.isPresent() && keyspace.isPresent()) {
+            reject(keys, FOR_REPLICAS, FOR_KEYSPACE, "omit " + FOR_KEYSPACE);
+        } else if (keys.has("token_allocator") && replicas.isEmpty() && keyspace.isEmpty()) {
+            replicas = Optional.of(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        }
+        return new ModelPlugins(
+                detector,
+                allocator,
+                PluginSyntax.read(SourcePolicies.KIND, keys, "stream_sources", problems),
+                replicas.map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                keyspace);
+    }
+
+    /** Rejects an explicit request for Cassandra's allocator if the partitioner's ranges have no size. */
+    static void checkAllocator(Keys keys, Model model, Partitioner partitioner) {
+        if (partitioner.preservesOrder()
+                && (model.plugins().allocateForReplicas().isPresent()
+                        || model.plugins().allocateForKeyspace().isPresent())) {
+            keys.present(List.of("token_allocator", FOR_REPLICAS, FOR_KEYSPACE))
+                    .forEach(key -> reject(
+                            keys, key, partitioner.name() + ", whose tokens are random", "use Murmur3Partitioner"));
+        }
+    }
+
+    private static String allocationKeyspace(String name, List<KeyspaceSpec> keyspaces) {
+        var replication = keyspaces.stream()
+                .filter(keyspace -> keyspace.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new MalformedText(
+                        "keyspace '" + name + "' is not known",
+                        Suggestion.remedy(
+                                name, keyspaces.stream().map(KeyspaceSpec::name).toList())))
+                .replication();
+        try {
+            CassandraTokenAllocator.forKeyspace(ReplicationStrategy.of(replication.className(), replication.options()));
+            return name;
+        } catch (IllegalArgumentException unsupported) {
+            throw new MalformedText(String.valueOf(unsupported.getMessage()), "use " + FOR_REPLICAS);
+        }
     }
 
     private static void reject(Keys keys, String key, String cause, String remedy) {
@@ -294,6 +352,10 @@ final class ModelReader {
         write(model.storage(), yaml);
         model.plugins().failureDetector().ifPresent(plugin -> write("failure_detector", plugin, yaml));
         model.plugins().tokenAllocator().ifPresent(plugin -> write("token_allocator", plugin, yaml));
+        model.plugins()
+                .allocateForReplicas()
+                .ifPresent(replicas -> yaml.line(1, FOR_REPLICAS, Integer.toString(replicas)));
+        model.plugins().allocateForKeyspace().ifPresent(name -> yaml.line(1, FOR_KEYSPACE, YamlText.quoted(name)));
         model.plugins().streamSources().ifPresent(plugin -> write("stream_sources", plugin, yaml));
     }
 

@@ -73,7 +73,9 @@ public final class PluginChecks {
     public static List<Idle> idle(Scenario scenario) {
         var idle = new ArrayList<Idle>();
         var plugins = scenario.model().plugins();
-        if (plugins.tokenAllocator().isPresent() && !allocatesTokens(scenario)) {
+        if (plugins.tokenAllocator().isPresent()
+                && !plugins.hasRandomTokens(scenario.profile())
+                && !allocatesTokens(scenario)) {
             idle.add(new Idle(
                     "token_allocator",
                     plugins.tokenAllocator().get() + " has no effect, because all nodes have explicit tokens",

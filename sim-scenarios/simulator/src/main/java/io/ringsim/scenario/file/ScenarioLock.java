@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public final class ScenarioLock {
     private ScenarioLock() {}
 
-    /** Returns the resolved scenario. It runs identically even if a later version generates tokens differently. */
+    /** Returns the resolved scenario. It lists all tokens that are known before the run. */
     public static Scenario of(Scenario written, long seed) {
         Scenario scenario = ScenarioGenerator.of(written, seed);
         if (scenario.hasHosts()) {
@@ -57,7 +57,7 @@ public final class ScenarioLock {
         }
         List<Token> tokens = assignedTokens.getOrDefault(bootstrap.node(), bootstrap.tokens());
         if (tokens.isEmpty()) {
-            return action; // the token is chosen by load at run time, which is also determined by the seed
+            return action; // the tokens depend on the ring at the time of the join, which the seed determines too
         }
         return new OperatorAction.Bootstrap(
                 bootstrap.node(), bootstrap.location(), tokens.size(), tokens, bootstrap.streams());

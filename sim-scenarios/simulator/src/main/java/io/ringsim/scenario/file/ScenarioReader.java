@@ -150,8 +150,9 @@ public final class ScenarioReader {
         var rings = new RingReader(known, profile);
         Optional<ImportedRing> imported = ring(keys, rings);
         List<KeyspaceSpec> keyspaces = keyspaces(keys, imported);
-        Model model = keys.map("model")
-                .map(map -> new ModelReader(problems).read(map, profile, membership))
+        Optional<Keys> modelKeys = keys.map("model");
+        Model model = modelKeys
+                .map(map -> new ModelReader(problems).read(map, profile, membership, keyspaces))
                 .orElse(Model.defaults(profile));
         List<Workload> workloads = new WorkloadReader(known, keyspaces).readAll(keys);
         if (keys.has("workload") || keys.has("workloads")) {
@@ -173,6 +174,8 @@ public final class ScenarioReader {
         }
         keys.finish();
         checkCapacity(keys, keyspaces, model);
+        modelKeys.ifPresent(
+                map -> ModelReader.checkAllocator(map, model, known.ring().partitioner()));
         timelineReader.check(timeline, workloads);
         if (!(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership")) {
             timelineReader.checkMessages(membership);

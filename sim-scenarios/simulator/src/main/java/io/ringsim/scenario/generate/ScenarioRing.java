@@ -11,6 +11,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.NodeState;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.RingSettings;
@@ -31,15 +33,15 @@ import java.util.TreeMap;
  * The ring definition for a scenario and a seed. Missing tokens are generated, and the model is translated into
  * subsystem settings. Plans and runs both use this class, so they see the same ring.
  *
- * @param joiners the tokens of every node that will bootstrap
+ * @param joiners the tokens of every node that will bootstrap. Cassandra's allocator runs when the node joins, so its
+ *     tokens are a prediction, which assumes that the steps succeed in the order of the file
  */
 public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<NodeId, List<Token>> joiners) {
     public static ScenarioRing of(Scenario written, long seed) {
         var scenario = written.requireRing().withProfileFor(seed);
         var partitioner = scenario.ring().partitioner();
         var keyspaces = keyspaces(scenario);
-        var allocation =
-                new TokenAllocation(scenario.model().plugins().newTokenAllocator(), partitioner, keyspaces, seed);
+        var allocation = allocation(scenario, seed);
         scenario.ring().nodes().stream()
                 .filter(node -> !node.tokens().isEmpty())
                 .forEach(node -> allocation.add(node.node(), node.location(), node.tokens()));
@@ -51,31 +53,80 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                     : node.tokens();
             members.add(new RingDesign.Member(node.node(), node.location(), tokens));
         }
-        var joiners = new TreeMap<NodeId, List<Token>>();
-        for (var joining : scenario.bootstraps()) {
-            joiners.put(
-                    joining.node(),
-                    joining.tokens().isEmpty()
-                            ? allocation.allocate(joining.node(), joining.location(), joining.numTokens())
-                            : allocation.add(joining.node(), joining.location(), joining.tokens()));
-        }
         var design = new RingDesign(partitioner, members, keyspaces, tables(scenario, members), rowTables(scenario));
         // A plug-in that cannot place the initial ring must fail before a simulation is started.
         keyspaces.stream()
                 .map(Keyspace::replication)
                 .filter(CustomStrategy.class::isInstance)
                 .forEach(custom -> custom.replicas(design.ring()));
-        return new ScenarioRing(design, settings(scenario), joiners);
+        return new ScenarioRing(design, settings(scenario), joiners(scenario, allocation));
+    }
+
+    private static TokenAllocation allocation(Scenario scenario, long seed) {
+        var keyspaces = keyspaces(scenario);
+        var allocator = scenario.model().plugins().newTokenAllocator(scenario.profile(), keyspaces);
+        return TokenAllocation.ofInitialRing(allocator, scenario.ring().partitioner(), keyspaces, seed);
+    }
+
+    private static SortedMap<NodeId, List<Token>> joiners(Scenario scenario, TokenAllocation allocation) {
+        var joiners = new TreeMap<NodeId, List<Token>>();
+        for (var step : scenario.timeline()) {
+            if (step.action() instanceof OperatorAction.Bootstrap joining) {
+                joiners.put(
+                        joining.node(),
+                        joining.tokens().isEmpty()
+                                ? allocation.allocate(joining.node(), joining.location(), joining.numTokens())
+                                : allocation.add(joining.node(), joining.location(), joining.tokens()));
+            } else if (allocatesAtJoin(scenario)
+                    && step.action() instanceof OperatorAction leaving
+                    && leaving.leadsTo(NodeState.LEFT)) {
+                allocation.remove(leaving.node());
+            }
+        }
+        return joiners;
+    }
+
+    private static boolean allocatesAtJoin(Scenario scenario) {
+        return scenario.model().plugins().usesCassandraAllocator(scenario.profile())
+                && !scenario.ring().partitioner().preservesOrder();
+    }
+
+    /** Returns the initial members whose explicit tokens are those of Cassandra's allocator for the seed, as in a lock file. */
+    public static List<NodeId> lockedAllocations(Scenario scenario, long seed) {
+        var matching = new ArrayList<NodeId>();
+        if (allocatesAtJoin(scenario)) {
+            var allocation = allocation(scenario, seed);
+            for (var datacenter : scenario.ring().datacenters()) {
+                for (var node : datacenter.nodes()) {
+                    if (node.tokens().isEmpty()
+                            || !allocation
+                                    .allocate(
+                                            node.node(),
+                                            node.location(),
+                                            node.tokens().size())
+                                    .equals(node.tokens())) {
+                        break;
+                    }
+                    matching.add(node.node());
+                }
+            }
+        }
+        return matching;
     }
 
     /**
-     * Returns the tokens that joining nodes are configured with. In profile 0.6, a node without explicit tokens asks
-     * the most loaded member for one, and {@link #joiners} is only the plan's assumption.
+     * Returns the tokens that joining nodes are configured with. A node whose tokens are allocated when it joins is absent.
+     * A node of profile 0.6 that asks the most loaded member for a token has an empty list.
      */
     public SortedMap<NodeId, List<Token>> configuredTokens(Scenario scenario) {
-        if (scenario.profile() != Profile.V0_6
-                || scenario.model().plugins().tokenAllocator().isPresent()) {
-            return joiners;
+        if (!scenario.model().plugins().choosesTokenByLoad(scenario.profile())) {
+            var known = new TreeMap<>(joiners);
+            if (allocatesAtJoin(scenario)) {
+                scenario.bootstraps().stream()
+                        .filter(joining -> joining.tokens().isEmpty())
+                        .forEach(joining -> known.remove(joining.node()));
+            }
+            return known;
         }
         var configuredTokens = new TreeMap<NodeId, List<Token>>();
         for (var joining : scenario.bootstraps()) {

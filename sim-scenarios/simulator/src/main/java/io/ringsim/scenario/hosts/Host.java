@@ -115,6 +115,8 @@ final class Host {
                 "seeds = [" + seeds + "]",
                 "nodes = " + spec.nodes(),
                 "num-tokens = " + spec.numTokens(),
+                "allocate-tokens-for-local-replication-factor = "
+                        + (spec.hasRandomTokens() ? 0 : HostsSpec.REPLICATION_FACTOR),
                 "keyspaces." + HostsSpec.KEYSPACE + ".tables = []",
                 "keyspaces." + HostsSpec.KEYSPACE + ".replication { class = NetworkTopologyStrategy, "
                         + HostsSpec.DATACENTER + " = " + HostsSpec.REPLICATION_FACTOR + " }",

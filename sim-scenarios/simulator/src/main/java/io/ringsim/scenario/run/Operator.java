@@ -3,8 +3,10 @@ package io.ringsim.scenario.run;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.RemoveNode;
+import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.scenario.OperatorAction;
@@ -14,20 +16,25 @@ import io.ringsim.sim.SimulatedRing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** The simulated operator, which sends the timeline's operation requests to the nodes. */
 final class Operator {
     private final SimulatedRing ring;
     private final Map<NodeId, List<Token>> joiners;
+    private final Supplier<TokenAllocator> allocator;
 
     /**
      * Creates the operator of a ring.
      *
      * @param joiners the tokens of the nodes that will bootstrap
+     * @param allocator chooses the tokens of the other nodes when they start
      */
-    Operator(SimulatedRing ring, Map<NodeId, List<Token>> joiners) {
+    Operator(SimulatedRing ring, Map<NodeId, List<Token>> joiners, Supplier<TokenAllocator> allocator) {
         this.ring = ring;
-        this.joiners = joiners;
+        this.joiners = new TreeMap<>(joiners);
+        this.allocator = allocator;
     }
 
     RunningOperation begin(OperatorAction operation) {
@@ -49,7 +56,14 @@ final class Operator {
             return refused(operation, "node " + operation.node() + " does not exist yet");
         }
         if (operation instanceof OperatorAction.Bootstrap bootstrap && known.isEmpty()) {
-            ring.add(bootstrap.node(), bootstrap.location(), joiners.getOrDefault(bootstrap.node(), List.of()));
+            try {
+                ring.add(
+                        bootstrap.node(),
+                        bootstrap.location(),
+                        joiners.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
+            } catch (CassandraTokenAllocator.Rejected rejected) {
+                return refused(operation, String.valueOf(rejected.getMessage()));
+            }
         }
         var node = ring.node(operation.node());
         if (operation instanceof OperatorAction.DrainAndRestart restart) {
@@ -121,6 +135,17 @@ final class Operator {
         removing.ifPresent(SimulatedNode::forceRemoval);
         return removing.flatMap(SimulatedNode::operation)
                 .orElseGet(() -> refused(force, "No nodes to force removal on, call 'removenode' first"));
+    }
+
+    private List<Token> allocate(OperatorAction.Bootstrap join) {
+        if (!join.tokens().isEmpty()) {
+            return join.tokens();
+        }
+        var reserved = joiners.entrySet().stream()
+                .filter(later -> find(later.getKey()).isEmpty())
+                .flatMap(later -> later.getValue().stream())
+                .toList();
+        return ring.newTokens(allocator.get(), join.node(), join.location(), join.numTokens(), reserved);
     }
 
     private Optional<SimulatedNode> anyMemberBut(NodeId dead) {

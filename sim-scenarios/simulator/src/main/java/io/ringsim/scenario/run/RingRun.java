@@ -9,6 +9,7 @@ import io.ringsim.node.Subsystems;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.ActorFailed;
 import io.ringsim.runtime.SimulationSettings;
@@ -149,7 +150,7 @@ final class RingRun implements AutoCloseable {
         this.quarantines =
                 new Quarantines(ring, log, quarantine.plus(scenario.model().ringDelay()));
 
-        var operator = new Operator(ring, start.configuredTokens(scenario));
+        var operator = new Operator(ring, start.configuredTokens(scenario), this::tokenAllocator);
         this.operations = new OperationDriver(ring, operator, agenda, log, checker, settling, invariants, faults);
 
         this.sources = new StrictSources(
@@ -164,11 +165,9 @@ final class RingRun implements AutoCloseable {
         ring.network().observe(log.sessions());
     }
 
-    /** A lock file lists generated tokens like configured ones, so random tokens are recognized by generating them again. */
+    /** A lock file lists generated tokens like configured ones, so they are recognized by generating them again. */
     private static void setTokenOrigins(SimulatedRing ring, Scenario scenario, long seed) {
-        var generated = scenario.model().plugins().tokenAllocator().isPresent()
-                ? Launch.TokenOrigin.ALLOCATED
-                : Launch.TokenOrigin.RANDOM;
+        var generated = generatedOrigin(scenario);
         var allocation =
                 new TokenAllocation(TokenAllocation.RANDOM, scenario.ring().partitioner(), List.of(), seed);
         BiConsumer<NodeId, List<Token>> setOrigin = (node, tokens) -> {
@@ -180,6 +179,25 @@ final class RingRun implements AutoCloseable {
         };
         scenario.ring().nodes().forEach(member -> setOrigin.accept(member.node(), member.tokens()));
         scenario.bootstraps().forEach(joining -> setOrigin.accept(joining.node(), joining.tokens()));
+        ScenarioRing.lockedAllocations(scenario, seed).forEach(node -> ring.setTokenOrigin(node, generated));
+    }
+
+    static Launch.TokenOrigin generatedOrigin(Scenario scenario) {
+        var plugins = scenario.model().plugins();
+        boolean isRandom = plugins.hasRandomTokens(scenario.profile())
+                || (plugins.tokenAllocator().isEmpty()
+                        && scenario.ring().partitioner().preservesOrder());
+        return isRandom ? Launch.TokenOrigin.RANDOM : Launch.TokenOrigin.ALLOCATED;
+    }
+
+    /** Returns the allocator for a node that joins now. */
+    TokenAllocator tokenAllocator() {
+        var plugins = scenario.model().plugins();
+        // Reading the current keyspaces sends messages, which would change the trace.
+        var keyspaces = plugins.allocateForKeyspace().isPresent()
+                ? ring.keyspaces()
+                : start.design().keyspaces();
+        return plugins.newTokenAllocator(scenario.profile(), keyspaces);
     }
 
     SimulatedRing ring() {

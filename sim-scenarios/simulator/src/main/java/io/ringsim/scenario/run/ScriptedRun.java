@@ -1,6 +1,5 @@
 package io.ringsim.scenario.run;
 
-import io.ringsim.host.Profile;
 import io.ringsim.input.Units;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
@@ -179,15 +178,15 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         var join = (OperatorAction.Bootstrap)
                 read("do: bootstrap, node: " + YamlText.quoted(node.value()) + place.orElse(""))
                         .get(0);
-        var plugins = scenario().model().plugins();
         boolean asksForToken =
-                scenario().profile() == Profile.V0_6 && plugins.tokenAllocator().isEmpty();
+                scenario().model().plugins().choosesTokenByLoad(scenario().profile());
+        ring.setTokenOrigin(node, RingRun.generatedOrigin(scenario()));
         return add(
                 node,
                 join.location(),
                 asksForToken
                         ? List.of()
-                        : ring.newTokens(plugins.newTokenAllocator(), node, join.location(), join.numTokens()));
+                        : ring.newTokens(run.tokenAllocator(), node, join.location(), join.numTokens(), List.of()));
     }
 
     @Override
