@@ -151,8 +151,9 @@ public final class ScenarioReader {
         Optional<ImportedRing> imported = ring(keys, rings);
         List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
         var modelReader = new ModelReader(problems);
-        Model model = keys.map("model")
-                .map(map -> modelReader.read(map, profile, membership))
+        Optional<Keys> modelKeys = keys.map("model");
+        Model model = modelKeys
+                .map(map -> modelReader.read(map, profile, membership, keyspaces))
                 .orElse(Model.defaults(profile));
         List<Workload> workloads = new WorkloadReader(known, keyspaces).readAll(keys);
         if (keys.has("workload") || keys.has("workloads")) {
@@ -175,6 +176,8 @@ public final class ScenarioReader {
         keys.finish();
         modelReader.checkNodes(known);
         checkCapacity(keys, keyspaces, model);
+        modelKeys.ifPresent(
+                map -> ModelReader.checkAllocator(map, model, known.ring().partitioner()));
         timelineReader.check(timeline, workloads);
         if (!(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership")) {
             timelineReader.checkMessages(membership);
