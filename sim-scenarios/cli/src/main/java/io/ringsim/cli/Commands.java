@@ -84,6 +84,7 @@ public final class Commands {
             ValidateCommand.class,
             PlanCommand.class,
             RingCommand.class,
+ ProgressCommand.class,
             TokenCommand.class,
             ReplicasCommand.class,
             ReportCommand.class,

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param tokens the node's tokens, or empty if only their number is known
  * @param tokenCount the number of tokens
  * @param load the reported load in bytes, or empty if nodetool printed a question mark
+ * @param owns the reported ownership from 0 to 1, or empty if it is unknown
  * @param hostId the host ID, or an empty string if it is unknown
  */
 public record ImportedNode(
@@ -21,7 +22,7 @@ public record ImportedNode(
         int tokenCount,
         NodetoolState state,
         UpOrDown liveness,
-        OptionalLong load,
+        OptionalLong load, OptionalDouble owns,
         String hostId) {
     public ImportedNode {
         tokens = List.copyOf(tokens);
@@ -32,7 +33,9 @@ public record ImportedNode(
         return state != NodetoolState.JOINING;
     }
 
-    ImportedNode withStatus(NodetoolState newState, UpOrDown newLiveness, OptionalLong newLoad, String newHostId) {
+    ImportedNode withTokens(List<Token> newTokens) { return new ImportedNode(node, location, newTokens, newTokens.size(), state, liveness, load, owns, hostId); }
+
+ImportedNode withStatus(NodetoolState newState, UpOrDown newLiveness, OptionalLong newLoad, OptionalDouble newOwns, String newHostId) {
         return new ImportedNode(
                 node,
                 location,
@@ -40,7 +43,7 @@ public record ImportedNode(
                 tokenCount,
                 newState,
                 newLiveness,
-                newLoad.isPresent() ? newLoad : load,
+                newLoad.isPresent() ? newLoad : load, newOwns.isPresent() ? newOwns : owns,
                 newHostId.isEmpty() ? hostId : newHostId);
     }
 }

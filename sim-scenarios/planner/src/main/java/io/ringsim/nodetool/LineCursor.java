@@ -126,21 +126,19 @@ final class LineCursor {
                 "a load is a number with its unit (512 bytes, 30.9 KiB, 1.2 TB), or ?");
     }
 
-    /** Consumes the Owns column, {@code 72.78%} or {@code ?}. Returns false if the text is neither. */
-    boolean owns() {
+    /** Parses the Owns column, {@code 72.78%} or {@code ?}, as a fraction. Returns empty on a parse error. */
+Optional<OptionalDouble> owns() {
         int start = column();
         String word = word();
-        boolean isShare =
-                word.endsWith("%") && (LoadSize.isDecimal(word.substring(0, word.length() - 1)) || word.equals("NaN%"));
-        if (isShare || word.equals("?") || word.equals("\uFFFD%")) {
-            return true;
+        String number = word.endsWith("%") ? word.substring(0, word.length() - 1) : "";
+if (LoadSize.isDecimal(number)) { return Optional.of(OptionalDouble.of(Double.parseDouble(number.replace(',', '.')) / 100)); }
+if (word.equals("NaN%") || word.equals("?") || word.equals("\uFFFD%")) { return Optional.of(OptionalDouble.empty());
         }
-        fail(
+        return fail(
                 start,
                 word,
                 word.isEmpty() ? "the line ends before the ownership" : "'" + word + "' is not a valid ownership",
                 "Owns is a percentage (72.78%), or ?");
-        return false;
     }
 
     /** Stores the reason why the line is not a valid row, and returns empty. */

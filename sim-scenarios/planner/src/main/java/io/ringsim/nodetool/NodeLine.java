@@ -20,13 +20,13 @@ record NodeLine(
         String rack,
         UpOrDown liveness,
         NodetoolState state,
-        OptionalLong load,
+        OptionalLong load, OptionalDouble owns,
         String token,
         SourceSpan tokenPlace,
         int tokens,
         String hostId) {
     NodeLine withDatacenter(String newDatacenter) {
         return new NodeLine(
-                place, address, newDatacenter, rack, liveness, state, load, token, tokenPlace, tokens, hostId);
+                place, address, newDatacenter, rack, liveness, state, load, owns, token, tokenPlace, tokens, hostId);
     }
 }

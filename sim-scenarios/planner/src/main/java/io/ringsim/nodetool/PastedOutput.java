@@ -11,9 +11,14 @@ import java.util.regex.Pattern;
  * replaced with spaces, so every word keeps its line and column.
  */
 final class PastedOutput {
-    private static final Pattern EMPHASIS = Pattern.compile("\\*\\*|`|\\u001B\\[[0-9;]*[A-Za-z]");
+    private static final Pattern EMPHASIS = Pattern.compile("(?<![*.])\\*\\*(?![*.])|`|\\u001B\\[[0-9;]*[A-Za-z]");
 
-    /** Far above the longest line of nodetool, and low enough for patterns that need quadratic time. */
+    /** Quote marks, or the language name that remains of a code fence. */
+private static final Pattern QUOTE = Pattern.compile("^ *>[ >]*|^ {3}ya?ml$");
+
+private static final Pattern COMMAND = Pattern.compile("(?m)^ *(\\$|\\[?[\\w.-]+@[^$#\\n]*[$#])( .*)?$");
+
+/** Far above the longest line of nodetool, and low enough for patterns that need quadratic time. */
     private static final int MAX_LINE_LENGTH = 16 << 10;
 
     private PastedOutput() {}
@@ -30,7 +35,19 @@ final class PastedOutput {
         return new Source(pasted.name(), pasted.text(), lines);
     }
 
-    private static String withoutEmphasis(String line) {
+    /** Like {@link #plain}, for text without a table header that would reveal the prefix. Removes email quoting. */
+static Source unquoted(Source pasted) {
+ return Source.of(pasted.name(), plain(pasted).lines().stream()
+   .map(line -> QUOTE.matcher(line).replaceFirst(found -> " ".repeat(found.end())))
+   .collect(Collectors.joining("\n")));
+}
+
+/** Blanks the lines that show a shell command. */
+static Source withoutCommands(Source pasted) {
+ return Source.of(pasted.name(), COMMAND.matcher(pasted.text()).replaceAll(""));
+}
+
+private static String withoutEmphasis(String line) {
         return line.indexOf('*') < 0 && line.indexOf('`') < 0 && line.indexOf('\u001B') < 0
                 ? line
                 : EMPHASIS.matcher(line)

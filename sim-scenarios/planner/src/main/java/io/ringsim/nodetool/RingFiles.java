@@ -22,7 +22,8 @@ public final class RingFiles {
     private RingFiles() {}
 
     /**
-     * Reads a ring from the output of {@code nodetool ring} or {@code describering}.
+     * Reads a ring from the output of {@code nodetool ring}, {@code describering} or {@code status}. The output of
+     * {@code status} includes tokens only if every node has exactly one; {@link TokenEstimate} supplies the others.
      *
      * @param status the output of {@code nodetool status} taken at the same time, which supplies loads, host IDs and
      *     up/down status
@@ -30,22 +31,6 @@ public final class RingFiles {
      * @throws io.ringsim.input.BadInput with all errors in both files
      */
     public static ImportedRing read(Source ring, Optional<Source> status, Optional<Partitioner> partitioner) {
-        ImportedRing imported = readAny(ring, status, partitioner);
-        if (!imported.hasTokens()) {
-            throw BadInput.in(
-                    ring.name(),
-                    "is nodetool status, which lists no tokens",
-                    "provide the output of nodetool ring and pass this file with --status, or use ringsim import status to create a"
-                            + " scenario from this file alone");
-        }
-        return imported;
-    }
-
-    /**
-     * Reads a ring from the output of {@code nodetool ring}, {@code describering} or {@code status}. The output of
-     * {@code status} includes tokens only if every node has exactly one.
-     */
-    public static ImportedRing readAny(Source ring, Optional<Source> status, Optional<Partitioner> partitioner) {
         var problems = new Problems();
         Source plain = PastedOutput.plain(ring);
         Optional<NodetoolListing> second =
@@ -59,7 +44,7 @@ public final class RingFiles {
         }
         List<ImportedNode> merged = new StatusMerge(ring, second.get(), problems).merge(imported.nodes());
         problems.throwIfAny();
-        return new ImportedRing(imported.partitioner(), merged, imported.described(), problems.warnings());
+        return new ImportedRing(imported.partitioner(), merged, imported.described(), imported.style().or(second.get().style()), problems.warnings());
     }
 
     private static ImportedRing fromListing(
@@ -92,7 +77,7 @@ public final class RingFiles {
                         "its pending ranges are ignored");
             }
         }
-        return new ImportedRing(partitioner, imported, Optional.empty(), problems.warnings());
+        return new ImportedRing(partitioner, imported, Optional.empty(), listing.style(), problems.warnings());
     }
 
     /** Collects the rows that belong to one address. */
@@ -107,7 +92,12 @@ public final class RingFiles {
         }
 
         void add(NodeLine row, ListedTokenParser texts, Problems problems) {
-            if (!row.place().equals(first.place()) && row.token().isEmpty()) {
+            boolean isOtherNode = row.tokens() > 0 || !row.load().equals(first.load()) || !row.rack().equals(first.rack());
+if (isOtherNode && !row.place().equals(first.place()) && MaskedAddress.is(row.address())) {
+ if (!problems.hasErrors()) { reportConflict(row, problems, "is a masked address that also stands for the node", MaskedAddress.REMEDY); }
+ return;
+}
+if (!row.place().equals(first.place()) && row.token().isEmpty()) {
                 reportConflict(row, problems, "is listed twice, first", "each node must be listed once");
                 return;
             }
@@ -144,7 +134,7 @@ public final class RingFiles {
                     tokens.isEmpty() ? first.tokens() : tokens.size(),
                     first.state(),
                     first.liveness(),
-                    first.load(),
+                    first.load(), first.owns(),
                     first.hostId());
         }
     }
@@ -201,7 +191,7 @@ public final class RingFiles {
                 .map(entry -> describedNode(entry.getKey(), entry.getValue(), listing, problems))
                 .toList();
         return new ImportedRing(
-                partitioner, imported, Optional.of(new DescribedReplicas(replicas)), problems.warnings());
+                partitioner, imported, Optional.of(new DescribedReplicas(replicas)), new ImportedRing.Style(false, false), problems.warnings());
     }
 
     private static ImportedNode describedNode(
@@ -219,7 +209,7 @@ public final class RingFiles {
                 tokens.size(),
                 NodetoolState.NORMAL,
                 UpOrDown.UNKNOWN,
-                OptionalLong.empty(),
+                OptionalLong.empty(), OptionalDouble.empty(),
                 "");
     }
 

@@ -46,7 +46,8 @@ final class RingRows implements RowReader {
         cursor.moveTo(statusEnd + 1);
         NodetoolState state = NodetoolState.ofWord(cursor.word()).orElseThrow();
         Optional<OptionalLong> load = cursor.load();
-        if (load.isEmpty() || !cursor.owns()) {
+        Optional<OptionalDouble> owns = load.flatMap(any -> cursor.owns());
+if (owns.isEmpty()) {
             return Optional.empty();
         }
         int tokenColumn = cursor.column();
@@ -62,7 +63,7 @@ final class RingRows implements RowReader {
                 rack,
                 liveness,
                 state,
-                load.get(),
+                load.orElseThrow(), owns.get(),
                 token,
                 cursor.place(tokenColumn, token),
                 0,

@@ -23,7 +23,9 @@ final class StatusMerge {
         this.problems = problems;
         for (NodeLine row : status.rows()) {
             NodeLine before = rows.putIfAbsent(row.address(), row);
-            if (before != null && !status.isRing()) {
+            if (before != null && MaskedAddress.is(row.address())) {
+error(row, "the addresses are masked, so several nodes are named " + row.address(), MaskedAddress.REMEDY);
+} else if (before != null && !status.isRing()) {
                 error(
                         row,
                         row.address() + " is listed twice, first in line "
@@ -91,7 +93,7 @@ final class StatusMerge {
                             + node.liveness().word() + " in " + ring.name(),
                     "the former is used");
         }
-        return node.withStatus(node.state(), liveness, row.load(), row.hostId());
+        return node.withStatus(node.state(), liveness, row.load(), row.owns(), row.hostId());
     }
 
     private static final String SAME_TIME_REMEDY = "capture both outputs at the same time";

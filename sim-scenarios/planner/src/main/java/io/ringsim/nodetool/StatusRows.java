@@ -50,12 +50,16 @@ final class StatusRows implements RowReader {
             return cursor.fail(
                     cursor.column(), " ", "the line ends before the address", "check whether the output was truncated");
         }
-        Optional<OptionalLong> load = cursor.load();
+        if ((MaskedAddress.is(address) && cursor.peek().matches("[^-\\d?].*")) || LoadSize.unit(cursor.peek()) > 0) {
+return cursor.fail(addressColumn, address, "the address is masked or removed, so the columns cannot be read", MaskedAddress.REMEDY);
+}
+Optional<OptionalLong> load = cursor.load();
         if (load.isEmpty()) {
             return Optional.empty();
         }
         int tokens = hasTokenCount ? count(cursor) : 1;
-        if (tokens < 0 || !cursor.owns()) {
+        Optional<OptionalDouble> owns = tokens < 0 ? Optional.empty() : cursor.owns();
+if (owns.isEmpty()) {
             return Optional.empty();
         }
         String hostId = hostId(cursor);
@@ -76,7 +80,7 @@ final class StatusRows implements RowReader {
                 rack,
                 UpOrDown.ofLetter(code.charAt(0)),
                 state.get(),
-                load.get(),
+                load.get(), owns.get(),
                 token,
                 cursor.place(tokenColumn, token),
                 tokens,
@@ -101,14 +105,18 @@ final class StatusRows implements RowReader {
 
     /**
      * Parses the Host ID column. The column is blank or {@code null} for a node that has just started and has no ID
-     * yet.
+     * yet. A masked ID is skipped.
      */
-    private static String hostId(LineCursor cursor) {
+    private String hostId(LineCursor cursor) {
         String word = cursor.peek();
         if (HOST_ID.matcher(word).matches()) {
             return cursor.word();
         }
-        if (word.equals("null") || word.equals("?")) {
+        String rest = cursor.line().substring(cursor.column() - 1).strip();
+boolean isMasked = rest.split(" +", -1).length > (hasToken ? 2 : 1)
+ && (rest.startsWith(word + "  ") || MaskedAddress.is(word) || word.matches("([^-]*+-){3}.*|\\p{XDigit}{6}.*"));
+if (word.startsWith("<") && rest.contains("> ")) { cursor.moveTo(cursor.column() + rest.indexOf("> ") + 1); }
+else if (isMasked || word.equals("null") || word.equals("?")) {
             cursor.word();
         }
         return "";

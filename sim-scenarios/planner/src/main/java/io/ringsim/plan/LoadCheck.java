@@ -24,8 +24,12 @@ public final class LoadCheck {
 
     private LoadCheck() {}
 
-    /** Compares each member's load per share of ownership with the median of its datacenter. Returns whole sentences. */
-    public static List<String> warnings(TokenRing ring, List<Keyspace> keyspaces, SortedMap<NodeId, Long> loads) {
+    /**
+ * Compares each member's load per share of ownership with the median of its datacenter. Returns whole sentences.
+ *
+ * @param uncertainty the factor by which real ownership may differ from the ring's; 1 if it is exact
+ */
+    public static List<String> warnings(TokenRing ring, List<Keyspace> keyspaces, SortedMap<NodeId, Long> loads, double uncertainty) {
         var shares = new TreeMap<NodeId, Double>();
         keyspaces.forEach(keyspace ->
                 ring.ownership(keyspace.replication()).forEach((node, share) -> shares.merge(node, share, Double::sum)));
@@ -49,7 +53,7 @@ public final class LoadCheck {
                 warnings.add("Datacenter " + name + " has replicas but holds only " + Amounts.bytes(bytes)
                         + ". If it is new, run nodetool rebuild on each of its nodes before clients read from it.");
             } else {
-                compare(local, warnings);
+                compare(local, uncertainty, warnings);
             }
         });
         return warnings;
@@ -65,11 +69,11 @@ public final class LoadCheck {
         }
     }
 
-    private static void compare(List<Load> loads, List<String> warnings) {
+    private static void compare(List<Load> loads, double uncertainty, List<String> warnings) {
         double median = median(loads);
         var empty = loads.stream().filter(load -> load.isBelow(median, NEARLY_EMPTY)).toList();
-        var low = loads.stream().filter(load -> load.isBelow(median, LOW) && !load.isBelow(median, NEARLY_EMPTY)).toList();
-        var high = loads.stream().filter(load -> load.isAbove(median)).toList();
+        var low = loads.stream().filter(load -> load.isBelow(median, LOW / uncertainty) && !load.isBelow(median, NEARLY_EMPTY)).toList();
+        var high = loads.stream().filter(load -> load.isAbove(median * uncertainty)).toList();
         if (!empty.isEmpty()) {
             warnings.add("The load of " + namesOf(empty) + " is "
                     + Amounts.bytes(empty.stream().mapToLong(Load::bytes).sum()) + ", but ownership suggests "

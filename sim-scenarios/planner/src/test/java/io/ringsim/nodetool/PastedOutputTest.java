@@ -25,7 +25,7 @@ class PastedOutputTest {
     }
 
     private static ImportedRing read(Source source) {
-        return RingFiles.readAny(source, Optional.empty(), Optional.empty());
+        return RingFiles.read(source, Optional.empty(), Optional.empty());
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ class StatusListingTest {
     private static final String ID = "b1dbb8ce-e92c-41b1-9a91-b942ee41ca83";
 
     private static ImportedRing read(String text) {
-        return RingFiles.readAny(Source.of("status.txt", text), Optional.empty(), Optional.empty());
+        return RingFiles.read(Source.of("status.txt", text), Optional.empty(), Optional.empty());
     }
 
     private static List<String> errors(Runnable reading) {
@@ -54,7 +54,7 @@ class StatusListingTest {
     @ParameterizedTest
     @CsvSource({"status-before.txt,3", "status-joining.txt,4", "status-leaving.txt,4", "status-with-down-nodes.txt,3"})
     void readsTheCapturedOutput(String file, int nodes) {
-        ImportedRing ring = RingFiles.readAny(Captured.source(file), Optional.empty(), Optional.empty());
+        ImportedRing ring = RingFiles.read(Captured.source(file), Optional.empty(), Optional.empty());
 
         assertThat(ring.nodes()).hasSize(nodes).allMatch(node -> node.tokenCount() == 16);
         assertThat(ring.hasTokens()).isFalse();

@@ -146,7 +146,7 @@ public final class ImportCommand implements Callable<Integer> {
             throw BadInput.in("--nodes", "the file already lists the nodes", "omit the option");
         }
         if (kind.equals("status")) {
-            ImportedRing imported = RingFiles.readAny(shell.read(file), Optional.empty(), ring.partitioner());
+            ImportedRing imported = RingFiles.read(shell.read(file), Optional.empty(), ring.partitioner());
             shell.warn(imported.warnings());
             if (!imported.hasTokens()) {
                 shell.printErr(

@@ -67,7 +67,11 @@ public final class Replications {
      * accepted.
      */
     public static KeyspaceSpec.Replication parse(String text, Collection<String> datacenters) {
-        int colon = text.indexOf(':');
+        if (text.contains("{")) {
+ SortedMap<String, String> map = DescribedSchema.map(text);
+ return checked(String.valueOf(map.remove("class")), map, datacenters);
+}
+int colon = text.indexOf(':');
         String className = colon < 0 ? text : text.substring(0, colon);
         var options = new TreeMap<String, String>();
         if (colon >= 0) {

@@ -1,0 +1,172 @@
+package io.ringsim.nodetool;
+
+/** The files that supplement a ring: schema, {@code cassandra.yaml}, and the outputs of tablestats, df and version. */
+public final class ClusterFiles {
+    private static final String DEFAULT_TABLE = "data";
+
+    private final Map<String, Keyspace> keyspaces = new LinkedHashMap<>();
+    private final SortedMap<TableId, String> compactions = new TreeMap<>();
+    private final SortedMap<TableId, TableStats> stats = new TreeMap<>();
+    private final SortedMap<NodeId, DiskSpace> disks = new TreeMap<>();
+    private final List<String> taken = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private Optional<NodeConfig> config = Optional.empty();
+    private Optional<String> release = Optional.empty();
+
+    private ClusterFiles() {}
+
+    /**
+     * Detects the type of each file and reads it. A file may contain several outputs.
+     *
+     * @param selected the keyspaces to read, or an empty list for all
+     * @throws BadInput with the errors of all files
+     */
+    public static ClusterFiles read(List<Source> sources, ImportedRing ring, List<String> selected) {
+        var files = new ClusterFiles();
+        var problems = new Problems();
+        List<Source> plain = sources.stream().map(PastedOutput::unquoted).toList();
+        for (Source source : plain) {
+            try {
+                files.add(source, ring, selected);
+            } catch (BadInput bad) {
+                bad.problems().forEach(problems::add);
+            }
+        }
+        problems.throwIfAny();
+        List<Source> df = plain.stream().filter(InputFileType.DF::isIn).toList();
+        if (!df.isEmpty()) {
+            var free = DiskFree.read(df, ring.nodes().stream().map(ImportedNode::node).toList());
+            files.disks.putAll(free.disks());
+            files.taken.add(df.stream().map(Source::name).collect(Collectors.joining(", ")) + ": " + free.summary());
+        }
+        return files;
+    }
+
+    private void add(Source source, ImportedRing ring, List<String> selected) {
+        var facts = new ArrayList<String>();
+        InputFileType type = InputFileType.of(source);
+        if (type == InputFileType.CASSANDRA_YAML) {
+            if (config.isPresent()) {
+                throw BadInput.in(source.name(), "is a second cassandra.yaml", "provide one; it applies to every node");
+            }
+            config = Optional.of(CassandraYaml.read(PastedOutput.withoutCommands(source)));
+            facts.add(config.get().summary());
+        } else if (InputFileType.SCHEMA.isIn(source)) {
+            var schema = DescribedSchema.read(source, ring.datacenters(), name -> selected.isEmpty() || selected.contains(name), warnings);
+            for (Keyspace keyspace : schema.keyspaces()) {
+                keyspaces.put(keyspace.name(), keyspace);
+                facts.add("keyspace " + keyspace.name() + " with " + ReportedOwnership.describe(keyspace.replication()));
+            }
+            compactions.putAll(schema.compactions());
+            facts.add(schema.compactions().isEmpty() ? "no tables" : "compaction of " + Amounts.count(schema.compactions().size(), "table"));
+        }
+        if (InputFileType.TABLESTATS.isIn(source)) {
+            var tables = TableStats.read(source);
+            tables.forEach((id, table) -> stats.merge(id, table, TableStats::larger));
+            facts.add("relative sizes and SSTable counts of " + Amounts.count(tables.size(), "table"));
+        }
+        Matcher version = InputFileType.VERSION.matcher(source.text());
+        if (version.find()) {
+            release = Optional.of(version.group(1));
+            facts.add("version " + version.group(1));
+        }
+        if (!facts.isEmpty()) {
+            taken.add(source.name() + ": " + String.join("; ", facts));
+        } else if (!InputFileType.DF.isIn(source)) {
+            throw BadInput.in(source.name(), "is " + type + ", which --with does not read",
+                    type == InputFileType.NETSTATS ? "use ringsim progress " + source.name()
+                            : "provide a cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, or nodetool tablestats, status or version");
+        }
+    }
+
+    public Optional<NodeConfig> config() {
+        return config;
+    }
+
+    Optional<String> release() {
+        return release;
+    }
+
+    /** Returns the data disk of every node, or an empty map without df. */
+    public SortedMap<NodeId, DiskSpace> disks() {
+        return Collections.unmodifiableSortedMap(disks);
+    }
+
+    /** Returns one line per file that says what was read from it. */
+    public List<String> taken() {
+        return List.copyOf(taken);
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** Returns the replicated system keyspaces that the schema describes. */
+    public List<Keyspace> systemKeyspaces() {
+        return keyspaces.values().stream().filter(keyspace -> DescribedSchema.isSystem(keyspace.name())).toList();
+    }
+
+    Optional<Keyspace> keyspace(String name) {
+        return Optional.ofNullable(keyspaces.get(name));
+    }
+
+    /** Returns the application keyspaces that any file mentions. */
+    public List<String> keyspaceNames() {
+        return Stream.concat(keyspaces.keySet().stream(), tableIds().map(TableId::keyspace))
+                .filter(name -> !DescribedSchema.isSystem(name)).distinct().toList();
+    }
+
+    boolean hasTableSizes() {
+        return stats.values().stream().anyMatch(table -> table.bytes() > 0);
+    }
+
+    private Stream<TableId> tableIds() {
+        return Stream.concat(compactions.keySet().stream(), stats.keySet().stream()).distinct();
+    }
+
+    /**
+     * Divides each member's load among the tables that it replicates: in the proportions of tablestats, or else evenly.
+     * An unknown load is estimated from ownership.
+     */
+    List<ClusterTable> tables(TokenRing ring, List<Keyspace> selected, SortedMap<NodeId, Long> loads) {
+        var weights = new LinkedHashMap<TableId, SortedMap<NodeId, Double>>();
+        var totals = new TreeMap<NodeId, Double>();
+        boolean isSized = hasTableSizes();
+        for (Keyspace keyspace : selected) {
+            var shares = ring.ownership(keyspace.replication());
+            double mean = shares.values().stream().mapToDouble(share -> share).filter(share -> share > 0).average().orElse(1);
+            List<TableId> named = tableIds().filter(id -> id.keyspace().equals(keyspace.name())).toList();
+            for (TableId id : named.isEmpty() ? List.of(new TableId(keyspace.name(), DEFAULT_TABLE)) : named) {
+                double size = isSized ? statsOf(id).bytes() : 1.0 / Math.max(1, named.size());
+                var weight = new TreeMap<NodeId, Double>();
+                shares.forEach((node, share) -> weight.put(node, size * share / mean));
+                weight.forEach((node, part) -> totals.merge(node, part, Double::sum));
+                weights.put(id, weight);
+            }
+        }
+        double selectedPart = isSized ? bytesOf(weights.keySet()) / bytesOf(stats.keySet()) : 1;
+        List<NodeId> known = loads.keySet().stream().filter(node -> totals.getOrDefault(node, 0.0) > 0).toList();
+        double typical = known.isEmpty() ? (isSized ? 1 : 0)
+                : selectedPart * known.stream().mapToDouble(node -> loads.getOrDefault(node, 0L)).sum()
+                        / known.stream().mapToDouble(node -> totals.getOrDefault(node, 0.0)).sum();
+        var scales = new TreeMap<NodeId, Double>();
+        known.forEach(node -> scales.put(node, selectedPart * loads.getOrDefault(node, 0L) / totals.getOrDefault(node, 1.0)));
+        var tables = new ArrayList<ClusterTable>();
+        weights.forEach((id, weight) -> {
+            var bytes = new TreeMap<NodeId, Long>();
+            weight.forEach((node, part) -> bytes.put(node, Math.round(part * scales.getOrDefault(node, typical))));
+            String compaction = compactions.getOrDefault(id, "");
+            tables.add(new ClusterTable(id, bytes, statsOf(id).sstables(),
+                    compaction.isEmpty() ? config.map(yaml -> yaml.topology().defaultCompaction()).orElse("") : compaction));
+        });
+        return tables;
+    }
+
+    private TableStats statsOf(TableId id) {
+        return stats.getOrDefault(id, new TableStats(0, 0));
+    }
+
+    private double bytesOf(Set<TableId> tables) {
+        return tables.stream().mapToDouble(id -> statsOf(id).bytes()).sum();
+    }
+}

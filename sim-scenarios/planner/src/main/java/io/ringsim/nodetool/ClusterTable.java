@@ -1,0 +1,14 @@
+package io.ringsim.nodetool;
+
+/**
+ * A table of a real cluster.
+ *
+ * @param bytes the estimated size on each member
+ * @param sstables the number of SSTables per node, or 0 if it is unknown
+ * @param compaction the simple class name of the compaction strategy, or an empty string if it is unknown
+ */
+public record ClusterTable(TableId id, SortedMap<NodeId, Long> bytes, int sstables, String compaction) {
+    public ClusterTable {
+        bytes = Collections.unmodifiableSortedMap(new TreeMap<>(bytes));
+    }
+}

@@ -1,0 +1,99 @@
+package io.ringsim.nodetool;
+
+/**
+ * The data disks in one or more outputs of {@code df}.
+ *
+ * @param disks the disk of every node; a node without an output of its own has the fullest disk of the others
+ */
+record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
+    private static final String SIZE = "(\\d[\\d.,]{0,17}[kKMGTP]?[iB]{0,2}) +";
+    static final String ROW_PATTERN = "(?<!\\S)" + SIZE + SIZE + SIZE + "\\d+ ?%[^/]*(/.*)";
+
+    private static final Pattern ROW = Pattern.compile(ROW_PATTERN);
+    private static final Pattern BLOCKS = Pattern.compile("\\b(\\d{1,7}[kKMGT]?)B?-[bB]l");
+    private static final Pattern VIRTUAL = Pattern.compile("\\b(\\w*tmpfs|udev|devfs|shm|efivarfs)\\b|/dev/loop");
+
+    private record Mount(String path, DiskSpace space) {
+        /** Returns a higher number for a path that is more likely to hold the data directory. */
+        int rank() {
+            if (path.matches(".*(log|backup|hints|caches|/etc/|/boot).*")) {
+                return -1;
+            }
+            return (path.matches(".*(cassandra|scylla).*") ? 2 : 0) + (path.contains("data") ? 1 : 0);
+        }
+    }
+
+    private record Output(Optional<NodeId> node, List<Mount> mounts) {
+        Mount data() {
+            return Collections.max(mounts, Comparator.comparingInt(Mount::rank).thenComparingLong(mount -> mount.space.capacity()));
+        }
+    }
+
+    static DiskFree read(List<Source> sources, List<NodeId> nodes) {
+        var names = new TreeMap<String, NodeId>();
+        for (NodeId node : nodes) {
+            names.put(node.value(), node);
+            boolean isNumeric = Character.isDigit(node.value().charAt(0));
+            names.putIfAbsent(isNumeric ? "ip-" + node.value().replace('.', '-') : node.value().split("\\.", -1)[0], node);
+        }
+        List<Output> outputs = sources.stream().flatMap(source -> outputs(source, names).stream()).toList();
+        Mount fullest = outputs.stream().map(Output::data).min(Comparator.comparingLong(mount -> mount.space.free())).orElseThrow();
+        var disks = new TreeMap<NodeId, DiskSpace>();
+        outputs.forEach(output -> output.node.ifPresent(node -> disks.put(node, output.data().space)));
+        int named = disks.size();
+        nodes.forEach(node -> disks.putIfAbsent(node, fullest.space));
+        return new DiskFree(
+                disks,
+                Amounts.bytes(fullest.space.free()) + " free of " + Amounts.bytes(fullest.space.capacity()) + " on " + fullest.path
+                        + (outputs.size() > 1 ? " (the fullest of " + outputs.size() + " disks)" : "")
+                        + (named == nodes.size() ? "" : named == 0 ? ", assumed for every node"
+                                : ", also assumed for " + Amounts.count(nodes.size() - named, "unlisted node")));
+    }
+
+    private static List<Output> outputs(Source source, Map<String, NodeId> names) {
+        var outputs = new ArrayList<Output>();
+        var current = new Output(Optional.empty(), new ArrayList<>());
+        long block = 1024;
+        for (int number = 1; number <= source.lines().size(); number++) {
+            String line = source.line(number);
+            if (line.contains("Inodes")) {
+                throw BadInput.at(source.name(), number, "this output of df counts inodes", "use df -h");
+            }
+            Matcher blocks = BLOCKS.matcher(line);
+            if (blocks.find()) {
+                block = bytes(blocks.group(1), 1, source, number);
+            }
+            Matcher row = ROW.matcher(line);
+            boolean isRow = row.find();
+            Optional<NodeId> named = Arrays.stream((isRow ? line.substring(0, row.start()) : line).split("[^\\w.-]+", -1))
+                    .flatMap(word -> Stream.ofNullable(names.get(word)))
+                    .reduce((prompt, argument) -> argument);
+            if (named.isPresent() ? !named.equals(current.node) : line.contains("Filesystem") && !current.mounts.isEmpty()) {
+                current = outputs.stream()
+                        .filter(output -> named.isPresent() && output.node.equals(named))
+                        .findFirst()
+                        .orElse(new Output(named, new ArrayList<>()));
+            }
+            if (isRow && !VIRTUAL.matcher(line).find()) {
+                if (current.mounts.isEmpty()) {
+                    outputs.add(current);
+                }
+                current.mounts.add(new Mount(
+                        row.group(4).strip(),
+                        new DiskSpace(bytes(row.group(1), block, source, number), bytes(row.group(3), block, source, number))));
+            }
+        }
+        if (outputs.isEmpty()) {
+            throw BadInput.in(source.name(), "df lists no data disk", "provide the output of df -h /var/lib/cassandra");
+        }
+        return outputs;
+    }
+
+    private static long bytes(String text, long block, Source source, int line) {
+        String number = text.replaceAll("[A-Za-z]", "");
+        String prefix = text.replaceAll("[^kKMGTP]", "");
+        long bytes = LoadSize.bytes(number, prefix + "B")
+                .orElseThrow(() -> BadInput.at(source.name(), line, "'" + text + "' is not a valid size", "use df -h"));
+        return number.equals(text) ? bytes * block : bytes;
+    }
+}

@@ -1,0 +1,75 @@
+package io.ringsim.nodetool;
+
+/** Moves the tokens of a ring, keeping their order, until each node owns a given share. */
+final class OwnershipFit {
+    private static final int MAX_ROUNDS = 2_000;
+    private static final int MAX_RANGE_UPDATES = 3_000_000;
+    private static final double PRECISION = 1e-5;
+    /** Keeps neighbouring tokens distinct. */
+    private static final double MIN_WIDTH = 1e-10;
+
+    private OwnershipFit() {}
+
+    /**
+     * Fits by iterative scaling. The order of the tokens determines the replicas, so ownership is linear in the widths
+     * of the ranges. Rings of an order-preserving partitioner are returned unchanged.
+     */
+    static TokenRing of(TokenRing ring, ReplicationStrategy strategy, Map<NodeId, Double> shares) {
+        if (ring.partitioner().preservesOrder() || strategy.replicationFactor() == 0) {
+            return ring;
+        }
+        var indexes = new HashMap<NodeId, Integer>();
+        ring.nodes().forEach(node -> indexes.put(node, indexes.size()));
+        int[][] replicas = ring.tokens().stream()
+                .map(token -> strategy.replicas(ring, token).stream().mapToInt(node -> indexes.getOrDefault(node, 0)).toArray())
+                .toArray(int[][]::new);
+        double[] targets = ring.nodes().stream()
+                .mapToDouble(node -> Math.max(ReportedOwnership.ROUNDING / 2, shares.getOrDefault(node, 0.0))).toArray();
+        double[] widths = ring.partitioner().owned(ring.tokens());
+        int rounds = Math.max(20, Math.min(MAX_ROUNDS, MAX_RANGE_UPDATES / widths.length));
+        while (rounds > 0 && scale(widths, replicas, targets) > PRECISION) {
+            rounds--;
+        }
+        return withWidths(ring, widths);
+    }
+
+    /** Scales each range by the mean shortfall of its replicas, and returns the largest relative change. */
+    private static double scale(double[] widths, int[][] replicas, double[] targets) {
+        var owned = new double[targets.length];
+        for (int range = 0; range < widths.length; range++) {
+            for (int node : replicas[range]) {
+                owned[node] += widths[range];
+            }
+        }
+        var scaled = new double[widths.length];
+        double total = 0;
+        for (int range = 0; range < widths.length; range++) {
+            for (int node : replicas[range]) {
+                scaled[range] += widths[range] * targets[node] / owned[node];
+            }
+            scaled[range] = Math.max(MIN_WIDTH, scaled[range]);
+            total += scaled[range];
+        }
+        double change = 0;
+        for (int range = 0; range < widths.length; range++) {
+            change = Math.max(change, Math.abs(scaled[range] / total / widths[range] - 1));
+            widths[range] = scaled[range] / total;
+        }
+        return change;
+    }
+
+    private static TokenRing withWidths(TokenRing ring, double[] widths) {
+        boolean isMurmur3 = ring.partitioner().equals(Partitioner.MURMUR3);
+        BigInteger size = BigInteger.ONE.shiftLeft(isMurmur3 ? 64 : 127);
+        var position = new BigInteger(ring.tokens().get(widths.length - 1).toString());
+        var tokens = new HashMap<NodeId, List<Token>>();
+        int range = 0;
+        for (Token old : ring.tokens()) {
+            position = position.add(new BigDecimal(widths[range++] * size.doubleValue()).toBigInteger()).mod(size);
+            tokens.computeIfAbsent(ring.owner(old), any -> new ArrayList<>())
+                    .add(isMurmur3 ? new Token.LongToken(position.longValue()) : new Token.BigIntegerToken(position));
+        }
+        return TokenRing.of(ring.partitioner(), ring.nodes().stream()
+                .map(node -> new TokenRing.Member(node, ring.location(node), tokens.getOrDefault(node, List.of()))).toList());
+    }
+}

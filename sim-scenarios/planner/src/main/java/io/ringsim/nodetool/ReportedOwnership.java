@@ -1,0 +1,77 @@
+package io.ringsim.nodetool;
+
+/** Infers replication from the Owns column. Effective ownership adds up to the replication factor. */
+public final class ReportedOwnership {
+    /** The largest rounding error of a share that is printed with one decimal. */
+    static final double ROUNDING = 0.00051;
+
+    private static final int USUAL_FACTOR = 3;
+
+    private ReportedOwnership() {}
+
+    /** Returns a phrase such as {@code RF 3} or {@code RF 3 in dc1, 2 in dc2}. */
+    public static String describe(ReplicationStrategy strategy) {
+        var factors = ConsistencyLevel.datacenters(strategy);
+        return "RF " + (factors.size() < 2 ? String.valueOf(strategy.replicationFactor())
+                : factors.entrySet().stream().map(factor -> factor.getValue() + " in " + factor.getKey()).collect(Collectors.joining(", ")));
+    }
+
+    /** Returns the replication that is assumed if no input shows it: three replicas in each datacenter that is large enough. */
+    public static ReplicationStrategy usual(ImportedRing ring) {
+        var factors = new TreeMap<String, Integer>();
+        byDatacenter(ring.members()).forEach((name, nodes) -> factors.put(name, Math.min(USUAL_FACTOR, nodes.size())));
+        return new NetworkTopologyStrategy(factors);
+    }
+
+    /** Returns true if the column shows the shares of primary ranges, as it does without a keyspace before 2.1. */
+    static boolean isPrimary(ImportedRing ring) {
+        return ring.hasOwns() && !ring.style().saysEffective() && addsUpTo(ring.members(), 1);
+    }
+
+    /** Returns the replication that explains the column, or empty if the column is missing, primary or incomplete. */
+    static Optional<ReplicationStrategy> replication(ImportedRing ring) {
+        if (!ring.hasOwns() || isPrimary(ring)) {
+            return Optional.empty();
+        }
+        var factors = new TreeMap<String, Integer>();
+        byDatacenter(ring.members()).forEach((name, nodes) -> factors.put(name, (int) Math.round(sum(nodes))));
+        factors.values().removeIf(factor -> factor == 0);
+        return Stream.<ReplicationStrategy>of(
+                        new NetworkTopologyStrategy(factors), new SimpleStrategy(Math.max(1, (int) Math.round(sum(ring.members())))))
+                .filter(strategy -> explains(strategy, ring))
+                .findFirst();
+    }
+
+    /** Returns true if the strategy can produce the column. */
+    static boolean explains(ReplicationStrategy strategy, ImportedRing ring) {
+        List<ImportedNode> members = ring.members();
+        if (ring.hasTokens()) {
+            var shares = ring.view().ring().ownership(strategy);
+            return members.stream().allMatch(node -> Math.abs(shares.getOrDefault(node.node(), 0.0) - node.owns().orElse(0)) <= ROUNDING);
+        }
+        if (!(strategy instanceof NetworkTopologyStrategy)) {
+            return addsUpTo(members, Math.min(members.size(), strategy.replicationFactor()));
+        }
+        return byDatacenter(members).entrySet().stream()
+                .allMatch(local -> isSpreadOverRacks(local.getValue(), strategy.replicationFactor(local.getKey())));
+    }
+
+    /** A rack gets a second replica only when every rack has one ({@code NetworkTopologyStrategy#calculateNaturalReplicas}). */
+    private static boolean isSpreadOverRacks(List<ImportedNode> nodes, int factor) {
+        var racks = nodes.stream().collect(Collectors.groupingBy(node -> node.location().rack(), TreeMap::new, Collectors.toList()));
+        return addsUpTo(nodes, Math.min(nodes.size(), factor))
+                && racks.values().stream().allMatch(rack -> addsUpTo(rack, 1) || (sum(rack) > 1 ? racks.size() < factor : racks.size() > factor));
+    }
+
+    static SortedMap<String, List<ImportedNode>> byDatacenter(List<ImportedNode> nodes) {
+        return nodes.stream().collect(Collectors.groupingBy(node -> node.location().datacenter(), TreeMap::new, Collectors.toList()));
+    }
+
+    private static boolean addsUpTo(List<ImportedNode> nodes, int factor) {
+        return Math.abs(sum(nodes) - factor) <= ROUNDING * (nodes.size() + 2);
+    }
+
+    static double sum(List<ImportedNode> nodes) {
+        return nodes.stream().mapToDouble(node -> node.owns().orElse(0)).sum();
+    }
+}
