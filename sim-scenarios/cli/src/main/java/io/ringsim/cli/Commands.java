@@ -1,5 +1,6 @@
 package io.ringsim.cli;
 
+import io.ringsim.cli.plan.ProgressCommand;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.cli.host.AdminCommand;

@@ -1,5 +1,7 @@
 package io.ringsim.nodetool;
 
+import java.util.Optional;
+import java.util.List;
 /**
  * The version of Cassandra that the input suggests.
  *

@@ -1,5 +1,26 @@
 package io.ringsim.nodetool;
 
+import java.util.SortedMap;
+import java.util.Map;
+import io.ringsim.ring.NodeId;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.TokenRing;
+import java.util.ArrayList;
+import io.ringsim.ring.Keyspace;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.Collections;
+import io.ringsim.input.Problems;
+import io.ringsim.data.Amounts;
+import io.ringsim.input.BadInput;
+import java.util.TreeMap;
+import io.ringsim.input.Source;
+import java.util.Optional;
+import java.util.regex.Matcher;
 /** The files that supplement a ring: schema, {@code cassandra.yaml}, and the outputs of tablestats, df and version. */
 public final class ClusterFiles {
     private static final String DEFAULT_TABLE = "data";
@@ -8,7 +29,8 @@ public final class ClusterFiles {
     private final SortedMap<TableId, String> compactions = new TreeMap<>();
     private final SortedMap<TableId, TableStats> stats = new TreeMap<>();
     private final SortedMap<NodeId, DiskSpace> disks = new TreeMap<>();
-    private final List<String> taken = new ArrayList<>();
+    private final List<String> names = new ArrayList<>();
+private final List<String> taken = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private Optional<NodeConfig> config = Optional.empty();
     private Optional<String> release = Optional.empty();
@@ -57,7 +79,7 @@ public final class ClusterFiles {
                 keyspaces.put(keyspace.name(), keyspace);
                 facts.add("keyspace " + keyspace.name() + " with " + ReportedOwnership.describe(keyspace.replication()));
             }
-            compactions.putAll(schema.compactions());
+            names.addAll(schema.names()); compactions.putAll(schema.compactions());
             facts.add(schema.compactions().isEmpty() ? "no tables" : "compaction of " + Amounts.count(schema.compactions().size(), "table"));
         }
         if (InputFileType.TABLESTATS.isIn(source)) {
@@ -83,7 +105,17 @@ public final class ClusterFiles {
         return config;
     }
 
-    Optional<String> release() {
+    /**
+ * Returns the ring with the partitioner of cassandra.yaml, unless its tokens already show the partitioner.
+ *
+ * @throws IllegalArgumentException if the partitioner is unknown
+ */
+public ImportedRing withPartitioner(ImportedRing ring) {
+ return config.map(NodeConfig::partitioner).filter(name -> !name.isEmpty() && !ring.hasTokens())
+  .map(name -> new ImportedRing(Partitioner.named(name), ring.nodes(), ring.described(), ring.style(), ring.warnings())).orElse(ring);
+}
+
+Optional<String> release() {
         return release;
     }
 
@@ -112,7 +144,7 @@ public final class ClusterFiles {
 
     /** Returns the application keyspaces that any file mentions. */
     public List<String> keyspaceNames() {
-        return Stream.concat(keyspaces.keySet().stream(), tableIds().map(TableId::keyspace))
+        return Stream.concat(names.stream(), tableIds().map(TableId::keyspace))
                 .filter(name -> !DescribedSchema.isSystem(name)).distinct().toList();
     }
 

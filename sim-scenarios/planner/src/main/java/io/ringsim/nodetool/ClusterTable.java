@@ -1,5 +1,10 @@
 package io.ringsim.nodetool;
 
+import java.util.SortedMap;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
+import java.util.TreeMap;
+import java.util.Collections;
 /**
  * A table of a real cluster.
  *

@@ -1,11 +1,29 @@
 package io.ringsim.nodetool;
 
+import java.util.regex.MatchResult;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.LinkedHashMap;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NetworkTopologyStrategy;
+import java.util.ArrayList;
+import io.ringsim.ring.Keyspace;
+import java.util.List;
+import io.ringsim.input.MalformedText;
+import java.util.regex.Pattern;
+import io.ringsim.input.BadInput;
+import java.util.TreeMap;
+import io.ringsim.input.Source;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import io.ringsim.ring.ReplicationStrategy;
 /**
  * The keyspaces and tables in the output of {@code DESCRIBE}, or in a CQL script.
  *
+ * @param names the names of all keyspaces, selected or not
  * @param compactions the simple class name of each table's compaction strategy, or an empty string if it has none
  */
-public record DescribedSchema(List<Keyspace> keyspaces, SortedMap<TableId, String> compactions) {
+public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, SortedMap<TableId, String> compactions) {
     private static final Pattern STATEMENT = Pattern.compile(
             "(?i)\\b(?:(?:CREATE|ALTER)\\s+(KEYSPACE|TABLE|COLUMNFAMILY|MATERIALIZED\\s+VIEW)\\s+(?:IF\\s+(?:NOT\\s+)?EXISTS\\s+)?"
                     + "\"?(\\w+)\"?(?:\\.\"?(\\w+))?|USE\\s+\"?(\\w+)\"?;)");
@@ -53,7 +71,7 @@ public record DescribedSchema(List<Keyspace> keyspaces, SortedMap<TableId, Strin
         List<MatchResult> statements = STATEMENT.matcher(text).results().toList();
         var keyspaces = new LinkedHashMap<String, Keyspace>();
         var compactions = new TreeMap<TableId, String>();
-        String current = "";
+        var names = new ArrayList<String>(); String current = "";
         for (int i = 0; i < statements.size(); i++) {
             MatchResult statement = statements.get(i);
             String body = text.substring(statement.end(), i + 1 < statements.size() ? statements.get(i + 1).start() : text.length());
@@ -61,7 +79,7 @@ public record DescribedSchema(List<Keyspace> keyspaces, SortedMap<TableId, Strin
                 if (statement.group(4) != null) {
                     current = statement.group(4);
                 } else if (statement.group(1).equalsIgnoreCase("KEYSPACE")) {
-                    current = statement.group(2);
+                    current = statement.group(2); names.add(current);
                     if (isSystem(current) ? current.matches("system_(auth|traces|distributed)") : isSelected.test(current)) {
                         keyspaces.put(current, keyspace(current, body, datacenters, warnings));
                     }
@@ -76,7 +94,7 @@ public record DescribedSchema(List<Keyspace> keyspaces, SortedMap<TableId, Strin
                 throw BadInput.at(source.name(), line, String.valueOf(invalid.getMessage()), "");
             }
         }
-        return new DescribedSchema(List.copyOf(keyspaces.values()), compactions);
+        return new DescribedSchema(names, List.copyOf(keyspaces.values()), compactions);
     }
 
     private static TableId table(MatchResult statement, String current) {

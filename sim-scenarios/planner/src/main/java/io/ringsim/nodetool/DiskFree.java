@@ -1,5 +1,21 @@
 package io.ringsim.nodetool;
 
+import java.util.ArrayList;
+import java.util.TreeMap;
+import io.ringsim.input.Source;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.regex.Pattern;
+import io.ringsim.ring.NodeId;
+import java.util.stream.Stream;
+import java.util.Collections;
+import java.util.Comparator;
+import io.ringsim.data.Amounts;
+import io.ringsim.input.BadInput;
 /**
  * The data disks in one or more outputs of {@code df}.
  *

@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import java.util.OptionalDouble;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;

@@ -1,5 +1,7 @@
 package io.ringsim.nodetool;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
 import io.ringsim.input.Problem;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;

@@ -50,7 +50,10 @@ VERSION("the output of nodetool version", "(?:ReleaseVersion: |\\| Cassandra )(\
                 .orElse(UNKNOWN);
     }
 
-    boolean isIn(Source source) { return source.lines().stream().anyMatch(this::isIn); }
+    /** Returns true for the outputs that list the nodes of a ring. */
+public boolean describesRing() { return RING_OUTPUTS.contains(this); }
+
+boolean isIn(Source source) { return source.lines().stream().anyMatch(this::isIn); }
 
 boolean isIn(String text) {
         return line.matcher(text).find();

@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import java.util.OptionalDouble;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.SourceSpan;

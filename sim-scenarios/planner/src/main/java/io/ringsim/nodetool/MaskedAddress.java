@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import java.util.regex.Pattern;
 /** Recognizes addresses that were anonymized before pasting, such as {@code 10.0.x.x} or {@code <redacted>}. */
 final class MaskedAddress {
     static final String REMEDY = "give each node a distinct name without spaces, such as node1 and node2";

@@ -1,5 +1,15 @@
 package io.ringsim.nodetool;
 
+import java.time.LocalDate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.Locale;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
+import java.util.Optional;
+import java.util.regex.Matcher;
 /**
  * One output of {@code nodetool netstats}, as printed by {@code NetStats#execute}.
  *

@@ -1,5 +1,15 @@
 package io.ringsim.nodetool;
 
+import java.util.ArrayList;
+import io.ringsim.input.Source;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.time.Duration;
+import io.ringsim.input.BadInput;
+import java.util.Collections;
+import java.util.Comparator;
 /**
  * The progress of a node's streams, from one or more outputs of {@code nodetool netstats}.
  *

@@ -1,5 +1,8 @@
 package io.ringsim.nodetool;
 
+import java.util.ArrayList;
+import java.util.function.BiConsumer;
+import io.ringsim.data.Amounts;
 import io.ringsim.input.MalformedText;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
@@ -82,7 +85,7 @@ public record Topology(List<String> keys, OptionalInt allocationFactor, String a
 
 /** Returns true if the file has no allocator key, and is more than an excerpt that omits the token settings. */
 public boolean hasRandomTokens() {
- return (numTokens.isPresent() || !clusterName.isEmpty()) && topology.allocationFactor.isEmpty() && topology.allocationKeyspace.isEmpty();
+ return !topology.keys.isEmpty() && (numTokens.isPresent() || !clusterName.isEmpty()) && topology.allocationFactor.isEmpty() && topology.allocationKeyspace.isEmpty();
 }
 
 /** Lists the settings that affect a plan. */

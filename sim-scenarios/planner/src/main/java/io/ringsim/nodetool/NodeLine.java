@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import java.util.OptionalDouble;
 import io.ringsim.input.SourceSpan;
 import java.util.OptionalLong;
 

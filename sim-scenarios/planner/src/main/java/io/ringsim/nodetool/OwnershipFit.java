@@ -1,5 +1,16 @@
 package io.ringsim.nodetool;
 
+import java.util.ArrayList;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.math.BigDecimal;
+import java.util.List;
+import io.ringsim.ring.Partitioner;
+import java.util.Map;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.ReplicationStrategy;
 /** Moves the tokens of a ring, keeping their order, until each node owns a given share. */
 final class OwnershipFit {
     private static final int MAX_ROUNDS = 2_000;

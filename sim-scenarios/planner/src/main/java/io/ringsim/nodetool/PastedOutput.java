@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import java.util.stream.Collectors;
 import io.ringsim.input.Source;
 import java.util.ArrayList;
 import java.util.List;

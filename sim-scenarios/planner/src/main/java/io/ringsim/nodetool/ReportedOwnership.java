@@ -1,5 +1,15 @@
 package io.ringsim.nodetool;
 
+import java.util.TreeMap;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import io.ringsim.client.ConsistencyLevel;
+import java.util.SortedMap;
+import java.util.List;
+import io.ringsim.ring.SimpleStrategy;
+import io.ringsim.ring.NetworkTopologyStrategy;
+import java.util.stream.Stream;
+import io.ringsim.ring.ReplicationStrategy;
 /** Infers replication from the Owns column. Effective ownership adds up to the replication factor. */
 public final class ReportedOwnership {
     /** The largest rounding error of a share that is printed with one decimal. */

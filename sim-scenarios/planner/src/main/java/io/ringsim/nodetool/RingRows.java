@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import java.util.OptionalDouble;
 import java.util.Optional;
 import java.util.OptionalLong;
 

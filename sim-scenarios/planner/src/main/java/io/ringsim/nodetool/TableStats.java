@@ -1,5 +1,12 @@
 package io.ringsim.nodetool;
 
+import java.util.TreeMap;
+import io.ringsim.input.Source;
+import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.ringsim.data.TableId;
+import io.ringsim.input.BadInput;
 /** The live bytes and the SSTable count of a table on one node, from {@code nodetool tablestats} or {@code cfstats}. */
 record TableStats(long bytes, int sstables) {
     private static final Pattern FIELD = Pattern.compile(

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 @JsonPropertyOrder({"datacenter", "keyspace"})
 public record Balance(String keyspace, String datacenter, int nodes, double min, double mean, double max) {
     /** The ratio to the mean above which a node's ownership is reported. */
-    private static final double MAX_SKEW = 1.2;
+    public static final double MAX_SKEW = 1.2;
 
     /**
      * Returns a warning for each rack in which a node owns much more than the mean. Racks are not compared with each

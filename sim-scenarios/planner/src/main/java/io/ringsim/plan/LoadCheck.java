@@ -109,7 +109,7 @@ public final class LoadCheck {
     }
 
     /** Lists the first few nodes, and counts the others. */
-    static String names(List<NodeId> nodes) {
+    public static String names(List<NodeId> nodes) {
         return nodes.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(", "))
                 + (nodes.size() > MAX_NAMES ? " and " + (nodes.size() - MAX_NAMES) + " more" : "");
     }

@@ -32,7 +32,7 @@ class ConfigTest {
         assertThat(config.interDcStreamThroughput()).hasValue(0);
         assertThat(config.phiConvictThreshold()).hasValue(12);
         assertThat(config.streamingSocketTimeout()).contains(Duration.ofHours(1));
-        assertThat(config.usesNewKeyNames()).isFalse();
+        assertThat(CassandraVersion.of(config).profile()).isEqualTo("2.1");
     }
 
     @Test
@@ -42,7 +42,7 @@ class ConfigTest {
         assertThat(config.streamThroughput()).hasValue(24L << 20);
         assertThat(config.interDcStreamThroughput()).hasValue(0);
         assertThat(config.numTokens()).hasValue(16);
-        assertThat(config.usesNewKeyNames()).isTrue();
+        assertThat(CassandraVersion.of(config).profile()).isEqualTo("5.0");
     }
 
     @Test

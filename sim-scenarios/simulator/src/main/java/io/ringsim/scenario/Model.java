@@ -133,15 +133,6 @@ public record Model(
         }
     }
 
-    /** Returns a copy whose disk capacity is doubled until the given bytes fill at most half of it. */
-    public Model withRoomFor(long bytes) {
-        long capacity = disk.capacity();
-        while (capacity / 2 < bytes && capacity < Long.MAX_VALUE / 2) {
-            capacity *= 2;
-        }
-        return copy(streaming, phiConvictThreshold, new Disk(disk.read(), disk.write(), capacity), storage);
-    }
-
     public Model with(Streaming other, double threshold) {
         return copy(other, threshold, disk, storage);
     }

@@ -1,5 +1,6 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.nodetool.CassandraVersion;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
@@ -82,12 +83,7 @@ public final class ImportCommand implements Callable<Integer> {
                             + " 3).")
     private int nodes;
 
-    @Option(
-            names = "--profile",
-            paramLabel = "VERSION",
-            description =
-                    "The Cassandra version to model: 0.6, 2.1 or 4.1, or ringsim (default: inferred from the file).")
-    private String profile = "";
+    
 
     @Mixin
     private RingOptions ring = new RingOptions();
@@ -129,7 +125,12 @@ public final class ImportCommand implements Callable<Integer> {
             }
             case "cassandra.yaml" -> {
                 NodeConfig config = CassandraYaml.read(shell.read(file));
-                return fromConfig(config, config.usesNewKeyNames() ? Profile.V4_1 : Profile.V2_1);
+                var version = CassandraVersion.of(config);
+if (ring.profile().isEmpty()) { shell.printErr("Assumed: " + version.describe() + "."); }
+if (!config.topology().allocationKeyspace().isEmpty() || !config.topology().defaultCompaction().isEmpty()) {
+ shell.printErr("Note: allocate_tokens_for_keyspace and default_compaction need keyspaces; import a ring and pass this file with --with.");
+}
+return fromConfig(config, Profile.of(version.profile()).orElseThrow());
             }
             case "storage-conf" -> {
                 var problems = new Problems();
@@ -145,51 +146,20 @@ public final class ImportCommand implements Callable<Integer> {
         if (nodes != 0) {
             throw BadInput.in("--nodes", "the file already lists the nodes", "omit the option");
         }
-        if (kind.equals("status")) {
-            ImportedRing imported = RingFiles.read(shell.read(file), Optional.empty(), ring.partitioner());
-            shell.warn(imported.warnings());
-            if (!imported.hasTokens()) {
-                shell.printErr(
-                        "Note: nodetool status lists only token counts, so the tokens will be generated from the seed.");
-            }
-            return scenario(imported, keyspaces(imported));
-        }
         LoadedRing loaded = ring.read(file, shell);
-        ImportedRing imported = loaded.imported()
-                .orElseThrow(() -> BadInput.in(file, "is already a scenario", "specify a file with nodetool output"));
-        return scenario(imported, loaded.keyspaces());
-    }
+if (loaded.imported().isEmpty()) { throw BadInput.in(file, "is already a scenario", "specify a file with nodetool output"); }
+loaded.printNotes(shell);
+if (loaded.keyspaces().isEmpty()) {
+ shell.printErr("Note: the scenario has no keyspace; add one with --keyspace and --replication.");
+} else if (loaded.tables().stream().flatMap(table -> table.bytes().values().stream()).allMatch(bytes -> bytes == 0) && loaded.loads().isEmpty()) {
+ shell.printErr("Note: the file reports no load, so the nodes have no data; set data_per_node.");
+}
+if (loaded.disks().isEmpty()) { shell.printErr("Note: the disk capacity is unknown, so no disk fills up; add --with df.txt."); }
+return loaded.toScenario(name);
+}
 
-    private Scenario scenario(ImportedRing imported, List<Keyspace> keyspaces) {
-        List<String> unknown = imported.nodes().stream()
-                .filter(node -> node.isMember() && node.load().isEmpty())
-                .map(node -> node.node().value())
-                .toList();
-        if (keyspaces.isEmpty()) {
-            shell.printErr("Note: the scenario has no keyspace; add one with --keyspace and --replication.");
-        } else if (unknown.size() == imported.nodes().size()) {
-            shell.printErr("Note: the file reports no load, so the nodes have no data; set data_per_node.");
-        } else if (!unknown.isEmpty()) {
-            shell.printErr("Note: the load of " + String.join(", ", unknown)
-                    + " is unknown, so the mean of the other nodes is used.");
-        }
-        Scenario scenario = Imports.scenario(name, version(Profile.V2_1), imported, keyspaces);
-        long capacity = scenario.model().disk().capacity();
-        if (capacity > Model.defaults(scenario.profile()).disk().capacity()) {
-            shell.printErr("Note: the disk capacity is assumed to be " + Units.formatSize(capacity)
-                    + " so that the largest load fits; set model.disk.capacity to the real capacity.");
-        }
-        return scenario;
-    }
-
-    private List<Keyspace> keyspaces(ImportedRing imported) {
-        return ring.keyspacesOver(imported.nodes().stream()
-                .filter(ImportedNode::isMember)
-                .map(node -> node.location().datacenter())
-                .toList());
-    }
-
-    private Scenario fromConfig(NodeConfig config, Profile fallback) {
+private Scenario fromConfig(NodeConfig config, Profile fallback) {
+ring.requireNoSupplements("the option supplements nodetool output, but " + file + " is a configuration file");
         if (nodes < 0 || nodes > 100_000) {
             throw BadInput.in("--nodes", "'" + nodes + "' is out of range", "use a number from 1 to 100000");
         }
@@ -198,7 +168,7 @@ public final class ImportCommand implements Callable<Integer> {
         Partitioner partitioner =
                 given.orElseGet(() -> config.partitioner().isEmpty() ? Partitioner.MURMUR3 : partitionerOf(config));
         Scenario scenario =
-                Imports.scenario(name, version(fallback), config, partitioner, tokens(config, partitioner), count);
+                Imports.scenario(name, ring.profile().orElse(fallback), config, partitioner, tokens(config, partitioner), count);
         if (!config.initialTokens().isEmpty()) {
             shell.printErr(
                     "Note: n1 has the initial tokens; those of the other nodes will be generated from the seed.");
@@ -240,12 +210,5 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private Profile version(Profile fallback) {
-        if (profile.isEmpty()) {
-            return fallback;
-        }
-        return Profile.of(profile)
-                .orElseThrow(() ->
-                        BadInput.in("--profile", "'" + profile + "' is not known", "use 0.6, 2.1, 4.1 or ringsim"));
-    }
+    
 }

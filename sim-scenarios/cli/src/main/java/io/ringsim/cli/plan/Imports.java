@@ -1,5 +1,11 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.storage.sized.Compaction;
+import java.util.OptionalInt;
+import io.ringsim.nodetool.ClusterTable;
+import java.util.stream.Stream;
+import io.ringsim.nodetool.DiskSpace;
+import java.util.OptionalLong;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.nodetool.ImportedRing;
@@ -31,21 +37,22 @@ final class Imports {
     private static final String TABLE = "data";
     private static final long DEFAULT_KEYSPACE_BYTES = 1L << 30;
 
-    private Imports() {}
+    /** More SSTables per node would slow down a plan without changing its bytes. */
+private static final int MAX_SSTABLES = 100;
+
+private Imports() {}
 
     /**
      * Returns a scenario that reproduces the imported ring. The reported loads become the data sizes of the keyspaces.
      */
-    static Scenario scenario(String name, Profile profile, ImportedRing imported, List<Keyspace> keyspaces) {
-        Map<NodeId, Long> loads = ImportReader.loads(imported);
-        var specs = new ArrayList<KeyspaceSpec>();
-        for (Keyspace keyspace : keyspaces) {
-            specs.add(new KeyspaceSpec(
-                    keyspace.name(),
-                    Replications.written(keyspace.replication(), imported.datacenters()),
-                    List.of(table(loads, keyspaces.size()))));
-        }
-        return new Scenario(
+    static Scenario scenario(String name, LoadedRing loaded) {
+ImportedRing imported = loaded.imported().orElseThrow();
+Profile profile = loaded.profile();
+List<ClusterTable> tables = loaded.tables();
+List<KeyspaceSpec> specs = Stream.concat(loaded.keyspaces().stream(), loaded.systemKeyspaces().stream())
+ .map(keyspace -> new KeyspaceSpec(keyspace.name(), Replications.written(keyspace.replication(), imported.datacenters()),
+   tables.stream().filter(table -> table.id().keyspace().equals(keyspace.name())).map(Imports::table).toList())).toList();
+return new Scenario(
                 name,
                 "",
                 profile,
@@ -53,7 +60,7 @@ final class Imports {
                 Scenario.DEFAULT_SEED,
                 ImportReader.ring(imported),
                 specs,
-                Model.defaults(profile).withRoomFor(maxLoad(loads)),
+                loaded.model(),
                 List.of(),
                 ImportReader.initialSteps(imported),
                 Optional.empty(),
@@ -64,27 +71,58 @@ final class Imports {
                 List.of());
     }
 
-    private static long maxLoad(Map<NodeId, Long> loads) {
-        return loads.values().stream().mapToLong(Long::longValue).max().orElse(0);
-    }
+    private static KeyspaceSpec.Table table(ClusterTable table) {
+ var sizes = table.bytes().values().stream().mapToLong(Long::longValue).summaryStatistics();
+ int sstables = table.sstables() > 0 ? Math.min(MAX_SSTABLES, table.sstables()) : SizedTable.likelySSTables(sizes.getMax());
+ return new KeyspaceSpec.Table(table.id().table(), Math.round(sizes.getAverage()), sizes.getMax() == 0 ? new TreeMap<>() : table.bytes(), sstables)
+   .with(Compaction.named(table.compaction()).orElse(Compaction.SIZE_TIERED));
+}
 
-    /**
-     * Returns a table that holds an equal share of each node's load per keyspace. A node with an unknown load gets the
-     * mean of the other nodes.
-     */
-    private static KeyspaceSpec.Table table(Map<NodeId, Long> loads, int keyspaces) {
-        var known = new TreeMap<NodeId, Long>();
-        loads.forEach((node, bytes) -> known.put(node, bytes / keyspaces));
-        long others = Math.round(
-                known.values().stream().mapToLong(Long::longValue).average().orElse(0));
-        return new KeyspaceSpec.Table(TABLE, others, known, SizedTable.likelySSTables(maxLoad(known)));
-    }
+/**
+ * Returns the model of an imported cluster. A member's capacity is its data plus the free space that df shows, because
+ * other files occupy the rest of its disk. A new node gets the smallest disk.
+ */
+static Model model(LoadedRing loaded) {
+ Model defaults = defaults(loaded.profile());
+ Model model = loaded.config().map(config -> model(config, defaults, loaded.keyspaces().stream().map(Keyspace::name).toList())).orElse(defaults);
+ List<ClusterTable> tables = loaded.tables();
+ var capacities = new TreeMap<NodeId, Long>();
+ loaded.disks().forEach((node, disk) -> {
+  if (loaded.view().ring().isMember(node)) {
+   capacities.put(node, Math.max(1, disk.free() + tables.stream().mapToLong(table -> table.bytes().getOrDefault(node, 0L)).sum()));
+  }
+ });
+ long smallest = loaded.disks().values().stream().mapToLong(DiskSpace::capacity).min().orElse(Model.Disk.UNKNOWN);
+ return model.with(new Model.Disk(model.disk().read(), model.disk().write(), smallest, capacities));
+}
+
+private static Model defaults(Profile profile) {
+ Model model = Model.defaults(profile);
+ return model.with(new Model.Disk(model.disk().read(), model.disk().write(), Model.Disk.UNKNOWN));
+}
+
+/** Returns a warning for each imported setting that the model replaces with a default. */
+static List<String> unmodelled(LoadedRing loaded) {
+ var warnings = new ArrayList<String>();
+ loaded.tables().stream().map(ClusterTable::compaction).distinct().filter(name -> !name.isEmpty() && Compaction.named(name).isEmpty())
+  .forEach(name -> warnings.add(name + " is not modelled, so its tables are treated as size-tiered."));
+ loaded.config().map(NodeConfig::topology).ifPresent(topology -> {
+  String name = topology.allocationKeyspace();
+  if (!name.isEmpty() && loaded.keyspaces().stream().noneMatch(keyspace -> keyspace.name().equals(name))) {
+   warnings.add("allocate_tokens_for_keyspace has no effect, because keyspace " + name + " is unknown. Add --keyspace " + name + ".");
+  }
+  if ((topology.entireThroughput().isPresent() || topology.entireInterDcThroughput().isPresent()) && loaded.model().streaming().entire().throughput().isEmpty()) {
+   warnings.add("Profile " + loaded.profile() + " has no separate limits for entire SSTables, so those of cassandra.yaml have no effect.");
+  }
+ });
+ return warnings;
+}
 
     /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
     static Scenario scenario(
             String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
         int numTokens = config.numTokens()
-                .orElse(!initial.isEmpty() ? initial.size() : profile == Profile.V2_1 ? 1 : profile.numTokens());
+                .orElse(!initial.isEmpty() ? initial.size() : profile == Profile.V2_1 || profile == Profile.V3_11 ? 1 : profile.numTokens());
         var nodes = new ArrayList<RingSpec.Node>();
         for (int i = 1; i <= count; i++) {
             var tokens = i == 1 ? initial : List.<Token>of();
@@ -108,7 +146,7 @@ final class Imports {
                 Scenario.DEFAULT_SEED,
                 ring,
                 keyspaces,
-                model(config, Model.defaults(profile)),
+                model(config, defaults(profile), List.of()),
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -147,7 +185,11 @@ final class Imports {
                 .toList();
     }
 
-    private static Model model(NodeConfig config, Model model) {
+    private static Model model(NodeConfig config, Model model, List<String> keyspaces) {
+var topology = config.topology();
+var entire = model.streaming().entire();
+var allocationKeyspace = Optional.of(topology.allocationKeyspace()).filter(keyspaces::contains);
+boolean setsAllocator = config.hasRandomTokens() || allocationKeyspace.isPresent() || topology.allocationFactor().isPresent();
         var streaming = model.streaming();
         var storage = model.storage();
         var writes = config.writePath();
@@ -155,7 +197,8 @@ final class Imports {
                 new Model.Streaming(
                         rate(config.streamThroughput(), streaming.throughput()),
                         rate(config.interDcStreamThroughput(), streaming.interDcThroughput()),
-                        streaming.entire(),
+                        new Model.EntireSSTables(entire.enabled() && topology.streamsEntireSSTables().orElse(true),
+entire.throughput().map(limit -> rate(topology.entireThroughput(), limit)), entire.interDcThroughput().map(limit -> rate(topology.entireInterDcThroughput(), limit))),
                         config.maxStreamingRetries().orElse(streaming.retries()),
                         streaming.resumesRetries(),
                         config.streamingConnectionsPerHost().orElse(streaming.connectionsPerHost()),
@@ -179,10 +222,10 @@ final class Imports {
                         storage.compaction(),
                         writes.gcGrace().orElse(storage.gcGrace()),
                         storage.appendDelay()),
-                model.plugins());
+                setsAllocator ? model.plugins().allocatingFor(allocationKeyspace.isPresent() ? OptionalInt.empty() : topology.allocationFactor(), allocationKeyspace) : model.plugins());
     }
 
-    private static Rate rate(java.util.OptionalLong given, Rate fallback) {
+    private static Rate rate(OptionalLong given, Rate fallback) {
         return given.isPresent() ? new Rate(given.getAsLong()) : fallback;
     }
 }

@@ -1,5 +1,14 @@
 package io.ringsim.cli.plan;
 
+import java.util.function.Function;
+import io.ringsim.scenario.Model;
+import io.ringsim.nodetool.DiskSpace;
+import io.ringsim.nodetool.NodeConfig;
+import io.ringsim.nodetool.ClusterTable;
+import io.ringsim.host.Profile;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.nodetool.ImportedCluster;
+import java.util.stream.Stream;
 import io.ringsim.nodetool.DescribedReplicas;
 import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.nodetool.ImportedRing;
@@ -21,6 +30,8 @@ import java.util.TreeSet;
  *
  * @param file the name of the file
  * @param imported present if the file is nodetool output
+ * @param cluster present together with {@code imported}
+ * @param version a phrase that says how the profile was detected, or empty if it was given
  * @param scenario present, together with {@code scenarioRing}, if the file is a scenario
  */
 record LoadedRing(
@@ -28,13 +39,54 @@ record LoadedRing(
         RingView view,
         List<Keyspace> keyspaces,
         Optional<ImportedRing> imported,
-        Optional<Scenario> scenario,
+        Optional<ImportedCluster> cluster, Profile profile, Optional<String> version, Optional<Scenario> scenario,
         Optional<ScenarioRing> scenarioRing) {
     LoadedRing {
         keyspaces = List.copyOf(keyspaces);
     }
 
-    /** Returns the node as nodetool reported it, or empty if nodetool did not report it. */
+    /** Returns this ring, followed by other rings that fit the input equally well if its tokens are uncertain. */
+List<LoadedRing> samples() {
+ return Stream.concat(Stream.of(this), ofCluster(ImportedCluster::alternatives).stream()
+   .map(ring -> new LoadedRing(file, ring.view(), keyspaces, Optional.of(ring), cluster, profile, version, scenario, scenarioRing))).toList();
+}
+
+/** Returns the file's scenario, or a scenario that reproduces the imported cluster. */
+Scenario toScenario(String name) { return scenario.map(written -> written.withName(name)).orElseGet(() -> Imports.scenario(name, this)); }
+
+/** Returns the scenario's model, or the profile's defaults with cassandra.yaml and df applied. */
+Model model() { return scenario.map(Scenario::model).orElseGet(() -> Imports.model(this)); }
+
+List<String> assumptions() { return Stream.concat(version.stream(), ofCluster(ImportedCluster::assumptions).stream()).toList(); }
+
+List<String> taken() { return ofCluster(real -> real.files().taken()); }
+
+List<String> warnings() { return Stream.concat(ofCluster(ImportedCluster::warnings).stream(), Imports.unmodelled(this).stream()).toList(); }
+
+List<String> unknowns() { return ofCluster(ImportedCluster::unknowns); }
+
+List<ClusterTable> tables() { return ofCluster(ImportedCluster::tables); }
+
+List<Keyspace> systemKeyspaces() { return ofCluster(real -> real.files().systemKeyspaces()); }
+
+SortedMap<NodeId, DiskSpace> disks() { return cluster.map(real -> real.files().disks()).orElseGet(TreeMap::new); }
+
+Optional<NodeConfig> config() { return cluster.flatMap(real -> real.files().config()); }
+
+boolean hasRealTokens() { return cluster.map(ImportedCluster::hasRealTokens).orElse(true); }
+
+boolean knowsOwnership(Keyspace keyspace) { return cluster.map(real -> real.knowsOwnership(keyspace)).orElse(true); }
+
+/** Prints what was read and assumed to standard error, for commands whose output has no place for it. */
+void printNotes(Shell shell) {
+ taken().forEach(line -> shell.printErr("Read " + line + "."));
+ if (!assumptions().isEmpty()) { shell.printErr("Assumed: " + String.join("; ", assumptions()) + "."); }
+ warnings().forEach(warning -> shell.printErr("Warning: " + warning));
+}
+
+private <T> List<T> ofCluster(Function<ImportedCluster, List<T>> part) { return cluster.map(part).orElse(List.of()); }
+
+/** Returns the node as nodetool reported it, or empty if nodetool did not report it. */
     Optional<ImportedNode> reported(NodeId node) {
         return imported.flatMap(ring -> ring.node(node));
     }
@@ -57,11 +109,7 @@ record LoadedRing(
 
     /** Returns the reported load of each member, in bytes. */
     SortedMap<NodeId, Long> loads() {
-        var loads = new TreeMap<NodeId, Long>();
-        imported.ifPresent(ring -> ring.nodes().stream()
-                .filter(ImportedNode::isMember)
-                .forEach(node -> node.load().ifPresent(load -> loads.put(node.node(), load))));
-        return loads;
+        return imported.map(ImportedRing::loads).orElseGet(TreeMap::new);
     }
 
     /** Returns the datacenter and rack of each member and joining node. */

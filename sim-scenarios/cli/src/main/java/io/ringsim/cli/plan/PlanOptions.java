@@ -82,12 +82,7 @@ final class PlanOptions {
     @Option(names = "--down", split = ",", paramLabel = "NODE", description = "Nodes to treat as down.")
     private List<String> down = new ArrayList<>();
 
-    @Option(
-            names = "--profile",
-            paramLabel = "VERSION",
-            description =
-                    "The Cassandra version whose defaults and streaming behaviour apply: 0.6, 2.1 or 4.1, or ringsim (default: the scenario's profile, otherwise 2.1).")
-    private String profile = "";
+    
 
     @Option(
             names = "--throughput",
@@ -182,12 +177,7 @@ final class PlanOptions {
     }
 
     private Profile version(LoadedRing loaded) {
-        if (profile.isEmpty()) {
-            return loaded.scenario().map(Scenario::profile).orElse(Profile.V2_1);
-        }
-        return Profile.of(profile)
-                .orElseThrow(() ->
-                        BadInput.in("--profile", "'" + profile + "' is not known", "use 0.6, 2.1, 4.1 or ringsim"));
+        return loaded.profile();
     }
 
     private static Model model(LoadedRing loaded, Profile version) {

@@ -1,5 +1,22 @@
 package io.ringsim.cli.plan;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.ringsim.report.Csv;
+import java.util.stream.Collectors;
+import io.ringsim.nodetool.NetstatsProgress;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.input.Units;
+import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.TextTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.ringsim.cli.terminal.Arguments;
+import java.util.List;
+import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.data.Amounts;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "FILE is the output of nodetool ring or nodetool describering, or a scenario. The output of describering includes"
-                    + " the replicas of its keyspace; the output of nodetool ring needs --replication.",
+                    + " the replicas of its keyspace; the output of nodetool ring needs --replication unless Owns shows it.",
             "",
             "Examples:",
             "  ringsim replicas --ring ring.txt --keyspace shop --replication NetworkTopologyStrategy:dc1=3 alice bob",
@@ -41,19 +41,13 @@ public final class ReplicasCommand implements Callable<Integer> {
             names = "--ring",
             required = true,
             paramLabel = "FILE",
-            description = "Output of nodetool ring or describering, or a scenario file; - reads standard input.")
+            description = "Output of nodetool ring, describering or status, or a scenario file; - reads standard input.")
     private String file = "";
 
     @Mixin
     private RingOptions ring = new RingOptions();
 
-    @Option(
-            names = "--profile",
-            paramLabel = "VERSION",
-            description =
-                    "The Cassandra version whose replica order is shown. 2.1 and 4.1 order NetworkTopologyStrategy replicas differently"
-                            + " (default: 4.1).")
-    private String profile = Profile.V4_1.toString();
+    
 
     @Mixin
     private KeyOptions keys = new KeyOptions();
@@ -69,9 +63,6 @@ public final class ReplicasCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Profile version = Profile.of(profile)
-                .orElseThrow(() -> BadInput.in(
-                        "--profile", "unknown profile " + profile, "use one of " + List.of(Profile.values())));
         LoadedRing loaded = ring.read(file, shell);
         boolean fromTable = loaded.keyspaces().isEmpty() && loaded.described().isPresent();
         if (!fromTable) {
@@ -86,9 +77,13 @@ public final class ReplicasCommand implements Callable<Integer> {
         }
         var rows = new ArrayList<Row>();
         for (KeyOptions.Key key : keys.read(shell)) {
-            rows.add(row(loaded, key, version));
+            rows.add(row(loaded, key, loaded.profile()));
         }
-        print(rows);
+        loaded.printNotes(shell);
+if (!loaded.hasRealTokens() && rows.stream().anyMatch(row -> row.natural.size() < loaded.locations().size())) {
+ shell.printErr("Warning: nodetool status does not show where the tokens lie, so the real cluster has other replicas for these keys. Provide the output of nodetool ring.");
+}
+print(rows);
         return ExitCode.OK;
     }
 
@@ -106,7 +101,7 @@ public final class ReplicasCommand implements Callable<Integer> {
         return new Row(
                 key.text(),
                 token,
-                version == Profile.V2_1 && strategy instanceof NetworkTopologyStrategy topology
+                (version == Profile.V2_1 || version == Profile.V3_11) && strategy instanceof NetworkTopologyStrategy topology
                         ? LegacyReplicaOrder.of(topology, loaded.view().ring(), token)
                         : strategy.replicas(loaded.view().ring(), token),
                 loaded.view().pendingRanges(strategy).pending(token));

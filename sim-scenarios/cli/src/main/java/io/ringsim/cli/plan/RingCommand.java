@@ -1,5 +1,6 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.cli.terminal.Format;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -39,13 +40,13 @@ import picocli.CommandLine.Parameters;
 /** The {@code ring} command. */
 @Command(
         name = "ring",
-        description = "Shows the token ownership and balance of a ring.",
+        description = "Shows the availability, ownership and balance of a ring.",
         footer = {
             "",
-            "FILE is the output of nodetool ring or nodetool describering, or a scenario. With --keyspace and"
+            "FILE is the output of nodetool status, ring or describering, or a scenario. With --keyspace and"
                     + " --replication, the command shows effective ownership: each node's share of that keyspace's data.",
             "",
-            "Examples:",
+            "Examples:", "  ringsim ring examples/cluster/status.txt --with examples/cluster/schema.cql",
             "  ringsim ring ring.txt --status status.txt --keyspace shop --replication SimpleStrategy:3",
             "  nodetool ring | ringsim ring - --format json",
             "  ringsim ring --live 127.0.0.1:7180"
@@ -97,7 +98,8 @@ public final class RingCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!live.isEmpty()) {
-            return trust.client(live).show("ring", output.format(), shell);
+            ring.requireNoSupplements("the option supplements a file, not --live");
+return trust.client(live).show("ring", output.format(), shell);
         }
         trust.checkAbsent();
         if (file.isEmpty()) {
@@ -106,13 +108,14 @@ public final class RingCommand implements Callable<Integer> {
         LoadedRing loaded = ring.read(file, shell);
         List<Row> rows = rows(loaded);
         List<Balance> balances = balances(loaded);
-        switch (output.format()) {
-            case TEXT -> text(loaded, rows, balances);
+        if (output.format() == Format.CSV || output.format() == Format.NDJSON) { loaded.printNotes(shell); }
+switch (output.format()) {
+            case TEXT -> { shell.out().print(RingSummary.of(loaded, ring.arguments(file)).text()); text(loaded, rows, balances); }
             case JSON, NDJSON -> {
                 record Document(
-                        String schema, String partitioner, String keyspace, List<Row> nodes, List<Balance> balance) {}
+                        String schema, String partitioner, String keyspace, RingSummary summary, List<Row> nodes, List<Balance> balance) {}
                 String partitioner = loaded.view().ring().partitioner().name();
-                var document = new Document("ringsim/ring/1", partitioner, keyspace(loaded), rows, balances);
+                var document = new Document("ringsim/ring/1", partitioner, keyspace(loaded), RingSummary.of(loaded, ring.arguments(file)), rows, balances);
                 shell.out().print(output.format().json(document, rows));
             }
             case CSV -> {
@@ -141,7 +144,7 @@ public final class RingCommand implements Callable<Integer> {
         RingView view = loaded.view();
         var balances = new ArrayList<Balance>();
         for (Keyspace keyspace : loaded.keyspaces()) {
-            balances.addAll(Balance.of(keyspace, view.ring()));
+            if (loaded.knowsOwnership(keyspace)) { balances.addAll(Balance.of(keyspace, view.ring())); }
         }
         return loaded.keyspaces().isEmpty() ? Balance.primary(view.ring()) : balances;
     }
@@ -156,14 +159,15 @@ public final class RingCommand implements Callable<Integer> {
         view.ring()
                 .members()
                 .forEach(member -> tokens.put(member.node(), member.tokens().size()));
-        var rows = new ArrayList<Row>();
+        boolean isKnown = loaded.keyspaces().stream().limit(1).allMatch(loaded::knowsOwnership);
+var rows = new ArrayList<Row>();
         loaded.locations().forEach((node, location) -> {
             NodetoolState state = view.joining().containsKey(node)
                     ? NodetoolState.JOINING
                     : view.leaving().contains(node)
                             ? NodetoolState.LEAVING
                             : loaded.reported(node).map(ImportedNode::state).orElse(NodetoolState.NORMAL);
-            Double share = owns.get(node);
+            Double share = isKnown ? owns.get(node) : null;
             rows.add(new Row(
                     node,
                     location,
@@ -213,7 +217,7 @@ public final class RingCommand implements Callable<Integer> {
                     Amounts.percentage(balance.max()),
                     String.format(Locale.ROOT, "%.2f", balance.skew()));
         }
-        shell.out().print("Balance\n" + table);
+        if (!balances.isEmpty()) { shell.out().print("Balance\n" + table); }
         if (!effective) {
             shell.printErr("Note: Owns counts primary ranges only; use --replication to show effective ownership.");
         }

@@ -1,5 +1,12 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.host.Profile;
+import java.util.function.BiConsumer;
+import io.ringsim.nodetool.ImportedCluster;
+import java.util.stream.Stream;
+import java.util.Collections;
+import io.ringsim.nodetool.ClusterFiles;
+import io.ringsim.nodetool.CassandraVersion;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
@@ -29,7 +36,12 @@ import picocli.CommandLine.Option;
 
 /** The options that describe a ring's partitioner and keyspaces, and the code that loads the ring with them. */
 final class RingOptions {
-    static final String DEFAULT_KEYSPACE = "ks";
+    @Option(names = "--with", paramLabel = "FILE", description = "A cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, or nodetool tablestats, status or version."
+ + " The type is detected. Can be repeated.")
+private List<String> with = new ArrayList<>();
+
+@Option(names = "--profile", paramLabel = "VERSION", description = "The Cassandra version: 0.6, 2.1, 3.11, 4.0, 4.1 or 5.0, or ringsim (default: the version that the input shows, otherwise 5.0).")
+private String profile = "";
 
     @Option(
             names = "--status",
@@ -54,7 +66,8 @@ final class RingOptions {
             names = "--replication",
             paramLabel = "CLASS:RF",
             description = "The replication of the keyspace: SimpleStrategy:3, NetworkTopologyStrategy:dc1=3,dc2=2,"
-                    + " NetworkTopologyStrategy:3 (in each datacenter), OldNetworkTopologyStrategy:3.")
+                    + " NetworkTopologyStrategy:3 (in each datacenter), OldNetworkTopologyStrategy:3, or the map that"
+ + " DESCRIBE prints (default: inferred from Owns).")
     private List<String> replications = new ArrayList<>();
 
     @Option(
@@ -68,12 +81,32 @@ final class RingOptions {
         return partitioner.isEmpty() ? Optional.empty() : Optional.of(Arguments.partitioner(partitioner));
     }
 
-    /**
+    /** Returns the profile that {@code --profile} selects. */
+Optional<Profile> profile() {
+ return profile.isEmpty() ? Optional.empty() : Optional.of(Profile.of(profile).orElseThrow(() -> BadInput.in("--profile", "'" + profile + "' is not known", "use " + Profile.names())));
+}
+
+/** Rejects the options that supplement nodetool output, when the input is something else. */
+void requireNoSupplements(String reason) {
+ if (!with.isEmpty() || !status.isEmpty()) { throw BadInput.in(with.isEmpty() ? "--status" : "--with", reason, "omit the option"); }
+}
+
+/** Returns the shell arguments with which {@code plan} loads the same ring. */
+String arguments(String file) {
+ var words = new ArrayList<String>();
+ BiConsumer<String, List<String>> add = (option, values) -> values.stream().filter(value -> !value.isEmpty())
+   .forEach(value -> words.add(option + " " + (value.matches("[\\w./:=,-]+") ? value : '"' + value.replaceAll("[\"$`]", "\\\\$0") + '"')));
+ add.accept("--ring", List.of(file)); add.accept("--status", List.of(status)); add.accept("--with", with);
+ add.accept("--keyspace", keyspaces); add.accept("--replication", replications); add.accept("--profile", List.of(profile)); add.accept("--partitioner", List.of(partitioner));
+ return String.join(" ", words);
+}
+
+/**
      * Returns the keyspaces defined by the options alone, without reading a ring file.
      *
      * @param datacenters the datacenter of each member, with one entry per member
      */
-    List<Keyspace> keyspacesOver(List<String> datacenters) {
+    private List<Keyspace> keyspacesOver(List<String> datacenters) {
         Map<String, Integer> nodes = new LinkedHashMap<>();
         datacenters.forEach(datacenter -> nodes.merge(datacenter, 1, Integer::sum));
         return keyspacesFromOptions(nodes);
@@ -92,9 +125,7 @@ final class RingOptions {
     }
 
     private LoadedRing fromScenario(Source source, String file, Shell shell) {
-        if (!status.isEmpty()) {
-            throw BadInput.in("--status", "the scenario already defines its data", "omit the option");
-        }
+        requireNoSupplements("the scenario already defines its data");
         if (!partitioner.isEmpty()) {
             throw BadInput.in("--partitioner", "the scenario already defines its partitioner", "omit the option");
         }
@@ -108,7 +139,7 @@ final class RingOptions {
         RingView view = RingView.of(ring.design().ring());
         List<Keyspace> named =
                 replications.isEmpty() ? selectedKeyspaces(ring.design().keyspaces()) : keyspacesFromOptions(view);
-        return new LoadedRing(source.name(), view, named, Optional.empty(), Optional.of(scenario), Optional.of(ring));
+        return new LoadedRing(source.name(), view, named, Optional.empty(), Optional.empty(), profile().orElse(scenario.profile()), Optional.empty(), Optional.of(scenario), Optional.of(ring));
     }
 
     private List<Keyspace> selectedKeyspaces(List<Keyspace> all) {
@@ -130,46 +161,43 @@ final class RingOptions {
     }
 
     private LoadedRing fromNodetool(Source source, String file, Shell shell) {
-        if (file.equals("-") && status.equals("-")) {
-            throw BadInput.in(
-                    "--status", "--ring and --status cannot both read standard input", "save one of them to a file");
-        }
-        Optional<Source> second = status.isEmpty() ? Optional.empty() : Optional.of(shell.read(status));
-        ImportedRing imported = RingFiles.read(source, second, partitioner());
-        shell.warn(imported.warnings());
-        RingView view = view(imported, source);
-        var loaded = new LoadedRing(
-                source.name(), view, List.of(), Optional.of(imported), Optional.empty(), Optional.empty());
-        return new LoadedRing(
-                source.name(), view, keyspacesOf(loaded), Optional.of(imported), Optional.empty(), Optional.empty());
-    }
+        List<String> names = Stream.concat(Stream.of(status).filter(name -> !name.isEmpty()), with.stream()).toList();
+if (Collections.frequency(names, "-") + (file.equals("-") ? 1 : 0) > 1) {
+ throw BadInput.in(status.equals("-") ? "--status" : "--with", "two files cannot both read standard input", "save one of them to a file");
+}
+var others = new ArrayList<>(names.stream().map(shell::read).toList());
+Optional<Source> second = others.stream().filter(other -> !status.isEmpty() || InputFileType.of(other).describesRing()).findFirst();
+second.ifPresent(others::remove);
+boolean secondHasTokens = InputFileType.of(source) == InputFileType.STATUS && second.filter(other -> InputFileType.of(other) != InputFileType.STATUS).isPresent();
+ImportedRing reported = secondHasTokens ? RingFiles.read(second.orElseThrow(), Optional.of(source), partitioner()) : RingFiles.read(source, second, partitioner());
+shell.warn(reported.warnings());
+var files = ClusterFiles.read(others, reported, keyspaces);
+var detected = CassandraVersion.of(reported, files);
+Profile chosen = profile().or(() -> Profile.of(detected.profile())).orElseThrow();
+try {
+ var cluster = new ImportedCluster(source.name(), partitioner.isEmpty() ? files.withPartitioner(reported) : reported, files,
+   new ImportedCluster.Choices(keyspaces, explicitKeyspaces(reported, files), chosen.tokenAllocator().isPresent(), seed()));
+ return new LoadedRing(source.name(), cluster.ring().view(), cluster.keyspaces(), Optional.of(cluster.ring()), Optional.of(cluster), chosen,
+   profile.isEmpty() ? Optional.of(detected.describe()) : Optional.empty(), Optional.empty(), Optional.empty());
+} catch (IllegalArgumentException invalid) {
+ throw BadInput.in(source.name(), String.valueOf(invalid.getMessage()), "");
+}
+}
 
-    private static RingView view(ImportedRing imported, Source source) {
-        try {
-            return imported.view();
-        } catch (IllegalArgumentException invalid) {
-            throw BadInput.in(source.name(), String.valueOf(invalid.getMessage()), "");
-        }
-    }
+/** Returns the keyspaces of {@code --replication}. Without {@code --keyspace}, it applies to every keyspace in the files. */
+private List<Keyspace> explicitKeyspaces(ImportedRing ring, ClusterFiles files) {
+ if (replications.isEmpty()) {
+  if (keyspaces.size() > 1 && files.keyspaceNames().isEmpty()) {
+   throw BadInput.in("--keyspace", "several keyspaces are given without --replication", "add one --replication per keyspace");
+  }
+  return List.of();
+ }
+ List<Keyspace> given = keyspacesOver(ring.members().stream().map(node -> node.location().datacenter()).toList());
+ return keyspaces.isEmpty() && !files.keyspaceNames().isEmpty()
+   ? files.keyspaceNames().stream().map(name -> new Keyspace(name, given.get(0).replication())).toList() : given;
+}
 
-    private List<Keyspace> keyspacesOf(LoadedRing loaded) {
-        if (!replications.isEmpty()) {
-            return keyspacesFromOptions(loaded.view());
-        }
-        if (keyspaces.size() > 1) {
-            throw BadInput.in(
-                    "--keyspace",
-                    "several keyspaces are given without --replication",
-                    "add one --replication per keyspace");
-        }
-        String name = keyspaces.isEmpty() ? DEFAULT_KEYSPACE : keyspaces.get(0);
-        return loaded.described()
-                .flatMap(replicas -> replicas.strategyOn(loaded.view().ring()))
-                .map(strategy -> List.of(new Keyspace(name, strategy)))
-                .orElse(List.of());
-    }
-
-    /** Pairs each {@code --keyspace} with the {@code --replication} at the same position. */
+/** Pairs each {@code --keyspace} with the {@code --replication} at the same position. */
     private List<Keyspace> keyspacesFromOptions(RingView view) {
         return keyspacesOver(view.ring().nodes().stream()
                 .map(node -> view.location(node).datacenter())
@@ -192,7 +220,7 @@ final class RingOptions {
         var problems = new Problems();
         var named = new ArrayList<Keyspace>();
         for (int i = 0; i < replications.size(); i++) {
-            String name = keyspaces.isEmpty() ? DEFAULT_KEYSPACE : keyspaces.get(i);
+            String name = keyspaces.isEmpty() ? ImportedCluster.DEFAULT_KEYSPACE : keyspaces.get(i);
             if (named.stream().anyMatch(keyspace -> keyspace.name().equals(name))) {
                 problems.add(argument("--keyspace", name + " is given twice", "specify each keyspace only once"));
                 continue;

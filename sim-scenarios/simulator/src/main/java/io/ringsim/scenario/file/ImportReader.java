@@ -1,5 +1,9 @@
 package io.ringsim.scenario.file;
 
+import io.ringsim.nodetool.ClusterFiles;
+import io.ringsim.host.Profile;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Source;
 import io.ringsim.nodetool.ImportedNode;
@@ -33,13 +37,14 @@ public final class ImportReader {
     private ImportReader() {}
 
     /** Parses the referenced files into a ring. Reports errors and returns empty if they do not describe a ring. */
-    static Optional<ImportedRing> read(Keys keys, Path folder, ScenarioSymbols known) {
+    static Optional<ImportedRing> read(Keys keys, Path folder, ScenarioSymbols known, Profile profile) {
         Optional<Partitioner> partitioner = keys.read("partitioner", Partitioner::named);
         Optional<String> ring = keys.text("nodetool_ring");
         Optional<String> described = keys.text("describering");
         Optional<String> status = keys.text("nodetool_status");
         keys.finish();
-        if (ring.isPresent() == described.isPresent()) {
+        Optional<String> withTokens = ring.or(() -> described);
+if ((ring.isPresent() && described.isPresent()) || withTokens.or(() -> status).isEmpty()) {
             Keys.error(
                     known.problems(),
                     keys.place(),
@@ -50,22 +55,21 @@ public final class ImportReader {
             return Optional.empty();
         }
         try {
-            ImportedRing imported = RingFiles.read(
-                    Source.read(folder.resolve(ring.or(() -> described).orElseThrow())),
-                    status.map(file -> Source.read(folder.resolve(file))),
-                    partitioner);
-            imported.warnings().forEach(known.problems()::add);
-            return Optional.of(imported);
+            Source source = Source.read(folder.resolve(withTokens.or(() -> status).orElseThrow()));
+ImportedRing imported = RingFiles.read(source, withTokens.flatMap(any -> status).map(file -> Source.read(folder.resolve(file))), partitioner);
+imported.warnings().forEach(known.problems()::add);
+if (imported.hasTokens()) { return Optional.of(imported); }
+var cluster = new ImportedCluster(source.name(), imported, ClusterFiles.read(List.of(), imported, List.of()),
+  new ImportedCluster.Choices(List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
+known.problems().warning(source, "lists no tokens, so the ring has " + cluster.tokenOrigin().orElseThrow(), "add nodetool_ring for the real tokens");
+return Optional.of(cluster.ring());
         } catch (BadInput bad) {
             bad.problems().forEach(known.problems()::add);
             return Optional.empty();
         }
     }
 
-    /**
-     * Returns the members of an imported ring. Where only a node's token count is known, its tokens are generated from
-     * the seed.
-     */
+    /** Returns the members of an imported ring. */
     public static RingSpec ring(ImportedRing imported) {
         Map<String, Set<String>> racks = new LinkedHashMap<>();
         Map<String, List<RingSpec.Node>> nodes = new LinkedHashMap<>();
@@ -108,14 +112,5 @@ public final class ImportReader {
         return steps;
     }
 
-    /** Returns the load in bytes that each member of an imported ring reported. */
-    public static Map<NodeId, Long> loads(ImportedRing imported) {
-        var loads = new LinkedHashMap<NodeId, Long>();
-        for (ImportedNode node : imported.nodes()) {
-            if (node.isMember()) {
-                node.load().ifPresent(load -> loads.put(node.node(), load));
-            }
-        }
-        return loads;
-    }
+    
 }

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.file;
 
+import io.ringsim.nodetool.DescribedSchema;
 import io.ringsim.input.MalformedText;
 import io.ringsim.ring.DatacenterShardStrategy;
 import io.ringsim.ring.NetworkTopologyStrategy;
