@@ -1,6 +1,6 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.scenario.check.availability.Availability;
+import io.ringsim.plan.Availability;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.NodeId;
 import java.util.LinkedHashMap;
