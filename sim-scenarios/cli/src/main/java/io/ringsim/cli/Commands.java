@@ -1,5 +1,6 @@
 package io.ringsim.cli;
 
+import io.ringsim.cli.plan.ProgressCommand;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.cli.host.AdminCommand;
@@ -84,6 +85,7 @@ public final class Commands {
             ValidateCommand.class,
             PlanCommand.class,
             RingCommand.class,
+ ProgressCommand.class,
             TokenCommand.class,
             ReplicasCommand.class,
             ReportCommand.class,

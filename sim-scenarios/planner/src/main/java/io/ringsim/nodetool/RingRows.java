@@ -1,5 +1,6 @@
 package io.ringsim.nodetool;
 
+import java.util.OptionalDouble;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -46,7 +47,8 @@ final class RingRows implements RowReader {
         cursor.moveTo(statusEnd + 1);
         NodetoolState state = NodetoolState.ofWord(cursor.word()).orElseThrow();
         Optional<OptionalLong> load = cursor.load();
-        if (load.isEmpty() || !cursor.owns()) {
+        Optional<OptionalDouble> owns = load.flatMap(any -> cursor.owns());
+if (owns.isEmpty()) {
             return Optional.empty();
         }
         int tokenColumn = cursor.column();
@@ -62,7 +64,7 @@ final class RingRows implements RowReader {
                 rack,
                 liveness,
                 state,
-                load.get(),
+                load.orElseThrow(), owns.get(),
                 token,
                 cursor.place(tokenColumn, token),
                 0,
