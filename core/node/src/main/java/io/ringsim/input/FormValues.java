@@ -29,9 +29,9 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
             case DATACENTER -> requireOneOf("not a known datacenter", text, datacenters);
             case KEYSPACE -> requireOneOf("not a known keyspace", text, keyspaces);
             case COUNT -> {
-                if (!text.matches("[1-9]\\d{0,2}")) {
+                if (!text.matches("0|[1-9]\\d{0,2}")) {
                     throw new MalformedText(
-                            "'" + text + "' is not a valid number of replicas", "use a positive integer, such as 3");
+                            "'" + text + "' is not a valid number of replicas", "use a whole number, such as 3");
                 }
                 yield text;
             }

@@ -1,5 +1,25 @@
 package io.ringsim.plan;
 
+import java.util.SortedMap;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.sized.SizedStore;
+import io.ringsim.ring.Endpoint;
+import java.util.TreeSet;
+import io.ringsim.ring.RingView;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
+import java.util.List;
+import java.util.LinkedHashMap;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.Keyspace;
+import java.util.TreeMap;
+import io.ringsim.storage.StreamableFile;
+import io.ringsim.storage.sized.SizedSSTable;
+import io.ringsim.storage.sized.SizedTable;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import io.ringsim.operation.Drain;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Cleanup;
@@ -69,7 +89,7 @@ public final class ClusterState {
     }
 
     /** Returns the bytes on the node's disk. */
-    long load(NodeId node) {
+    public long load(NodeId node) {
         var data = changed.get(node);
         return data != null ? data.bytes : initial.loads.getOrDefault(node, 0L);
     }

@@ -1,5 +1,12 @@
 package io.ringsim.plan;
 
+import java.util.SortedMap;
+import io.ringsim.storage.StreamableFile;
+import io.ringsim.storage.sized.StorageSettings;
+import io.ringsim.ring.NodeId;
+import io.ringsim.data.Amounts;
+import java.util.List;
+import java.util.Optional;
 import io.ringsim.storage.sized.Compaction;
 
 /** The checks of disk space, on the state after an operation. A disk of unknown capacity passes all of them. */

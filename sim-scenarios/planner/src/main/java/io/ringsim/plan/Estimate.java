@@ -1,5 +1,14 @@
 package io.ringsim.plan;
 
+import java.time.Duration;
+import io.ringsim.storage.sized.StorageSettings;
+import io.ringsim.ring.NodeId;
+import io.ringsim.data.Amounts;
+import java.util.function.Predicate;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Map;
 /**
  * The estimated duration of an operation. All peers stream concurrently, so the bottleneck determines the duration. The
  * bottleneck is a sender's stream throttle, network or disk, or a receiver's network or disk.

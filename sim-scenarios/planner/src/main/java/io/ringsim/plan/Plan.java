@@ -1,5 +1,15 @@
 package io.ringsim.plan;
 
+import java.util.Collections;
+import java.util.SortedMap;
+import io.ringsim.ring.NodeId;
+import java.util.Comparator;
+import io.ringsim.ring.Token;
+import io.ringsim.data.Amounts;
+import java.util.List;
+import io.ringsim.ring.TokenRange;
+import java.util.Optional;
+import java.util.TreeMap;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Move;
 import io.ringsim.operation.Alter;

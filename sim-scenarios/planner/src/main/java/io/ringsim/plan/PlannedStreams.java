@@ -1,5 +1,16 @@
 package io.ringsim.plan;
 
+import java.util.SortedMap;
+import io.ringsim.storage.StreamableFile;
+import java.util.Arrays;
+import io.ringsim.ring.NodeId;
+import io.ringsim.storage.Coverage;
+import java.util.Comparator;
+import java.util.List;
+import io.ringsim.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.TreeMap;
+import io.ringsim.storage.sized.SizeModel;
 import io.ringsim.ring.movement.Transfer;
 
 /** The files that a list of transfers selects from the senders' SSTables, by range, by peer and by receiver. */

@@ -1,5 +1,30 @@
 package io.ringsim.plan;
 
+import java.util.SortedMap;
+import io.ringsim.storage.Coverage;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.operation.Decommission;
+import java.util.function.UnaryOperator;
+import java.time.Duration;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.NodeId;
+import io.ringsim.operation.OperationSettings;
+import java.util.function.Predicate;
+import java.util.List;
+import java.util.LinkedHashMap;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.Keyspace;
+import java.util.function.Function;
+import io.ringsim.ring.movement.RangeMovement;
+import java.util.TreeMap;
+import io.ringsim.ring.movement.QuorumSources;
+import io.ringsim.storage.sized.StorageSettings;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.Token;
+import io.ringsim.data.Amounts;
+import java.util.ArrayList;
+import java.util.Optional;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
@@ -130,7 +155,7 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
 
     private static List<NodeId> unfilled(Request request, RangeMovement movement, Topology after) {
         if (request instanceof Alter) {
-            return movement.transfers().stream().map(Transfer::to).distinct().sorted().toList();
+            return movement.transfers().stream().filter(transfer -> !Topology.isSystem(transfer.keyspace())).map(Transfer::to).distinct().sorted().toList();
         }
         boolean joinsEmpty = request instanceof Join
                 && after.userKeyspaces().stream().anyMatch(keyspace -> !keyspace.replication().rangesOf(after.ring(), request.node()).isEmpty());

@@ -1,5 +1,16 @@
 package io.ringsim.plan;
 
+import java.util.SortedMap;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.operation.OperationSettings;
+import io.ringsim.data.Amounts;
+import java.util.List;
+import io.ringsim.ring.NetworkTopologyStrategy;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.ring.movement.RangeMovement;
+import java.util.ArrayList;
+import java.util.TreeMap;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;

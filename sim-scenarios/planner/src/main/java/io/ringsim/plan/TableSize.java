@@ -1,5 +1,10 @@
 package io.ringsim.plan;
 
+import java.util.Collections;
+import java.util.SortedMap;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
+import java.util.TreeMap;
 import io.ringsim.storage.sized.Compaction;
 
 /** The size of a table on each member, with the number of SSTables per node. */

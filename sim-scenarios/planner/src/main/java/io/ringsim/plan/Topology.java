@@ -1,5 +1,20 @@
 package io.ringsim.plan;
 
+import java.util.Collections;
+import java.util.SortedMap;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import java.util.SortedSet;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Map;
+import java.util.DoubleSummaryStatistics;
 /** A ring with its keyspaces and dead nodes. Derived values are computed on first use. Not thread-safe. */
 public final class Topology {
     private final TokenRing ring;

@@ -259,17 +259,6 @@ public record Scenario(
         return downAfter(first, Duration.ZERO);
     }
 
-    /** Returns the nodes that are down when the step starts: those that an earlier step crashed and that have not restarted. */
-    public SortedSet<NodeId> downAt(Step step) {
-        var steps = timed();
-        int index = timeline.indexOf(step);
-        var time = steps.get(index).start() instanceof Step.At at ? at.time() : Duration.ofSeconds(Long.MAX_VALUE);
-        var before = steps.subList(0, index).stream()
-                .filter(earlier -> !(earlier.start() instanceof Step.At) || startsBy(earlier, time))
-                .toList();
-        return downAfter(before, time);
-    }
-
     private List<Step> timed() {
         return new StepOrder(timeline).withKnownTimes();
     }

@@ -1,5 +1,18 @@
 package io.ringsim.cli.plan;
 
+import java.time.Duration;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RingSpec;
+import java.util.List;
+import io.ringsim.scenario.plan.TimelinePlan;
+import io.ringsim.ring.TokenRing;
+import java.util.TreeMap;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.ring.Token;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.fault.Crash;

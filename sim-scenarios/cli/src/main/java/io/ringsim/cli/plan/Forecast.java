@@ -1,5 +1,24 @@
 package io.ringsim.cli.plan;
 
+import java.util.SortedMap;
+import java.util.Collections;
+import java.time.Duration;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.plan.Risks;
+import java.util.List;
+import java.util.LinkedHashMap;
+import io.ringsim.scenario.plan.TimelinePlan;
+import io.ringsim.input.BadInput;
+import java.util.Comparator;
+import java.util.function.Function;
+import java.util.TreeMap;
+import io.ringsim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.LinkedHashSet;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Verdict;

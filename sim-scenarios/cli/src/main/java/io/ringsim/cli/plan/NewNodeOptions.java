@@ -1,5 +1,23 @@
 package io.ringsim.cli.plan;
 
+import java.util.Collections;
+import io.ringsim.ring.Location;
+import io.ringsim.nodetool.NodeConfig;
+import io.ringsim.input.BadInput;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.OperatorAction;
+import java.util.Comparator;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.host.Profile;
+import java.util.OptionalInt;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
+import io.ringsim.cli.terminal.Arguments;
+import picocli.CommandLine.Option;
 import io.ringsim.scenario.Model;
 
 /** The options that place new nodes and choose their tokens. */
@@ -9,7 +27,7 @@ final class NewNodeOptions {
     private List<String> racks = new ArrayList<>();
 
     @Option(names = "--num-tokens", paramLabel = "K",
-            description = "The number of tokens per new node (default: the most common number in the datacenter).")
+            description = "The number of tokens per new node (default: that of cassandra.yaml, or the most common number in the datacenter).")
     private Optional<Integer> numTokens = Optional.empty();
 
     @Option(names = "--allocation", paramLabel = "HOW",
@@ -30,7 +48,7 @@ final class NewNodeOptions {
      * @param template the datacenter whose racks and number of tokens are the defaults
      */
     List<OperatorAction.Bootstrap> place(LoadedRing ring, List<NodeId> nodes, String datacenter, String template, boolean streams) {
-        int count = numTokens.orElseGet(() -> mostCommonTokenCount(ring, template));
+        int count = numTokens.orElseGet(() -> ring.config().map(NodeConfig::numTokens).orElse(OptionalInt.empty()).orElse(mostCommonTokenCount(ring, template)));
         PlanCommand.requireRange("--num-tokens", count, 4_096);
         var sizes = new LinkedHashMap<String, Integer>();
         var existing = ring.locations().values();
@@ -66,7 +84,9 @@ final class NewNodeOptions {
             throw BadInput.in("--allocation", base.ring().partitioner().name() + " cannot be balanced without knowing the data",
                     "use plan bootstrap --tokens");
         }
-        int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
+        if (isEven && !ring.hasRealTokens() && !base.profile().isAtLeast(Profile.V3_11)) {
+throw BadInput.in("--allocation", "Cassandra " + base.profile() + " has no allocator, and initial_token needs the real tokens", "pass the output of nodetool ring");}
+int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
         return base.with(base.model().with(base.model().plugins().allocatingFor(isEven ? OptionalInt.of(factor) : OptionalInt.empty(), Optional.empty())));
     }
 }

@@ -1,5 +1,14 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.scenario.OperatorAction;
+import java.nio.file.Files;
+import io.ringsim.scenario.Scenario;
+import java.util.List;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Model.CommandSpec;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
@@ -17,23 +26,38 @@ import picocli.CommandLine.Option;
 /** The {@code plan} command, which predicts the effects of a topology change. Each operation is a subcommand. */
 @Command(
         name = "plan",
-        description = "Shows what a topology change would stream, how long it would take, and its risks.",
-        synopsisSubcommandLabel = "OPERATION",
-        subcommands = {PlanBootstrapCommand.class, PlanCommand.ReplaceCommand.class},
-        footer = {
-            "",
-            "The byte counts are the same as in a simulated run. Durations are estimates: low if the operation has its bottleneck"
-                    + " to itself, likely if it loses a tenth of that capacity, and high if it loses half. The exit code is 1 if Cassandra"
-                    + " would reject the operation.",
-            "",
-            "Examples:",
-            "  ringsim plan bootstrap --ring ring.txt --status status.txt --keyspace shop"
-                    + " --replication NetworkTopologyStrategy:dc1=3 --node 10.0.0.7 --num-tokens 16",
-            "  ringsim plan decommission --ring ring.txt --replication SimpleStrategy:3 --node 10.0.0.3 --format json"
-        })
-public final class PlanCommand {
+        description = "Predicts whether a topology change will work, what it streams and how long it takes, and writes a runbook.",
+synopsisSubcommandLabel = "[OPERATION]",
+subcommands = {PlanSequenceCommands.Add.class, PlanSequenceCommands.Shrink.class, PlanSequenceCommands.AddDatacenter.class, PlanSequenceCommands.RemoveDatacenter.class, PlanBootstrapCommand.class, PlanCommand.ReplaceCommand.class},
+footer = {"",
+"The exit code is 1 if the change will fail or is refused. Durations are estimates: low if an operation has its bottleneck"
+ + " to itself, likely if it loses a tenth of that capacity, and high if it loses half.", "", "Examples:",
+"  ringsim plan add --ring status.txt --count 3",
+"  ringsim plan decommission --ring ring.txt --replication SimpleStrategy:3 --node 10.0.0.3 --format json",
+"  ringsim plan scenario.yaml"})
+public final class PlanCommand implements Callable<Integer> {
+private final Shell shell;
 
-    /** Adds a subcommand for each {@link RequestForms request form}. */
+@Parameters(arity = "0..1", paramLabel = "SCENARIO", description = "A scenario file whose timeline to plan; - reads standard input.")
+private String file = "";
+
+@Mixin
+private PlanOptions options = new PlanOptions();
+
+@Spec
+private CommandSpec spec = CommandSpec.create();
+
+PlanCommand(Shell shell) { this.shell = shell; }
+
+@Override
+public Integer call() {
+if (file.isEmpty() || (file.matches("[a-z][a-z-]*") && !Files.exists(Path.of(file)))) {
+ throw BadInput.in("plan", file.isEmpty() ? "no operation or scenario file was given" : "'" + file + "' is neither an operation nor a file",
+   Suggestion.remedy(file, List.copyOf(spec.subcommands().keySet()))); }
+return options.run(shell, file, (ring, base) -> new Change("timeline", Change.Kind.TIMELINE, ring.scenario().isPresent() ? base : Change.present(base), 0));
+}
+
+/** Adds a subcommand for each {@link RequestForms request form}. */
     public static void addForms(CommandLine plan, Shell shell) {
         RequestForms.ALL.forEach(form -> plan.addSubcommand(form.name(), PlanFormCommand.of(form, shell)));
     }
@@ -54,7 +78,10 @@ public final class PlanCommand {
         private final Shell shell;
 
         @Mixin
-        private PlanOptions options = new PlanOptions();
+        private PlanOptions.ForRing options = new PlanOptions.ForRing();
+
+@Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
+private String name = "";
 
         @Option(names = "--replaced", required = true, paramLabel = "NODE", description = "The dead node to replace.")
         private String replaced = "";
@@ -77,23 +104,33 @@ public final class PlanCommand {
 
         @Override
         public Integer call() {
-            return options.run(shell, (ring, node) -> {
+            return options.run(shell, (ring, base) -> {
                 NodeId dead = PlanOptions.requireMember(
                         ring, "--replaced", Arguments.read("--replaced", replaced, NodeId::new));
                 Location old = ring.view().location(dead);
-                String datacenter = dc.isEmpty() ? old.datacenter() : knownDatacenter(ring, dc);
-                return new Replace(node, dead, new Location(datacenter, rack.isEmpty() ? old.rack() : rack));
+                String datacenter = dc.isEmpty() ? old.datacenter() : datacenter(ring, "--dc", dc);
+                var action = new OperatorAction.Replace(Arguments.read("--node", name, NodeId::new), dead, new Location(datacenter, rack.isEmpty() ? old.rack() : rack));
+return operation(ring, base, action, Optional.of(dead));
             });
         }
     }
 
-    static String knownDatacenter(LoadedRing ring, String name) {
-        if (!ring.datacenters().contains(name)) {
-            throw BadInput.in(
-                    "--dc",
-                    "cannot find datacenter " + name + " in " + ring.file(),
-                    Suggestion.remedy(name, ring.datacenters()));
-        }
-        return name;
-    }
+    /** Returns a single operation. The node that it replaces or removes is assumed to be down, unless the input says otherwise. */
+static Change operation(LoadedRing ring, Scenario base, OperatorAction action, Optional<NodeId> dead) {
+var assumed = dead.filter(node -> !ring.isUp(node) && base.step(action.name(), action.node()).isEmpty());
+return Change.operation(Change.withDown(base, assumed.stream().toList()), action);
+}
+
+/** Returns the named datacenter or, for an empty name, the ring's only one. */
+static String datacenter(LoadedRing ring, String option, String name) {
+List<String> known = ring.datacenters();
+if (name.isEmpty() && known.size() > 1) { throw BadInput.in(option, ring.file() + " has several datacenters", "use " + option + " NAME: " + String.join(" or ", known)); }
+if (!name.isEmpty() && !known.contains(name)) { throw BadInput.in(option, "cannot find datacenter " + name + " in " + ring.file(), Suggestion.remedy(name, known)); }
+return name.isEmpty() ? known.get(0) : name;
+}
+
+static int requireRange(String option, int value, int max) {
+if (value < 1 || value > max) { throw BadInput.in(option, "'" + value + "' is out of range", "use a number from 1 to " + max); }
+return value;
+}
 }

@@ -1,5 +1,14 @@
 package io.ringsim.cli.plan;
 
+import java.time.Duration;
+import io.ringsim.ring.NodeId;
+import io.ringsim.plan.Balance;
+import io.ringsim.ring.Token;
+import io.ringsim.host.Profile;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Map;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Verdict;
 import io.ringsim.plan.Availability;

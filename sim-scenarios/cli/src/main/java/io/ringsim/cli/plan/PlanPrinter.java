@@ -1,5 +1,22 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.host.Profile;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.ring.NodeId;
+import io.ringsim.report.Csv;
+import java.util.List;
+import java.util.LinkedHashMap;
+import io.ringsim.plan.Balance;
+import java.util.Comparator;
+import io.ringsim.data.Amounts;
+import java.util.Locale;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Verdict;
 import io.ringsim.plan.Availability;

@@ -1,5 +1,17 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.scenario.file.Replications;
+import io.ringsim.input.BadInput;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.data.Amounts;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.Optional;
 import io.ringsim.plan.Topology;
 import io.ringsim.cli.terminal.Arguments;
 import picocli.CommandLine.Command;

@@ -112,7 +112,9 @@ String arguments(String file) {
         return keyspacesFromOptions(nodes);
     }
 
-    long seed() {
+    long seedOr(long fallback) { return seed.orElse(fallback); }
+
+long seed() {
         return seed.orElse(Scenario.DEFAULT_SEED);
     }
 

@@ -1,5 +1,23 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.nodetool.ImportedCluster;
+import io.ringsim.host.Profile;
+import io.ringsim.operation.UnsafeRecover;
+import java.util.Collections;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.OperatorAction;
+import java.util.List;
+import io.ringsim.scenario.Step;
+import java.util.Comparator;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.nodetool.ImportedNode;
+import io.ringsim.ring.Location;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.ring.Token;
+import io.ringsim.data.Amounts;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.Optional;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Topology;
 import io.ringsim.plan.Estimate;
@@ -146,7 +164,11 @@ final class Runbook {
         if (ring.hasRealTokens() || isGiven) {
             return "initial_token: " + plan.tokens().stream().map(Token::toString).collect(Collectors.joining(","));
         }
-        return ALLOCATOR_LINE;
+        var plugins = scenario.model().plugins();
+if (plugins.hasRandomTokens(profile)) { return "# no initial_token or allocate_tokens_* key: the tokens are random"; }
+return plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V4_0)
+ ? "allocate_tokens_for_keyspace: " + plugins.allocateForKeyspace().orElse(ring.keyspaces().get(0).name())
+ : "allocate_tokens_for_local_replication_factor: " + plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
     }
 
     private String removal(Plan plan, Step.Action action) {
@@ -169,7 +191,7 @@ final class Runbook {
         var statements = new ArrayList<String>();
         for (var keyspace : plan.after().keyspaces()) {
             if (alter.keyspace().orElse(keyspace.name()).equals(keyspace.name())) {
-                if (ring.imported().isPresent() && keyspace.name().equals(RingOptions.DEFAULT_KEYSPACE)) {
+                if (ring.imported().isPresent() && keyspace.name().equals(ImportedCluster.DEFAULT_KEYSPACE)) {
                     statements.add("# for each of your keyspaces, in place of " + keyspace.name());
                 }
                 String name = keyspace.name().matches("[a-z][a-z0-9_]*") ? keyspace.name() : "\\\"" + keyspace.name() + "\\\"";

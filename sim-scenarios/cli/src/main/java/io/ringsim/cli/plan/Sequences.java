@@ -1,5 +1,23 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.host.Profile;
+import java.util.Collections;
+import io.ringsim.scenario.file.Replications;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.OperatorAction;
+import java.util.function.IntUnaryOperator;
+import java.util.List;
+import java.util.LinkedHashMap;
+import io.ringsim.input.BadInput;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.Keyspace;
+import java.util.Comparator;
+import java.util.TreeMap;
+import io.ringsim.ring.ReplicationStrategy;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
 import io.ringsim.plan.Topology;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Rebuild;

@@ -1,5 +1,8 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.scenario.plan.TimelinePlan;
+import java.util.stream.IntStream;
+import io.ringsim.plan.Verdict;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
@@ -7,10 +10,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.operation.Request;
 import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
-import io.ringsim.plan.PlanRequest;
-import io.ringsim.plan.PlanResult;
 import io.ringsim.plan.Planner;
-import io.ringsim.plan.RejectedPlan;
 import io.ringsim.plan.Speeds;
 import io.ringsim.plan.TableSize;
 import io.ringsim.report.Csv;
@@ -49,13 +49,13 @@ final class DryRun {
     }
 
     /** A timeline step as written in the scenario file, with its plan if the step is an operation. */
-    private record PlannedStep(String step, Optional<PlanResult> result) {
+    private record PlannedStep(String step, Optional<Plan> result) {
         Optional<Plan> plan() {
-            return result.filter(Plan.class::isInstance).map(Plan.class::cast);
+            return result.filter(plan -> plan.verdict() != Verdict.REFUSED);
         }
 
         Optional<String> refusal() {
-            return result.filter(RejectedPlan.class::isInstance).map(refused -> ((RejectedPlan) refused).reason());
+            return result.filter(plan -> plan.verdict() == Verdict.REFUSED).map(Plan::reason);
         }
 
         String bytes() {
@@ -68,7 +68,7 @@ final class DryRun {
         }
 
         List<String> risks() {
-            return plan().map(Plan::warnings).orElse(List.of());
+            return plan().map(plan -> plan.verdict().works() ? plan.warnings() : List.of("will fail: " + plan.reason())).orElse(List.of());
         }
 
         String limitedBy() {
@@ -84,7 +84,7 @@ final class DryRun {
                     plan().map(Plan::totalBytes),
                     estimate.map(Estimate::likely),
                     estimate.map(Estimate::limitedBy),
-                    plan().map(Plan::warnings),
+                    plan().map(any -> risks()),
                     refusal());
         }
     }
@@ -131,7 +131,7 @@ final class DryRun {
                 ? scenario.timeline().stream()
                         .map(step -> new PlannedStep(text(scenario, step), Optional.empty()))
                         .toList()
-                : lines(scenario, ScenarioRing.of(scenario, seed));
+                : lines(scenario, TimelinePlan.of(scenario, seed));
     }
 
     private void csv(Set<String> keys, Map<Variant, List<PlannedStep>> plans) {
@@ -198,100 +198,16 @@ final class DryRun {
         shell.out().print(text);
     }
 
-    /** Plans each operation on the ring that results from the earlier operations, assuming that they all succeed. */
-    private static List<PlannedStep> lines(Scenario scenario, ScenarioRing ring) {
-        TokenRing members = ring.design().ring();
-        List<TableSize> tables = ring.design().sizes().stream()
-                .map(table -> new TableSize(table.id(), table.bytes(), table.sstables()))
-                .toList();
-        var lines = new ArrayList<PlannedStep>();
-        for (Step step : scenario.timeline()) {
-            Optional<Request> operation = operation(step.action(), ring);
-            if (operation.isEmpty()) {
-                lines.add(new PlannedStep(text(scenario, step), Optional.empty()));
-                continue;
-            }
-            if (step.ifPresent()
-                    && step.node().filter(members.nodes()::contains).isEmpty()) {
-                continue; // as in a run, a group leaves out the nodes that are not members
-            }
-            PlanResult result =
-                    Planner.plan(request(scenario, ring, members, tables, operation.get(), scenario.downAt(step)));
-            lines.add(new PlannedStep(text(scenario, step), Optional.of(result)));
-            if (result instanceof Plan plan) {
-                members = operation.get().after(members);
-                tables = after(tables, plan);
-            }
-        }
-        return lines;
-    }
+    private static List<PlannedStep> lines(Scenario scenario, TimelinePlan timeline) {
+var plans = new TreeMap<Integer, Plan>();
+timeline.steps().forEach(step -> plans.put(step.index(), step.plan()));
+return IntStream.range(0, scenario.timeline().size()).filter(index -> !timeline.skipped().contains(index))
+ .mapToObj(index -> new PlannedStep(text(scenario, scenario.timeline().get(index)), Optional.ofNullable(plans.get(index)))).toList();
+}
 
-    private static String text(Scenario scenario, Step step) {
+private static String text(Scenario scenario, Step step) {
         String text = new StepText(scenario.ring()).of(step);
         return text.substring(2, text.length() - 2);
     }
 
-    private static Optional<Request> operation(Step.Action action, ScenarioRing ring) {
-        return action instanceof OperatorAction operation ? operation.request(ring.joiners()) : Optional.empty();
     }
-
-    private static PlanRequest request(
-            Scenario scenario,
-            ScenarioRing ring,
-            TokenRing members,
-            List<TableSize> tables,
-            Request operation,
-            Set<NodeId> down) {
-        Model model = scenario.model();
-        var speeds = new Speeds(
-                model.streaming().throughput().bytesPerSecond(),
-                model.streaming().interDcThroughput().bytesPerSecond(),
-                model.network().bandwidth().bytesPerSecond(),
-                model.disk().read().bytesPerSecond(),
-                model.disk().write().bytesPerSecond());
-        return new PlanRequest(
-                RingView.of(members),
-                ring.design().keyspaces(),
-                tables,
-                operation,
-                ring.settings().operations(),
-                new SourceChoice(
-                        ScenarioRing.isStrict(scenario.profile(), model),
-                        node -> !down.contains(node),
-                        Proximity.BY_LOCATION,
-                        model.plugins().newSourcePolicy(),
-                        scenario.profile().operations().rules()),
-                ScenarioRing.sizes(scenario.profile()),
-                model.disk().capacity(),
-                speeds);
-    }
-
-    /**
-     * Returns the table sizes after a plan. The streamed bytes of a keyspace are divided among its tables in proportion
-     * to their sizes.
-     */
-    private static List<TableSize> after(List<TableSize> tables, Plan plan) {
-        var grown = new ArrayList<TableSize>();
-        for (TableSize table : tables) {
-            String keyspace = table.id().keyspace();
-            long all = total(tables.stream()
-                    .filter(other -> other.id().keyspace().equals(keyspace))
-                    .toList());
-            double part = (double) total(List.of(table)) / Math.max(1, all);
-            var bytes = new TreeMap<>(table.bytes());
-            plan.keyspaces().stream()
-                    .filter(moved -> moved.name().equals(keyspace))
-                    .flatMap(moved -> moved.fetch().stream())
-                    .forEach(range -> bytes.merge(range.to(), Math.round(range.bytes() * part), Long::sum));
-            grown.add(new TableSize(table.id(), bytes, table.sstables()));
-        }
-        return grown;
-    }
-
-    private static long total(List<TableSize> tables) {
-        return tables.stream()
-                .flatMap(table -> table.bytes().values().stream())
-                .mapToLong(Long::longValue)
-                .sum();
-    }
-}

@@ -180,6 +180,11 @@ final class ModelReader {
         return read;
     }
 
+    /** Reports the unknown nodes that the settings name. Call this after the timeline has declared its nodes. */
+    void checkNodes(ScenarioSymbols known) {
+        namedNodes.forEach(node -> known.node(node, "capacity"));
+    }
+
     private ModelPlugins plugins(Keys keys, List<KeyspaceSpec> keyspaces) {
         var detector = PluginSyntax.read(ModelPlugins.DETECTORS, keys, "failure_detector", problems);
         var allocator = PluginSyntax.read(TokenAllocation.KIND, keys, "token_allocator", problems);
@@ -227,11 +232,6 @@ final class ModelReader {
         } catch (IllegalArgumentException unsupported) {
             throw new MalformedText(String.valueOf(unsupported.getMessage()), "use " + FOR_REPLICAS);
         }
-    }
-
-    /** Reports the unknown nodes that the settings name. Call this after the timeline has declared its nodes. */
-    void checkNodes(ScenarioSymbols known) {
-        namedNodes.forEach(node -> known.node(node, "capacity"));
     }
 
     private static void reject(Keys keys, String key, String cause, String remedy) {

@@ -148,7 +148,7 @@ public final class ScenarioReader {
         MembershipKind membership = keys.read("membership", ScenarioReader::membership)
                 .orElse(RingSettings.of(profile).membership());
         var rings = new RingReader(known, profile);
-        Optional<ImportedRing> imported = ring(keys, rings);
+        Optional<ImportedRing> imported = ring(keys, rings, profile);
         List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
         var modelReader = new ModelReader(problems);
         Optional<Keys> modelKeys = keys.map("model");
@@ -244,7 +244,7 @@ public final class ScenarioReader {
                 List.of());
     }
 
-    private Optional<ImportedRing> ring(Keys keys, RingReader rings) {
+    private Optional<ImportedRing> ring(Keys keys, RingReader rings, Profile profile) {
         List<String> ways = keys.present(List.of("ring", "import"));
         if (ways.size() != 1) {
             SourceSpan place = ways.isEmpty() ? keys.place() : keys.placeOf("import");
@@ -254,7 +254,7 @@ public final class ScenarioReader {
                     ways.isEmpty() ? "no ring is defined" : "ring and import cannot be used together",
                     "use either ring: or import:");
         }
-        Optional<ImportedRing> imported = keys.map("import").flatMap(map -> ImportReader.read(map, folder, known));
+        Optional<ImportedRing> imported = keys.map("import").flatMap(map -> ImportReader.read(map, folder, known, profile));
         imported.ifPresent(ring -> {
             ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("import")));
             known.ring(ImportReader.ring(ring));
@@ -264,7 +264,7 @@ public final class ScenarioReader {
     }
 
     private List<KeyspaceSpec> keyspaces(Keys keys, Optional<ImportedRing> imported, Profile profile) {
-        Map<NodeId, Long> loads = imported.map(ImportReader::loads).orElse(new TreeMap<>());
+        Map<NodeId, Long> loads = imported.map(ImportedRing::loads).orElse(new TreeMap<>());
         List<KeyspaceSpec> keyspaces = keys.map("keyspaces")
                 .map(map -> new KeyspaceReader(known, loads).read(map))
                 .orElse(List.of());

@@ -1,5 +1,16 @@
 package io.ringsim.scenario.plan;
 
+import io.ringsim.plan.Planner;
+import java.time.Duration;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Scenario;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import io.ringsim.plan.ClusterState;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Verdict;
 import io.ringsim.plan.Topology;

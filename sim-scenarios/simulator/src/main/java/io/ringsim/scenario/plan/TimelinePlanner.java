@@ -1,5 +1,41 @@
 package io.ringsim.scenario.plan;
 
+import java.util.SortedMap;
+import java.util.NavigableMap;
+import io.ringsim.scenario.StepOrder;
+import java.util.TreeSet;
+import java.util.Collections;
+import io.ringsim.plan.Planner;
+import io.ringsim.runtime.Randomness;
+import java.time.Duration;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.OperatorAction;
+import java.util.BitSet;
+import io.ringsim.plan.TableSize;
+import io.ringsim.scenario.NodeState;
+import java.util.function.Predicate;
+import java.util.List;
+import java.util.LinkedHashMap;
+import io.ringsim.scenario.condition.HasReceived;
+import io.ringsim.ring.TokenRing;
+import java.util.ArrayDeque;
+import java.util.stream.IntStream;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.scenario.condition.InState;
+import io.ringsim.scenario.generate.ScenarioRing;
+import java.util.TreeMap;
+import java.util.NavigableSet;
+import io.ringsim.plan.Speeds;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.ring.Token;
+import io.ringsim.data.Amounts;
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.LinkedHashSet;
+import io.ringsim.plan.ClusterState;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Verdict;
 import io.ringsim.operation.Request;
@@ -43,7 +79,9 @@ final class TimelinePlanner {
     TimelinePlanner(Scenario scenario, long seed) {
         this.scenario = scenario;
         this.seed = seed;
-        ring = ScenarioRing.of(scenario, seed);
+        // Cassandra's allocator runs at each step, so the ring need not predict its tokens.
+boolean allocates = scenario.model().plugins().usesCassandraAllocator(scenario.profile());
+ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter(step -> !allocates || (step.action() instanceof OperatorAction.Bootstrap joining && !joining.tokens().isEmpty())).toList()), seed);
         order = new StepOrder(scenario.timeline());
         var limits = scenario.model().streaming().limits();
         planner = new Planner(ring.settings().operations(), ring.settings().storage(), new Speeds(
@@ -221,9 +259,9 @@ final class TimelinePlanner {
         }
         Request request;
         try {
-            request = request(action);
+            request = request(resumed(action));
         } catch (CassandraTokenAllocator.Rejected rejected) {
-            refuse(index, action.request(ring.joiners()).orElseThrow(), rejected.getMessage()
+            refuse(index, resumed(action).request(ring.joiners()).orElseThrow(), rejected.getMessage()
                     + " Add a rack, set initial_token, or remove allocate_tokens_for_local_replication_factor");
             return;
         }
@@ -262,17 +300,18 @@ final class TimelinePlanner {
         return streams;
     }
 
-    private Request request(OperatorAction action) {
-        if (action instanceof OperatorAction.ForceRemoval) {
-            return new Assassinate(action.node());
-        }
-        if (action instanceof OperatorAction.Resume) {
-            var resumable = IntStream.range(0, scenario.timeline().size())
-                    .filter(index -> OperatorAction.Resume.RESUMABLE.stream().anyMatch(name -> OperatorAction.matches(step(index), name, action.node())))
-                    .reduce((earlier, later) -> begun.get(later) ? later : earlier);
-            return request((OperatorAction) step(resumable.orElseThrow()).action());
-        }
-        var tokens = new TreeMap<NodeId, List<Token>>();
+    /** Returns the action that a resume repeats, or any other action itself. */
+private OperatorAction resumed(OperatorAction action) {
+if (!(action instanceof OperatorAction.Resume)) { return action; }
+var resumable = IntStream.range(0, scenario.timeline().size())
+ .filter(index -> OperatorAction.Resume.RESUMABLE.stream().anyMatch(name -> OperatorAction.matches(step(index), name, action.node())))
+ .reduce((earlier, later) -> begun.get(later) ? later : earlier);
+return (OperatorAction) step(resumable.orElseThrow()).action();
+}
+
+private Request request(OperatorAction action) {
+if (action instanceof OperatorAction.ForceRemoval) { return new Assassinate(action.node()); }
+var tokens = new TreeMap<NodeId, List<Token>>();
         if (action instanceof OperatorAction.Bootstrap joining) {
             tokens.put(joining.node(), tokens(joining));
         }
