@@ -24,7 +24,12 @@ public record CassandraVersion(String profile, String evidence) {
         if (ring.style().hasOldUnits() && configured.filter(version -> version.profile.compareTo("4") > 0).isEmpty()) {
             return new CassandraVersion("2.1", "sizes in KB, MB or GB mean 3.0 or older, or ScyllaDB");
         }
-        return configured.orElse(ring.members().stream().allMatch(node -> node.tokenCount() >= OLD_NUM_TOKENS)
+        // 4.0 kept the old key names, so an excerpt with only those does not rule it out.
+boolean isExcerpt = files.config().filter(NodeConfig::hasRandomTokens).isEmpty();
+if (isExcerpt && ring.members().stream().allMatch(node -> node.tokenCount() < OLD_NUM_TOKENS)) {
+ configured = configured.map(version -> version.profile.equals("3.11") ? new CassandraVersion("4.0", version.evidence) : version);
+}
+return configured.orElse(ring.members().stream().allMatch(node -> node.tokenCount() >= OLD_NUM_TOKENS)
                 ? new CassandraVersion("3.11", OLD_NUM_TOKENS + " random tokens were the default before 4.0")
                 : DEFAULT);
     }

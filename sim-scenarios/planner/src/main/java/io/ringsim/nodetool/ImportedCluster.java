@@ -165,13 +165,14 @@ public Optional<String> tokenOrigin() { return estimate.map(estimated -> estimat
         }
         // With several keyspaces, the expected load depends on their sizes.
         boolean isExact = keyspaces.stream().map(Keyspace::replication).distinct().count() == 1 && knowsOwnership(keyspaces.get(0));
-        warnings.addAll(LoadCheck.warnings(tokens, keyspaces, reported.loads(), isExact ? 1 : UNCONFIRMED));
+        warnings.addAll(LoadCheck.warnings(tokens, keyspaces, reported.loads(), isExact ? estimate.map(TokenEstimate::uncertainty).orElse(1.0) : UNCONFIRMED));
         return warnings;
     }
 
     private static String spelled(ReplicationStrategy strategy) {
-        var factors = ConsistencyLevel.datacenters(strategy);
-        return ReportedOwnership.describe(strategy) + (factors.size() == 1 ? " in " + factors.firstKey() : "") + " with " + strategy.name();
+        String factors = ReportedOwnership.describe(strategy);
+var named = ConsistencyLevel.datacenters(strategy);
+return factors + (named.size() == 1 && strategy.options().size() == 1 ? " in " + named.firstKey() : "") + " with " + strategy.name();
     }
 
     /** Returns what no input shows, each with the option that supplies it. */

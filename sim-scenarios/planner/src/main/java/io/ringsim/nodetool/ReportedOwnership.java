@@ -21,7 +21,7 @@ public final class ReportedOwnership {
 
     /** Returns a phrase such as {@code RF 3} or {@code RF 3 in dc1, 2 in dc2}. */
     public static String describe(ReplicationStrategy strategy) {
-        var factors = ConsistencyLevel.datacenters(strategy);
+        var factors = strategy instanceof NetworkTopologyStrategy topology ? topology.datacenters() : ConsistencyLevel.datacenters(strategy);
         return "RF " + (factors.size() < 2 ? String.valueOf(strategy.replicationFactor())
                 : factors.entrySet().stream().map(factor -> factor.getValue() + " in " + factor.getKey()).collect(Collectors.joining(", ")));
     }
@@ -45,7 +45,7 @@ public final class ReportedOwnership {
         }
         var factors = new TreeMap<String, Integer>();
         byDatacenter(ring.members()).forEach((name, nodes) -> factors.put(name, (int) Math.round(sum(nodes))));
-        factors.values().removeIf(factor -> factor == 0);
+        
         return Stream.<ReplicationStrategy>of(
                         new NetworkTopologyStrategy(factors), new SimpleStrategy(Math.max(1, (int) Math.round(sum(ring.members())))))
                 .filter(strategy -> explains(strategy, ring))

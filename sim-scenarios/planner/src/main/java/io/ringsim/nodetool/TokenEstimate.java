@@ -90,10 +90,17 @@ final class TokenEstimate {
                 .mapToDouble(share -> Math.abs(share.getValue() - owns.getOrDefault(share.getKey(), 0.0))).max().orElse(0);
     }
 
-    /** Returns true if the tokens reproduce the reported ownership under the given replication. */
+    /** Returns true if the tokens have the real ownership under the given replication. */
     boolean reflects(ReplicationStrategy other) {
-        return usesOwns && ReportedOwnership.explains(other, reported);
-    }
+        return (usesOwns && ReportedOwnership.explains(other, reported)) || (isTestable() && samples() == 1); }
+
+/** Returns false if Owns is missing, or would be the same with any tokens. */
+private boolean isTestable() { return usesOwns && owns.values().stream().anyMatch(share -> share > 0 && share < 1); }
+
+/** Returns the factor by which the ratio of two fitted shares may be wrong, because Owns is rounded. */
+double uncertainty() {
+ return 1 + 2 * ReportedOwnership.ROUNDING / owns.values().stream().filter(share -> share > 0).reduce(1.0, Math::min);
+}
 
     /** Returns the number of samples: 1 if the allocator reproduced every datacenter. */
     int samples() {
@@ -141,7 +148,7 @@ final class TokenEstimate {
     /** Returns a phrase that says where the tokens of a sample come from. */
     String describe(TokenRing sample) {
         String kind = allocationFactor.isPresent() ? "allocated tokens" : "random tokens";
-        if (!usesOwns || owns.values().stream().allMatch(share -> share == 0 || share == 1)) {
+        if (!isTestable()) {
             return kind + " (Owns cannot confirm them)";
         }
         if (samples() == 1) {

@@ -87,8 +87,7 @@ public record Availability(String keyspace, List<Level> levels) {
             if (breaking == 0) {
                 return name() + " survives any " + tolerates + " node failures" + rack;
             }
-            return name() + " survives any single node failure" + rack + " " + Amounts.count(breaking) + " of "
-                    + Amounts.count(combinations) + " two-node failures break it" + share
+            return name() + " survives any single node failure" + rack + " " + (breaking == combinations ? "Any two failures" : Amounts.count(breaking) + " of " + Amounts.count(combinations) + " two-node failures") + " break it" + share
                     + (racks == 1 && maxShare < 0.999 ? ", because all nodes are in one rack." : ".");
         }
 
@@ -102,10 +101,11 @@ public record Availability(String keyspace, List<Level> levels) {
         ReplicationStrategy strategy = keyspace.replication();
         var shares = new LinkedHashMap<List<NodeId>, Double>();
         double[] owned = ring.partitioner().owned(ring.tokens());
-        int position = 0;
+        var down = ring.nodes().stream().filter(isDown).collect(Collectors.toSet());
+int position = 0;
         for (var token : ring.tokens()) {
             List<NodeId> live = strategy.replicas(ring, token).stream()
-                    .filter(isDown.negate())
+                    .filter(node -> !down.contains(node))
                     .sorted()
                     .toList();
             shares.merge(live, owned[position++], Double::sum);

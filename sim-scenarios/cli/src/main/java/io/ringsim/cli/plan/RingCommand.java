@@ -88,7 +88,7 @@ public final class RingCommand implements Callable<Integer> {
             @JsonSerialize(using = ToStringSerializer.class) NodetoolState state,
             OptionalLong load,
             int tokens,
-            OptionalDouble owns,
+            OptionalDouble owns, OptionalDouble primary,
             String hostId) {
         String code() {
             return "" + liveness.letter() + state.letter();
@@ -151,9 +151,9 @@ switch (output.format()) {
 
     private static List<Row> rows(LoadedRing loaded) {
         RingView view = loaded.view();
-        SortedMap<NodeId, Double> owns = loaded.keyspaces().isEmpty()
-                ? view.ring().ownership()
-                : view.ring().ownership(loaded.keyspaces().get(0).replication());
+        SortedMap<NodeId, Double> primary = view.ring().ownership();
+SortedMap<NodeId, Double> owns = loaded.keyspaces().isEmpty()
+                ? primary : view.ring().ownership(loaded.keyspaces().get(0).replication());
         SortedMap<NodeId, Integer> tokens = new TreeMap<>();
         view.joining().forEach((node, own) -> tokens.put(node, own.size()));
         view.ring()
@@ -175,7 +175,7 @@ var rows = new ArrayList<Row>();
                     state,
                     loaded.reported(node).map(ImportedNode::load).orElse(OptionalLong.empty()),
                     tokens.getOrDefault(node, 0),
-                    share == null ? OptionalDouble.empty() : OptionalDouble.of(share),
+                    share == null ? OptionalDouble.empty() : OptionalDouble.of(share), loaded.hasRealTokens() && primary.containsKey(node) ? OptionalDouble.of(primary.get(node)) : OptionalDouble.empty(),
                     loaded.reported(node).map(ImportedNode::hostId).orElse("")));
         });
         rows.sort(Comparator.comparing((Row row) -> row.location().datacenter())
@@ -184,26 +184,17 @@ var rows = new ArrayList<Row>();
         return rows;
     }
 
-    private void text(LoadedRing loaded, List<Row> rows, List<Balance> balances) {
-        boolean effective = !loaded.keyspaces().isEmpty();
+    private static String percentage(OptionalDouble share) { return share.isPresent() ? Amounts.percentage(share.getAsDouble()) : "?"; }
+
+private void text(LoadedRing loaded, List<Row> rows, List<Balance> balances) {
+        boolean effective = !loaded.keyspaces().isEmpty(); boolean showsPrimary = effective && loaded.hasRealTokens();
         for (String datacenter : loaded.datacenters()) {
             String title = "Datacenter: " + datacenter;
             shell.out().print(title + "\n" + "=".repeat(title.length()) + "\n");
             shell.out().print("Status=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n");
-            var table = new TextTable(
-                    "--", "Address", "Load", "Tokens", effective ? "Owns (effective)" : "Owns", "Host ID", "Rack");
-            rows.stream()
-                    .filter(row -> row.location().datacenter().equals(datacenter))
-                    .forEach(row -> table.row(
-                            row.code(),
-                            row.node().value(),
-                            row.load().isPresent() ? Amounts.bytes(row.load().getAsLong()) : "?",
-                            Integer.toString(row.tokens()),
-                            row.owns().isPresent()
-                                    ? Amounts.percentage(row.owns().getAsDouble())
-                                    : "?",
-                            row.hostId(),
-                            row.location().rack()));
+            var table = new TextTable("--", "Address", "Load", "Tokens", effective ? "Owns (effective)" : "Owns", "Host ID", "Rack", showsPrimary ? "Primary" : "");
+rows.stream().filter(row -> row.location().datacenter().equals(datacenter)).forEach(row -> table.row(row.code(), row.node().value(),
+ row.load().isPresent() ? Amounts.bytes(row.load().getAsLong()) : "?", Integer.toString(row.tokens()), percentage(row.owns()), row.hostId(), row.location().rack(), showsPrimary ? percentage(row.primary()) : ""));
             shell.out().print(table + "\n");
         }
         var table = new TextTable("Datacenter", "Keyspace", ">Nodes", ">Min", ">Mean", ">Max", ">Max/Mean");

@@ -33,7 +33,7 @@ public final class Replications {
         if (isPerDatacenter(strategy)) {
             datacenters.forEach(datacenter -> {
                 int factor = strategy.replicationFactor(datacenter);
-                if (factor > 0) {
+                if (factor > 0 || strategy.replicationFactor() == 0) {
                     options.put(datacenter, Integer.toString(factor));
                 }
             });

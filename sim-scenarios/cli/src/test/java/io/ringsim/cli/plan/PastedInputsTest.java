@@ -1,0 +1,169 @@
+package io.ringsim.cli.plan;
+
+import org.assertj.core.data.Offset;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.ringsim.cli.CommandResult;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Stream;
+import io.ringsim.fixtures.Golden;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
+/** The answers of {@code ring}, {@code import} and {@code progress} to text that operators pasted. */
+class PastedInputsTest {
+    private static final String ELEVEN = "11-status-r-fqdn-joining-4.0";
+    private static final String ONE_DOWN = "36-kubectl-one-down-masked-ids";
+
+    private static String input(String name) {
+        return Golden.resource("operators").resolve(name + ".txt").toString();
+    }
+
+    private static String text(CommandResult ran) {
+        return (ran.out() + ran.err()).replaceAll("\\s+", " ");
+    }
+
+    private static String status(String... rows) {
+        return "Datacenter: dc1\n--  Address  Load  Tokens  Owns (effective)  Host ID  Rack\n" + String.join("\n", rows);
+    }
+
+    private static String importedWith(String paste) {
+        return text(CommandResult.piped(paste, "import", "status", input(ELEVEN), "--with", "-"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ring | 01-byteordered-1.2 | 0 | implies ByteOrderedPartitioner
+            ring | 02-quoted-bold-1.0 | 0 | 50.0% 50.0% 50.0%
+            ring | 03-masked-truncated-1.1 | 2 | truncated
+            ring | 05-two-dc-one-down-1.0 | 0 | 16.7% & LOCAL_QUORUM in DC1 survives & LOCAL_QUORUM in DC2 works, but
+            ring | 07-joining-prompt-5.0 | 0 | 1 joining
+            ring | 09-elided-dots | 2 | rows were omitted
+            ring | 11-status-r-fqdn-joining-4.0 | 0 | 109 TiB, RF 3, balanced. 1 warning. & all 11 shares match & 11% more data
+            ring | 11-status-r-fqdn-joining-4.0 | 0 | 54 of 55 two-node failures break it for 0.6% to 10.5% & TiB from 11 peers
+            ring | 14-scylla-decommission-900g-1.3 | 0 | Cassandra 2.1 & RF 3 (a guess & to 5 peers
+            ring | 15-scylla-joining-unknown-load | 0 | 3 nodes up, 1 joining
+            ring | 19-dse-status-token-column-6.8 | 0 | 1 node up
+            ring | 20-describering-partial-3.11 | 2 | complete output
+            ring | 21-describering-whole-small | 0 | 1 node & 100.0%
+            ring | 22-scylla-describering-json-empty | 2 | JSON
+            ring | 26-two-outputs-in-one-paste | 2 | a second output
+            ring | 27-mixed-tokens-1-and-32 | 0 | MiB 1 100 & MiB 32 100
+            ring | 30-scylla-negative-load | 0 | the load is treated as unknown
+            ring | 31-scylla-down-no-underline-1.6 | 0 | 2 nodes up, 1 down & the load of 10.198.3.62 is unknown
+            ring | 32-two-racks-16-vnodes-5.0 | 0 | 48.8% & 51.2%
+            ring | 33-status-dots-no-datacenter | 0 | 1 node up
+            ring | 35-effective-rf2-1.1 | 0 | RF 2 (from Owns) & 66.7%
+            ring | 36-kubectl-one-down-masked-ids | 0 | RF 3 (from Owns) & any of its 2 live nodes & plan replace & % eu-central-1b
+            ring | 37-new-dc-still-empty-4.0 | 0 | 6 nodes up & RF 0 in k8s-1, 3 in us-west-2
+            ring | 39-restored-node-owns-0 | 0 | holds 23.6 GiB but owns 0%
+            ring | 47-three-zones-before-a-join-5.0 | 0 | The load of 127.0.0.3 is 125 KiB & stale
+            import status | 39-restored-node-owns-0 | 0 | AwsPune: 0 & capacity: unknown
+            progress | 12-netstats-joining-4.0 | 0 | 12.4% done, 929 GiB of 7.31 TiB. At least 8h42m
+            progress | 48-netstats-twice-leaving-5.0 | 0 | About 27s remaining & 49.5%
+            progress | 35-effective-rf2-1.1 | 2 | is the output of nodetool ring
+            """)
+    void answersTheOperatorsQuestion(String command, String name, int exitCode, String phrases) {
+        var ran = CommandResult.with(Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(input(name))).toArray(String[]::new));
+
+        assertThat(text(ran)).contains(phrases.split(" & ", -1));
+        assertThat(ran.exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void recognizesAllocatedTokensInSeveralRacksAndDatacenters() {
+        String printed = CommandResult.piped("""
+                ringsim: 1
+                name: grown
+                profile: "5.0"
+                seed: 7
+                ring: { datacenters: { east: { nodes: 10, racks: [c, a, b] }, west: { nodes: 9, racks: [a, b, c, d] } } }
+                keyspaces:
+                  shop: { replication: { class: NetworkTopologyStrategy, east: 3, west: 2 }, tables: { t: { data_per_node: 1GiB } } }
+                """, "ring", "-").out();
+        String status = printed.substring(printed.indexOf("Datacenter:"), printed.indexOf("Balance\n")).replaceAll("(?m) +\\S+%$", "");
+
+        assertThat(text(CommandResult.piped(status, "ring", "-"))).contains("RF 3 in east, 2 in west (from Owns)", "all 19 shares match");
+    }
+
+    @Test
+    void fitsTokensToSharesThatTheAllocatorDoesNotProduce() {
+        var ring = CommandResult.with("ring", CommandResult.captured("status-before.txt"), "-F", "json").json();
+
+        assertThat(ring.at("/summary/assumptions").toString()).contains("fitted to Owns");
+        assertThat(ring.at("/nodes/0/owns").asDouble()).isCloseTo(0.614, Offset.offset(0.001));
+    }
+
+    @Test
+    void warnsOfAReplicationOrAMissingRowThatContradictsOwns() {
+        assertThat(text(CommandResult.with("ring", input(ELEVEN), "--replication", "{'class': 'SimpleStrategy', 'replication_factor': '2'}")))
+                .contains("contradicts Owns, which shows RF 3");
+        assertThat(text(CommandResult.piped(status("UN a 1 GiB 16 70.0% ? r", "UN b 1 GiB 16 65.0% ? r"), "ring", "-"))).contains("Owns adds up to 135.0%");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.x.x", "10.**.**.**", "***", "<ip address>", "[REDACTED]", ""})
+    void namesMaskedAddressesAsTheCause(String address) {
+        String row = "UN " + address + " 1 GiB 16 100.0% ? r";
+
+        assertThat(CommandResult.piped(status(row, row), "ring", "-").err()).contains("masked", "distinct name");
+    }
+
+    @Test
+    void rejectsTablets() {
+        assertThat(CommandResult.with("ring", input(ONE_DOWN), "--with", input("44-describe-keyspace-tablets-scylla")).err())
+                .contains(":3:1: keyspace shop uses ScyllaDB tablets");
+    }
+
+    @Test
+    void importsTheSchemaAndTheSettings() {
+        assertThat(text(CommandResult.with("import", "status", input("37-new-dc-still-empty-4.0"),
+                        "--with", input("43-describe-keyspace-4.0"), "--with", input("46-cassandra-yaml-5.0"))))
+                .contains("k8s-1: 3", "compaction: UCS", " stream_throughput_outbound: 200MiB/s", "entire_sstable_stream_throughput_outbound: 24MiB/s", "run nodetool rebuild");
+        assertThat(importedWith("```yaml\n$ grep stream cassandra.yaml\nstream_throughput_outbound_megabits_per_sec: 400\n```"))
+                .contains("stream_throughput_outbound: 50MiB/s", "all 11 shares match");
+    }
+
+    @Test
+    void readsSeveralOutputsFromOnePaste() {
+        assertThat(importedWith("""
+                CREATE KEYSPACE system WITH replication = {'class': 'LocalStrategy'};
+                CREATE KEYSPACE system_auth WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 5};
+                create keyspace "App" with replication = {
+                  'class': 'NetworkTopologyStrategy', 'archive_south_001': 3, 'Old': 1};
+                CREATE TABLE "App".t (k int PRIMARY KEY) WITH comment = 'create table x' AND compaction = {'class': 'LeveledCompactionStrategy'};
+                > Keyspace : App
+                >   Table: t
+                >   SSTable count: 7
+                >   Space used (live): 9,5 TiB
+                root@cassandra03:~# df
+                Filesystem 1K-blocks Used Available Use% Mounted on
+                /dev/sda1 99999999999 1 99999999998 1% /
+                /dev/mapper/a-long-name
+                     17179869184 10737418240 6442450944 63% /srv/cassandra
+                ReleaseVersion: 4.1.3
+                """))
+                .contains("profile: \"4.1\"", "system_auth:", "compaction: LCS", "names datacenter 'Old'", "SSTable counts of 1 table",
+                        "6 TiB free of 16 TiB on /srv/cassandra, also assumed for 11 unlisted nodes")
+                .doesNotContain("nothing was done");
+    }
+
+    @Test
+    void aScenarioImportsStatusAlone() {
+        String scenario = "ringsim: 1\nname: real\nprofile: '5.0'\nimport: { nodetool_status: '" + input(ELEVEN) + "' }";
+
+        assertThat(text(CommandResult.piped(scenario, "ring", "-"))).contains("11 nodes.", "all 11 shares match");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            23:59:00 | 00:01:00 | 200 | About 4m remaining
+            Mon Dec 28 11:00:00 AM UTC 2026 | Tue Dec 29 01:00:00 PM UTC 2026 | 250 | About 1d2h remaining
+            2026-01-01T10:00:00Z | 2026-01-01T10:05:00Z | 100 | 1 session made no progress in 5m
+            10:00:00 | 10:05:00 | 50 | put the older output first
+            """)
+    void measuresTheRateBetweenTwoOutputs(String first, String second, int done, String phrase) {
+        String output = "\nMode: JOINING\n /10.0.0.1:7000\n Receiving 4 files, 400 bytes total. Already received 1 files, ";
+
+        assertThat(text(CommandResult.piped(first + output + "100 bytes total\n" + second + output + done + " bytes total", "progress", "-"))).contains(phrase);
+    }
+}
