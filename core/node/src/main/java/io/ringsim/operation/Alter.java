@@ -80,8 +80,11 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
                         + ": its replication is " + each.replication().name() + " "
                         + each.replication().options());
             }
-            if (next.get().replicationFactor() == 0) { return new Refusal("keyspace " + each.name() + " would have no replicas; use 0 only for one of several datacenters"); }
-changed.add(new Keyspace(each.name(), next.get()));
+            if (next.get().replicationFactor() == 0) {
+                return new Refusal("keyspace " + each.name()
+                        + " would have no replicas; use 0 only for one of several datacenters");
+            }
+            changed.add(new Keyspace(each.name(), next.get()));
         }
         return RangeMovement.replicate(view, node, chosen(keyspaces, choice.rules()), changed, choice);
     }
@@ -130,7 +133,9 @@ changed.add(new Keyspace(each.name(), next.get()));
         datacenter.ifPresentOrElse(
                 only -> options.put(only, Integer.toString(replicas)),
                 () -> options.replaceAll((option, before) -> Integer.toString(replicas)));
-if (options.size() > 1) { datacenter.ifPresent(only -> options.remove(only, "0")); }
+        if (options.size() > 1) {
+            datacenter.ifPresent(only -> options.remove(only, "0"));
+        }
         return Optional.of(ReplicationStrategy.of(strategy.name(), options));
     }
 

@@ -1,29 +1,27 @@
 package io.ringsim.plan;
 
-import java.util.SortedMap;
-import io.ringsim.storage.Coverage;
-import io.ringsim.storage.sized.SizedStore;
-import io.ringsim.ring.Endpoint;
-import java.util.TreeSet;
-import io.ringsim.ring.RingView;
 import io.ringsim.data.TableId;
-import io.ringsim.ring.NodeId;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.ringsim.ring.TokenRing;
-import io.ringsim.ring.Keyspace;
-import java.util.TreeMap;
-import io.ringsim.storage.StreamableFile;
-import io.ringsim.storage.sized.SizedSSTable;
-import io.ringsim.storage.sized.SizedTable;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.Optional;
 import io.ringsim.operation.Drain;
 import io.ringsim.operation.Request;
-import io.ringsim.operation.Replace;
-import io.ringsim.operation.Cleanup;
+import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.storage.Coverage;
+import io.ringsim.storage.StreamableFile;
+import io.ringsim.storage.sized.SizedSSTable;
+import io.ringsim.storage.sized.SizedStore;
+import io.ringsim.storage.sized.SizedTable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The state of a cluster between two steps of a plan: its topology, the operations in progress, and each node's
@@ -37,14 +35,17 @@ public final class ClusterState {
     }
 
     /** The data before the first step. A node's SSTables are laid out on first use, because a step touches few nodes. */
-    private record Initial(Topology topology, List<TableSize> tables, Map<NodeId, Long> loads, Map<NodeId, SizedStore> stores) {
+    private record Initial(
+            Topology topology, List<TableSize> tables, Map<NodeId, Long> loads, Map<NodeId, SizedStore> stores) {
         SizedStore layOut(NodeId node) {
             var laidOut = new TreeMap<TableId, SizedTable>();
             for (var keyspace : topology.keyspaces()) {
                 var owned = Coverage.of(keyspace.replication().rangesOf(topology.ring(), node));
                 for (var table : tables) {
                     if (table.id().keyspace().equals(keyspace.name())) {
-                        laidOut.put(table.id(), SizedTable.of(table.id(), table.on(node), table.sstables(), table.compaction(), owned));
+                        laidOut.put(
+                                table.id(),
+                                SizedTable.of(table.id(), table.on(node), table.sstables(), table.compaction(), owned));
                     }
                 }
             }
@@ -57,7 +58,8 @@ public final class ClusterState {
     private final SortedMap<NodeId, Endpoint> pending;
     private final Map<NodeId, Data> changed;
 
-    private ClusterState(Initial initial, Topology topology, SortedMap<NodeId, Endpoint> pending, Map<NodeId, Data> changed) {
+    private ClusterState(
+            Initial initial, Topology topology, SortedMap<NodeId, Endpoint> pending, Map<NodeId, Data> changed) {
         this.initial = initial;
         this.topology = topology;
         this.pending = pending;
@@ -114,15 +116,22 @@ public final class ClusterState {
     public ClusterState stopped(NodeId node) {
         var down = new TreeSet<>(topology.down());
         down.add(node);
-        return new ClusterState(initial, topology.with(topology.ring(), topology.keyspaces(), down),
-                topology.ring().isMember(node) ? pending : pendingWithout(node), changed);
+        return new ClusterState(
+                initial,
+                topology.with(topology.ring(), topology.keyspaces(), down),
+                topology.ring().isMember(node) ? pending : pendingWithout(node),
+                changed);
     }
 
     /** Returns the state after a node has restarted, which cancels its decommission or move. */
     public ClusterState restarted(NodeId node) {
         var down = new TreeSet<>(topology.down());
         return down.remove(node)
-                ? new ClusterState(initial, topology.with(topology.ring(), topology.keyspaces(), down), pendingWithout(node), changed)
+                ? new ClusterState(
+                        initial,
+                        topology.with(topology.ring(), topology.keyspaces(), down),
+                        pendingWithout(node),
+                        changed)
                 : this;
     }
 
@@ -134,11 +143,23 @@ public final class ClusterState {
         }
         NodeId node = request.node();
         Status status = request.statuses().get(0);
-        TokenRing ring = plan.before().ring().isMember(node) ? plan.before().ring() : request.after(plan.before().ring());
+        TokenRing ring = plan.before().ring().isMember(node)
+                ? plan.before().ring()
+                : request.after(plan.before().ring());
         var announced = new TreeMap<>(pending);
-        announced.put(node, new Endpoint(node, ring.location(node), 1, 1, status, ring.tokensOf(node),
-                status == Status.MOVING ? plan.tokens() : List.of(),
-                status == Status.BOOT_REPLACE ? request.dead().stream().toList() : List.of(), "", 0));
+        announced.put(
+                node,
+                new Endpoint(
+                        node,
+                        ring.location(node),
+                        1,
+                        1,
+                        status,
+                        ring.tokensOf(node),
+                        status == Status.MOVING ? plan.tokens() : List.of(),
+                        status == Status.BOOT_REPLACE ? request.dead().stream().toList() : List.of(),
+                        "",
+                        0));
         return new ClusterState(initial, topology, announced, changed);
     }
 
@@ -154,7 +175,8 @@ public final class ClusterState {
             down.add(request.node());
         }
         received.forEach((node, files) -> data.put(
-                node, Data.of(withFiles(request.dead().equals(Optional.of(node)) ? SizedStore.EMPTY : store(node), files))));
+                node,
+                Data.of(withFiles(request.dead().equals(Optional.of(node)) ? SizedStore.EMPTY : store(node), files))));
         var open = new TreeMap<>(request.statuses().isEmpty() ? pending : pendingWithout(request.node()));
         request.dead().ifPresent(open::remove);
         return new ClusterState(initial, topology.with(request.after(topology.ring()), keyspaces, down), open, data);
@@ -175,7 +197,8 @@ public final class ClusterState {
     private static SizedStore withFiles(SizedStore store, List<StreamableFile> files) {
         var sstables = new TreeMap<TableId, List<SizedSSTable>>();
         for (var file : files) {
-            var own = sstables.computeIfAbsent(file.table(), id -> new ArrayList<>(store.table(id).sstables()));
+            var own = sstables.computeIfAbsent(
+                    file.table(), id -> new ArrayList<>(store.table(id).sstables()));
             own.add(new SizedSSTable(file.table(), "streamed-" + own.size(), file.stored(), file.sections()));
         }
         var tables = new TreeMap<>(store.tables());

@@ -1,14 +1,15 @@
 package io.ringsim.plan;
 
-import java.time.Duration;
-import io.ringsim.storage.sized.StorageSettings;
-import io.ringsim.ring.NodeId;
 import io.ringsim.data.Amounts;
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.LinkedHashMap;
+import io.ringsim.ring.NodeId;
+import io.ringsim.storage.sized.StorageSettings;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+
 /**
  * The estimated duration of an operation. All peers stream concurrently, so the bottleneck determines the duration. The
  * bottleneck is a sender's stream throttle, network or disk, or a receiver's network or disk.
@@ -21,8 +22,10 @@ import java.util.Map;
  * @param settings the settings that must be raised to halve the streaming time, the bottleneck first; empty if hardware
  *     is the bottleneck
  */
-public record Estimate(Duration low, Duration likely, Duration high, Duration waits, String limitedBy, List<Limit> settings) {
-    static final Estimate NONE = new Estimate(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, "", List.of());
+public record Estimate(
+        Duration low, Duration likely, Duration high, Duration waits, String limitedBy, List<Limit> settings) {
+    static final Estimate NONE =
+            new Estimate(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, "", List.of());
 
     private static final double LIKELY_SHARE = 0.9;
     private static final double HIGH_SHARE = 0.5;
@@ -74,10 +77,13 @@ public record Estimate(Duration low, Duration likely, Duration high, Duration wa
         if (slowest < waits.toMillis() / 1e3) {
             causes.add("ring delay " + Amounts.duration(waits));
         }
-        slowestFirst.stream().limit(1).forEach(first -> causes.add(first.getKey().toString()));
+        slowestFirst.stream()
+                .limit(1)
+                .forEach(first -> causes.add(first.getKey().toString()));
         var settings = new LinkedHashMap<Resource, Limit>();
         slowestFirst.stream()
-                .takeWhile(each -> each.getValue() > slowest / 2 && !each.getKey().resource.setting.isEmpty())
+                .takeWhile(each -> each.getValue() > slowest / 2
+                        && !each.getKey().resource.setting.isEmpty())
                 .forEach(each -> settings.putIfAbsent(each.getKey().resource, each.getKey()));
         return new Estimate(
                 waits.plus(seconds(slowest)),
@@ -89,7 +95,8 @@ public record Estimate(Duration low, Duration likely, Duration high, Duration wa
     }
 
     /** Returns the seconds of work that streams cause on each limited resource ({@code StreamManager.StreamRateLimiter}). */
-    static Map<Limit, Double> work(List<Plan.PeerPlan> peers, Speeds speeds, StorageSettings disk, Predicate<Plan.PeerPlan> isRemote) {
+    static Map<Limit, Double> work(
+            List<Plan.PeerPlan> peers, Speeds speeds, StorageSettings disk, Predicate<Plan.PeerPlan> isRemote) {
         var work = new LinkedHashMap<Limit, Double>();
         var whole = speeds.entire().orElse(speeds.streams());
         for (var peer : peers) {
@@ -97,7 +104,11 @@ public record Estimate(Duration low, Duration likely, Duration high, Duration wa
             add(work, new Limit(peer.from(), Resource.STREAM, speeds.streams().outbound()), peer.bytes() - entire);
             add(work, new Limit(peer.from(), Resource.ENTIRE, whole.outbound()), entire);
             if (isRemote.test(peer)) {
-                add(work, new Limit(peer.from(), Resource.INTER_DC, speeds.streams().interDc()), peer.bytes() - entire);
+                add(
+                        work,
+                        new Limit(
+                                peer.from(), Resource.INTER_DC, speeds.streams().interDc()),
+                        peer.bytes() - entire);
                 add(work, new Limit(peer.from(), Resource.ENTIRE_INTER_DC, whole.interDc()), entire);
             }
             add(work, new Limit(peer.from(), Resource.NETWORK_OUT, speeds.bandwidth()), peer.bytes());
@@ -108,10 +119,16 @@ public record Estimate(Duration low, Duration likely, Duration high, Duration wa
         // A session sends one file at a time, so its two kinds of files add up although their limits are separate.
         for (var peer : speeds.entire().isPresent() ? peers : List.<Plan.PeerPlan>of()) {
             var session = new LinkedHashMap<Limit, Double>();
-            add(session, new Limit(peer.from(), Resource.STREAM, speeds.streams().outbound()), peer.bytes() - peer.entireBytes());
+            add(
+                    session,
+                    new Limit(peer.from(), Resource.STREAM, speeds.streams().outbound()),
+                    peer.bytes() - peer.entireBytes());
             add(session, new Limit(peer.from(), Resource.ENTIRE, whole.outbound()), peer.entireBytes());
-            double both = session.values().stream().mapToDouble(Double::doubleValue).sum();
-            session.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(slower -> work.merge(slower.getKey(), both, Math::max));
+            double both =
+                    session.values().stream().mapToDouble(Double::doubleValue).sum();
+            session.entrySet().stream()
+                    .max(Map.Entry.comparingByValue())
+                    .ifPresent(slower -> work.merge(slower.getKey(), both, Math::max));
         }
         return work;
     }

@@ -1,19 +1,19 @@
 package io.ringsim.plan;
 
-import java.util.Collections;
-import java.util.SortedMap;
-import io.ringsim.ring.NodeId;
-import java.util.Comparator;
-import io.ringsim.ring.Token;
 import io.ringsim.data.Amounts;
-import java.util.List;
-import io.ringsim.ring.TokenRange;
-import java.util.Optional;
-import java.util.TreeMap;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Move;
-import io.ringsim.operation.Alter;
 import io.ringsim.operation.Request;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The plan of one operation: its verdict, the data that it streams, its duration and its result.
@@ -68,19 +68,27 @@ public record Plan(
      */
     public record PeerPlan(NodeId from, NodeId to, int ranges, long bytes, int files, long entireBytes) {
         PeerPlan plus(PeerPlan other) {
-            return new PeerPlan(from, to, ranges + other.ranges, bytes + other.bytes, files + other.files, entireBytes + other.entireBytes);
+            return new PeerPlan(
+                    from,
+                    to,
+                    ranges + other.ranges,
+                    bytes + other.bytes,
+                    files + other.files,
+                    entireBytes + other.entireBytes);
         }
 
         /** Returns a copy with a fraction of the bytes. */
         public PeerPlan times(double fraction) {
-            return new PeerPlan(from, to, ranges, Math.round(bytes * fraction), files, Math.round(entireBytes * fraction));
+            return new PeerPlan(
+                    from, to, ranges, Math.round(bytes * fraction), files, Math.round(entireBytes * fraction));
         }
     }
 
     /** The bytes on a node's disk, and the disk's capacity if it is known. */
     public record DiskUse(NodeId node, long bytes, Optional<Long> capacity) {
         /** Orders by the share in use. Disks of unknown capacity come first, ordered by bytes. */
-        static final Comparator<DiskUse> BY_FULLNESS = Comparator.comparingDouble(DiskUse::share).thenComparingLong(DiskUse::bytes);
+        static final Comparator<DiskUse> BY_FULLNESS =
+                Comparator.comparingDouble(DiskUse::share).thenComparingLong(DiskUse::bytes);
 
         private double share() {
             return capacity.isPresent() ? (double) bytes / Math.max(1, capacity.get()) : 0;
@@ -88,22 +96,52 @@ public record Plan(
 
         @Override
         public String toString() {
-            return node + " " + Amounts.bytes(bytes) + (capacity.isPresent() ? " (" + Math.round(100 * share()) + "%)" : "");
+            return node + " " + Amounts.bytes(bytes)
+                    + (capacity.isPresent() ? " (" + Math.round(100 * share()) + "%)" : "");
         }
     }
 
     /** Returns the plan of an operation that ends before it streams. */
     public static Plan stopped(Request operation, Topology topology, Verdict verdict, String reason) {
-        var tokens = operation instanceof Bootstrap joining ? joining.tokens()
-                : operation instanceof Move move ? List.of(move.token()) : topology.ring().tokensOf(operation.node());
-        return new Plan(operation, verdict, reason, topology, topology, tokens, List.of(), List.of(), Estimate.NONE,
-                Optional.empty(), new TreeMap<>(), List.of(), List.of(), List.of());
+        var tokens = operation instanceof Bootstrap joining
+                ? joining.tokens()
+                : operation instanceof Move move
+                        ? List.of(move.token())
+                        : topology.ring().tokensOf(operation.node());
+        return new Plan(
+                operation,
+                verdict,
+                reason,
+                topology,
+                topology,
+                tokens,
+                List.of(),
+                List.of(),
+                Estimate.NONE,
+                Optional.empty(),
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     /** Returns a copy that fails for the given reason. */
     public Plan failing(String cause) {
-        return new Plan(operation, Verdict.WILL_FAIL, cause, before, after, tokens, keyspaces, peers, estimate, fullestDisk,
-                new TreeMap<>(), List.of(), List.of(), notes);
+        return new Plan(
+                operation,
+                Verdict.WILL_FAIL,
+                cause,
+                before,
+                after,
+                tokens,
+                keyspaces,
+                peers,
+                estimate,
+                fullestDisk,
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                notes);
     }
 
     /** Returns a text such as {@code decommission n4}. */

@@ -1,40 +1,40 @@
 package io.ringsim.plan;
 
-import java.util.SortedMap;
-import io.ringsim.storage.Coverage;
-import io.ringsim.ring.TokenRange;
-import io.ringsim.operation.Decommission;
-import java.util.function.UnaryOperator;
-import java.time.Duration;
-import io.ringsim.ring.RingView;
-import io.ringsim.ring.NodeId;
-import io.ringsim.operation.OperationSettings;
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.ringsim.ring.TokenRing;
-import io.ringsim.ring.movement.MovementPlan;
-import io.ringsim.ring.Keyspace;
-import java.util.function.Function;
-import io.ringsim.ring.movement.RangeMovement;
-import java.util.TreeMap;
-import io.ringsim.ring.movement.QuorumSources;
-import io.ringsim.storage.sized.StorageSettings;
-import io.ringsim.ring.KeyspaceRanges;
-import io.ringsim.ring.Token;
 import io.ringsim.data.Amounts;
-import java.util.ArrayList;
-import java.util.Optional;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.QuorumSources;
+import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
+import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.CleanupPlan;
+import io.ringsim.storage.sized.StorageSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Maps a cluster state and an operation to a plan and the next state, by the rules that simulated nodes follow. */
 public record Planner(OperationSettings operations, StorageSettings storage, Speeds speeds) {
@@ -60,15 +60,20 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         }
         MovementPlan movement = movement(view, before, request, before::isUp);
         if (movement instanceof Refusal refusal) {
-            // These operations look for live sources only after they have announced themselves (RangeStreamer#addRanges).
+            // These operations look for live sources only after they have announced themselves
+            // (RangeStreamer#addRanges).
             boolean announces = request instanceof Bootstrap || request instanceof Replace || request instanceof Move;
             NodeId subject = request.dead().orElse(request.node());
-            var first = announces ? movement(view, before, request, node -> !node.equals(subject) || before.isUp(node)) : refusal;
+            var first = announces
+                    ? movement(view, before, request, node -> !node.equals(subject) || before.isUp(node))
+                    : refusal;
             return first instanceof Refusal early
                     ? stopped(request, before, Verdict.REFUSED, early.forCassandra())
                     : stopped(request, before, Verdict.WILL_FAIL, refusal.forCassandra());
         }
-        return request instanceof Cleanup ? cleanup(cluster, request) : stream(cluster, request, (RangeMovement) movement, competing);
+        return request instanceof Cleanup
+                ? cleanup(cluster, request)
+                : stream(cluster, request, (RangeMovement) movement, competing);
     }
 
     private static Transition stopped(Request request, Topology topology, Verdict verdict, String reason) {
@@ -82,33 +87,44 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
             return Optional.of(node + " is not a member of the token ring");
         }
         for (var other : view.replacing().entrySet()) {
-            if (joins && request.dead().equals(Optional.of(other.getValue())) && !other.getKey().equals(node)) {
+            if (joins
+                    && request.dead().equals(Optional.of(other.getValue()))
+                    && !other.getKey().equals(node)) {
                 return Optional.of(other.getKey() + " is already replacing " + other.getValue());
             }
         }
         int members = topology.ring().nodes().size();
         long down = topology.down().stream().filter(topology.ring()::isMember).count();
-        boolean needsMajority = joins || request.dead().isPresent() || request instanceof Decommission
-                || request instanceof Cleanup || request instanceof Alter;
+        boolean needsMajority = joins
+                || request.dead().isPresent()
+                || request instanceof Decommission
+                || request instanceof Cleanup
+                || request instanceof Alter;
         return operations.removalByMajority() && needsMajority && 2 * down > members
-                ? Optional.of(down + " of " + members + " members are down, and the operation needs a majority; start them first")
+                ? Optional.of(down + " of " + members
+                        + " members are down, and the operation needs a majority; start them first")
                 : Optional.empty();
     }
 
     private MovementPlan movement(RingView view, Topology topology, Request request, Predicate<NodeId> alive) {
-        var movement = request.movement(view, topology.keyspaces(), operations.sourceChoice(operations.consistentRangeMovement(), alive));
+        var movement = request.movement(
+                view, topology.keyspaces(), operations.sourceChoice(operations.consistentRangeMovement(), alive));
         return request.dead()
                 .filter(dead -> operations.quorumSources())
                 .map(dead -> new QuorumSources(view.ring(), topology.keyspaces(), dead, alive).addTo(movement))
                 .orElse(movement);
     }
 
-    private Transition stream(ClusterState cluster, Request request, RangeMovement movement, List<Plan.PeerPlan> competing) {
+    private Transition stream(
+            ClusterState cluster, Request request, RangeMovement movement, List<Plan.PeerPlan> competing) {
         // The transfers of an ALTER KEYSPACE are those of the rebuilds or repairs that must follow it.
-        var streams = PlannedStreams.of(cluster, request instanceof Alter ? List.of() : movement.transfers(), storage.model());
+        var streams = PlannedStreams.of(
+                cluster, request instanceof Alter ? List.of() : movement.transfers(), storage.model());
         UnaryOperator<ClusterState> completion = state -> state.after(
                 request,
-                request instanceof Alter alter ? alter.applyTo(state.topology().keyspaces(), operations.rules()) : state.topology().keyspaces(),
+                request instanceof Alter alter
+                        ? alter.applyTo(state.topology().keyspaces(), operations.rules())
+                        : state.topology().keyspaces(),
                 streams.received());
         ClusterState next = completion.apply(cluster);
         Topology before = cluster.topology();
@@ -116,9 +132,12 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         var disks = new Disks(storage, next);
         var warnings = new ArrayList<>(movement.warnings());
         // A dead receiver matters only if it is sent data, and is then the reason of a failure.
-        warnings.replaceAll(warning -> warning.replaceFirst(": streaming to it will fail.*", "; repair it when it is back"));
+        warnings.replaceAll(
+                warning -> warning.replaceFirst(": streaming to it will fail.*", "; repair it when it is back"));
         warnings.addAll(Risks.ofStep(request, movement, before, after, operations));
-        streams.received().keySet().forEach(receiver -> disks.headroomWarning(receiver).ifPresent(warnings::add));
+        streams.received()
+                .keySet()
+                .forEach(receiver -> disks.headroomWarning(receiver).ifPresent(warnings::add));
         var plan = new Plan(
                 request,
                 warnings.isEmpty() ? Verdict.WILL_WORK : Verdict.WITH_RISKS,
@@ -135,18 +154,29 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                 warnings,
                 request.notes());
         var failure = streams.peers().stream()
-                .filter(peer -> peer.bytes() > 0 && !after.isUp(peer.to()) && after.ring().isMember(peer.to()))
+                .filter(peer -> peer.bytes() > 0
+                        && !after.isUp(peer.to())
+                        && after.ring().isMember(peer.to()))
                 .map(peer -> peer.to() + " is down but must receive " + Amounts.bytes(peer.bytes())
                         + ", so streaming fails. Start, replace or remove " + peer.to() + " first")
                 .findFirst()
                 .or(() -> disks.overflow(streams.received(), competing));
-        return new Transition(failure.map(plan::failing).orElse(plan), state -> state.equals(cluster) ? next : completion.apply(state));
+        return new Transition(
+                failure.map(plan::failing).orElse(plan),
+                state -> state.equals(cluster) ? next : completion.apply(state));
     }
 
-    private Estimate estimate(Request request, RingView before, TokenRing after, List<Plan.PeerPlan> peers, List<Plan.PeerPlan> competing) {
-        Function<NodeId, String> datacenter = node ->
-                after.isMember(node) ? after.location(node).datacenter() : before.knows(node) ? before.location(node).datacenter() : "";
-        Predicate<Plan.PeerPlan> isRemote = peer -> !datacenter.apply(peer.from()).equals(datacenter.apply(peer.to()));
+    private Estimate estimate(
+            Request request,
+            RingView before,
+            TokenRing after,
+            List<Plan.PeerPlan> peers,
+            List<Plan.PeerPlan> competing) {
+        Function<NodeId, String> datacenter = node -> after.isMember(node)
+                ? after.location(node).datacenter()
+                : before.knows(node) ? before.location(node).datacenter() : "";
+        Predicate<Plan.PeerPlan> isRemote =
+                peer -> !datacenter.apply(peer.from()).equals(datacenter.apply(peer.to()));
         var work = Estimate.work(peers, speeds, storage, isRemote);
         Estimate.work(competing, speeds, storage, isRemote)
                 .forEach((limit, seconds) -> work.computeIfPresent(limit, (any, own) -> own + seconds));
@@ -155,10 +185,18 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
 
     private static List<NodeId> unfilled(Request request, RangeMovement movement, Topology after) {
         if (request instanceof Alter) {
-            return movement.transfers().stream().filter(transfer -> !Topology.isSystem(transfer.keyspace())).map(Transfer::to).distinct().sorted().toList();
+            return movement.transfers().stream()
+                    .filter(transfer -> !Topology.isSystem(transfer.keyspace()))
+                    .map(Transfer::to)
+                    .distinct()
+                    .sorted()
+                    .toList();
         }
         boolean joinsEmpty = request instanceof Join
-                && after.userKeyspaces().stream().anyMatch(keyspace -> !keyspace.replication().rangesOf(after.ring(), request.node()).isEmpty());
+                && after.userKeyspaces().stream()
+                        .anyMatch(keyspace -> !keyspace.replication()
+                                .rangesOf(after.ring(), request.node())
+                                .isEmpty());
         return joinsEmpty ? List.of(request.node()) : List.of();
     }
 
@@ -174,16 +212,24 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                     : strategy.rangesOf(after.ring(), request.node());
             var lost = new TreeMap<NodeId, List<TokenRange>>();
             for (var range : affected) {
-                for (var part : split(range, request instanceof Move ? before.ring().tokensOf(request.node()) : List.of())) {
+                for (var part :
+                        split(range, request instanceof Move ? before.ring().tokensOf(request.node()) : List.of())) {
                     var remaining = strategy.replicas(after.ring(), part.right());
                     old.replication().replicas(before.ring(), part.right()).stream()
-                            .filter(holder -> !remaining.contains(holder) && after.ring().isMember(holder))
-                            .forEach(holder -> lost.computeIfAbsent(holder, any -> new ArrayList<>()).add(part));
+                            .filter(holder ->
+                                    !remaining.contains(holder) && after.ring().isMember(holder))
+                            .forEach(holder -> lost.computeIfAbsent(holder, any -> new ArrayList<>())
+                                    .add(part));
                 }
             }
             lost.forEach((node, ranges) -> {
                 var coverage = Coverage.of(ranges);
-                bytes.merge(node, cluster.store(node).tablesOf(old.name()).stream().mapToLong(table -> table.bytesIn(coverage)).sum(), Long::sum);
+                bytes.merge(
+                        node,
+                        cluster.store(node).tablesOf(old.name()).stream()
+                                .mapToLong(table -> table.bytesIn(coverage))
+                                .sum(),
+                        Long::sum);
             });
         }
         return bytes;
@@ -191,7 +237,9 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
 
     /** Splits a range at the former token of a node that has moved. */
     private static List<TokenRange> split(TokenRange range, List<Token> former) {
-        return former.stream().filter(range::contains).findFirst()
+        return former.stream()
+                .filter(range::contains)
+                .findFirst()
                 .map(token -> List.of(new TokenRange(range.left(), token), new TokenRange(token, range.right())))
                 .orElse(List.of(range));
     }
@@ -200,9 +248,12 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
     private Transition cleanup(ClusterState cluster, Request request) {
         NodeId node = request.node();
         Topology topology = cluster.topology();
-        var cleanup = CleanupPlan.of(cluster.store(node), topology.keyspaces().stream()
-                .map(keyspace -> new KeyspaceRanges(keyspace.name(), keyspace.replication().rangesOf(topology.ring(), node)))
-                .toList());
+        var cleanup = CleanupPlan.of(
+                cluster.store(node),
+                topology.keyspaces().stream()
+                        .map(keyspace -> new KeyspaceRanges(
+                                keyspace.name(), keyspace.replication().rangesOf(topology.ring(), node)))
+                        .toList());
         boolean isAssumed = cluster.isUntouched(node);
         long rewritten = isAssumed ? cluster.load(node) : cleanup.bytesRewritten();
         double seconds = storage.cleanupTime(rewritten).toNanos() / 1e9;
@@ -211,16 +262,30 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
             work.put(new Estimate.Limit(node, Estimate.Resource.COMPACTION, Math.round(rewritten / seconds)), seconds);
         }
         ClusterState next = cluster.with(node, cleanup.after());
-        var plan = new Plan(request, Verdict.WILL_WORK, "", topology, topology, topology.ring().tokensOf(node), List.of(), List.of(),
-                Estimate.of(Duration.ZERO, work), new Disks(storage, next).fullest(), new TreeMap<>(), List.of(), List.of(),
+        var plan = new Plan(
+                request,
+                Verdict.WILL_WORK,
+                "",
+                topology,
+                topology,
+                topology.ring().tokensOf(node),
+                List.of(),
+                List.of(),
+                Estimate.of(Duration.ZERO, work),
+                new Disks(storage, next).fullest(),
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
                 isAssumed
-                        ? List.of("the ring's history is unknown, so cleanup is assumed to rewrite every SSTable; it skips those with nothing to drop")
+                        ? List.of(
+                                "the ring's history is unknown, so cleanup is assumed to rewrite every SSTable; it skips those with nothing to drop")
                         : List.of());
         long free = storage.capacityOf(node) - cluster.load(node);
         return new Transition(
                 cleanup.room() > Math.max(0, free)
-                        ? plan.failing("cleanup needs " + Amounts.bytes(cleanup.room()) + " to rewrite an SSTable, but " + node + " has "
-                                + Amounts.bytes(Math.max(0, free)) + " free. Clear snapshots, or enlarge the disk")
+                        ? plan.failing("cleanup needs " + Amounts.bytes(cleanup.room()) + " to rewrite an SSTable, but "
+                                + node + " has " + Amounts.bytes(Math.max(0, free))
+                                + " free. Clear snapshots, or enlarge the disk")
                         : plan,
                 state -> state.equals(cluster) ? next : state.with(node, cleanup.after()));
     }

@@ -1,19 +1,19 @@
 package io.ringsim.plan;
 
-import java.util.SortedMap;
-import io.ringsim.ring.movement.MissingData;
-import io.ringsim.ring.Keyspace;
-import io.ringsim.operation.OperationSettings;
-import io.ringsim.data.Amounts;
-import java.util.List;
-import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.ring.movement.RangeMovement;
-import java.util.ArrayList;
-import java.util.TreeMap;
+import io.ringsim.data.Amounts;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NetworkTopologyStrategy;
+import io.ringsim.ring.movement.MissingData;
+import io.ringsim.ring.movement.RangeMovement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The warnings that an operator should read before starting a change. */
 public final class Risks {
@@ -21,20 +21,30 @@ public final class Risks {
 
     private Risks() {}
 
-    static List<String> ofStep(Request request, RangeMovement movement, Topology before, Topology after, OperationSettings settings) {
+    static List<String> ofStep(
+            Request request, RangeMovement movement, Topology before, Topology after, OperationSettings settings) {
         var warnings = new ArrayList<String>();
         if (request instanceof Bootstrap && !settings.consistentRangeMovement()) {
-            warnings.add("without consistent range movement, the new replica may miss writes that only the node losing the range has;"
-                    + " run repair afterwards");
+            warnings.add(
+                    "without consistent range movement, the new replica may miss writes that only the node losing the range has;"
+                            + " run repair afterwards");
         }
-        if (request instanceof Rebuild && movement.transfers().isEmpty() && movement.missing().isEmpty()) {
-            warnings.add(request.node() + " replicates nothing: add its datacenter to the keyspace's replication first");
+        if (request instanceof Rebuild
+                && movement.transfers().isEmpty()
+                && movement.missing().isEmpty()) {
+            warnings.add(
+                    request.node() + " replicates nothing: add its datacenter to the keyspace's replication first");
         }
         if (movement.warnings().isEmpty() && !movement.missing().isEmpty()) {
-            warnings.add(LoadCheck.names(movement.missing().stream().map(MissingData::replica).distinct().toList())
-                    + " will lack data, because " + movement.missing().get(0).reason() + "; run repair afterwards");
+            warnings.add(LoadCheck.names(movement.missing().stream()
+                            .map(MissingData::replica)
+                            .distinct()
+                            .toList()) + " will lack data, because "
+                    + movement.missing().get(0).reason() + "; run repair afterwards");
         }
-        after.missingReplicas().stream().filter(missing -> !before.missingReplicas().contains(missing)).forEach(warnings::add);
+        after.missingReplicas().stream()
+                .filter(missing -> !before.missingReplicas().contains(missing))
+                .forEach(warnings::add);
         return warnings;
     }
 
@@ -46,7 +56,8 @@ public final class Risks {
         }
         for (var keyspace : after.isDegraded() ? after.availability() : List.<Availability>of()) {
             keyspace.levels().stream()
-                    .filter(level -> level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM)
+                    .filter(level ->
+                            level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM)
                     .filter(level -> level.tolerates() == 0)
                     .forEach(level -> warnings.add(keyspace.keyspace() + " afterwards: " + level.describe()));
         }
@@ -56,17 +67,21 @@ public final class Risks {
         var earlier = before.balance();
         for (Balance balance : after.balance()) {
             earlier.stream()
-                    .filter(old -> old.keyspace().equals(balance.keyspace()) && old.datacenter().equals(balance.datacenter()))
+                    .filter(old -> old.keyspace().equals(balance.keyspace())
+                            && old.datacenter().equals(balance.datacenter()))
                     .filter(old -> balance.max() > old.max() * LARGE_SKEW && balance.skew() > old.skew() * LARGE_SKEW)
-                    .forEach(old -> warnings.add("the largest share of " + balance.keyspace() + " in " + balance.datacenter() + " grows from "
-                            + Amounts.percentage(old.max()) + " to " + Amounts.percentage(balance.max()) + "; the mean is "
+                    .forEach(old -> warnings.add("the largest share of " + balance.keyspace() + " in "
+                            + balance.datacenter() + " grows from "
+                            + Amounts.percentage(old.max()) + " to " + Amounts.percentage(balance.max())
+                            + "; the mean is "
                             + Amounts.percentage(balance.mean())));
         }
         for (String datacenter : after.ring().datacenters()) {
             int racks = racks(after, datacenter).size();
             int factor = rackAwareFactor(after, datacenter);
             if (racks > 1 && racks < factor) {
-                warnings.add(datacenter + " has " + racks + " racks for " + factor + " replicas: at least one rack holds several replicas of a range");
+                warnings.add(datacenter + " has " + racks + " racks for " + factor
+                        + " replicas: at least one rack holds several replicas of a range");
             }
         }
         return warnings;
@@ -76,21 +91,26 @@ public final class Risks {
     public static List<String> unevenRacks(Topology topology) {
         return topology.ring().datacenters().stream()
                 .filter(datacenter -> rackAwareFactor(topology, datacenter) > 1)
-                .filter(datacenter -> racks(topology, datacenter).values().stream().distinct().count() > 1)
+                .filter(datacenter ->
+                        racks(topology, datacenter).values().stream().distinct().count() > 1)
                 .map(datacenter -> "the racks of " + datacenter + " end with " + racks(topology, datacenter)
                         + " nodes: nodes in smaller racks hold more")
                 .toList();
     }
 
     private static int rackAwareFactor(Topology topology, String datacenter) {
-        return topology.userKeyspaces().stream().map(Keyspace::replication)
+        return topology.userKeyspaces().stream()
+                .map(Keyspace::replication)
                 .filter(NetworkTopologyStrategy.class::isInstance)
-                .mapToInt(strategy -> strategy.replicationFactor(datacenter)).max().orElse(0);
+                .mapToInt(strategy -> strategy.replicationFactor(datacenter))
+                .max()
+                .orElse(0);
     }
 
     private static SortedMap<String, Integer> racks(Topology topology, String datacenter) {
         var racks = new TreeMap<String, Integer>();
-        topology.nodesIn(datacenter).forEach(node -> racks.merge(topology.ring().location(node).rack(), 1, Integer::sum));
+        topology.nodesIn(datacenter)
+                .forEach(node -> racks.merge(topology.ring().location(node).rack(), 1, Integer::sum));
         return racks;
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.plan;
 
 import java.util.Optional;
+
 /**
  * The rates that limit each node's streams, in bytes per second. 0 means unlimited.
  *

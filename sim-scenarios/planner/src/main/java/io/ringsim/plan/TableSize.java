@@ -1,11 +1,11 @@
 package io.ringsim.plan;
 
-import java.util.Collections;
-import java.util.SortedMap;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import java.util.TreeMap;
 import io.ringsim.storage.sized.Compaction;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The size of a table on each member, with the number of SSTables per node. */
 public record TableSize(TableId id, SortedMap<NodeId, Long> bytes, int sstables, Compaction compaction) {

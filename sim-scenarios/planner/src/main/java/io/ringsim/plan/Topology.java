@@ -1,20 +1,21 @@
 package io.ringsim.plan;
 
-import java.util.Collections;
-import java.util.SortedMap;
-import io.ringsim.ring.Location;
-import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
-import java.util.SortedSet;
-import java.util.List;
-import java.util.TreeSet;
-import java.util.LinkedHashMap;
+import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Map;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
 /** A ring with its keyspaces and dead nodes. Derived values are computed on first use. Not thread-safe. */
 public final class Topology {
     private final TokenRing ring;
@@ -55,7 +56,9 @@ public final class Topology {
     }
 
     public List<NodeId> nodesIn(String datacenter) {
-        return ring.nodes().stream().filter(node -> ring.location(node).datacenter().equals(datacenter)).toList();
+        return ring.nodes().stream()
+                .filter(node -> ring.location(node).datacenter().equals(datacenter))
+                .toList();
     }
 
     /** Returns each member's effective ownership of the first keyspace. */
@@ -68,7 +71,9 @@ public final class Topology {
     }
 
     public List<Balance> balance() {
-        return userKeyspaces().stream().flatMap(keyspace -> Balance.of(keyspace, ring).stream()).toList();
+        return userKeyspaces().stream()
+                .flatMap(keyspace -> Balance.of(keyspace, ring).stream())
+                .toList();
     }
 
     /** Returns the largest ratio of a node's ownership to the mean of its rack. Perfect balance is 1. */
@@ -76,8 +81,10 @@ public final class Topology {
         double skew = 1;
         for (var keyspace : userKeyspaces()) {
             var racks = new LinkedHashMap<Location, DoubleSummaryStatistics>();
-            ownership(keyspace).forEach((node, share) ->
-                    racks.computeIfAbsent(ring.location(node), any -> new DoubleSummaryStatistics()).accept(share));
+            ownership(keyspace)
+                    .forEach((node, share) -> racks.computeIfAbsent(
+                                    ring.location(node), any -> new DoubleSummaryStatistics())
+                            .accept(share));
             for (var rack : racks.values()) {
                 skew = rack.getMax() > 0 ? Math.max(skew, rack.getMax() / rack.getAverage()) : skew;
             }
@@ -88,9 +95,12 @@ public final class Topology {
     /** Returns the availability of each user keyspace. */
     public List<Availability> availability() {
         return userKeyspaces().stream()
-                .map(keyspace -> new Availability(keyspace.name(), availability
-                        .computeIfAbsent(keyspace.replication(), any -> Availability.of(keyspace, ring, down::contains))
-                        .levels()))
+                .map(keyspace -> new Availability(
+                        keyspace.name(),
+                        availability
+                                .computeIfAbsent(
+                                        keyspace.replication(), any -> Availability.of(keyspace, ring, down::contains))
+                                .levels()))
                 .toList();
     }
 
@@ -98,7 +108,8 @@ public final class Topology {
     List<String> missingReplicas() {
         var missing = new ArrayList<String>();
         for (var keyspace : ring.size() == 0 ? List.<Keyspace>of() : userKeyspaces()) {
-            int copies = keyspace.replication().replicas(ring, ring.tokens().get(0)).size();
+            int copies =
+                    keyspace.replication().replicas(ring, ring.tokens().get(0)).size();
             int factor = keyspace.replication().replicationFactor(ring);
             if (copies < factor) {
                 missing.add(keyspace.name() + " is left with " + copies + " of its " + factor + " replicas");

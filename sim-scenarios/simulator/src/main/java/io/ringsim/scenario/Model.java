@@ -141,9 +141,25 @@ public record Model(
         return copy(streaming, phiConvictThreshold, other, storage);
     }
 
-    public Model with(ModelPlugins other) { return new Model(streaming, ringDelay, gossipInterval, phiConvictThreshold, consistentRangeMovement, hintWindow, readRepairChance, commitLogSync, network, disk, costs, compactionThroughput, storage, other); }
+    public Model with(ModelPlugins other) {
+        return new Model(
+                streaming,
+                ringDelay,
+                gossipInterval,
+                phiConvictThreshold,
+                consistentRangeMovement,
+                hintWindow,
+                readRepairChance,
+                commitLogSync,
+                network,
+                disk,
+                costs,
+                compactionThroughput,
+                storage,
+                other);
+    }
 
-public Model with(Storage other) {
+    public Model with(Storage other) {
         return copy(streaming, phiConvictThreshold, disk, other);
     }
 

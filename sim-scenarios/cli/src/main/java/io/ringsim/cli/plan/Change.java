@@ -1,23 +1,22 @@
 package io.ringsim.cli.plan;
 
-import java.time.Duration;
+import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
-import java.util.List;
-import io.ringsim.scenario.plan.TimelinePlan;
-import io.ringsim.ring.TokenRing;
-import java.util.TreeMap;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.ring.Token;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.ringsim.scenario.Step;
-import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.fault.Crash;
-import io.ringsim.plan.Topology;
-import io.ringsim.operation.Request;
+import io.ringsim.scenario.plan.TimelinePlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The subject of a {@code plan} command, as a scenario.
@@ -57,14 +56,19 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     /** Returns steps that start once the operations in progress have ended. */
     static Change sequence(String name, Scenario base, List<? extends OperatorAction> actions) {
         Scenario present = present(base);
-        return new Change(name, Kind.SEQUENCE, followedBy(present, actions), present.timeline().size());
+        return new Change(
+                name,
+                Kind.SEQUENCE,
+                followedBy(present, actions),
+                present.timeline().size());
     }
 
     static Scenario followedBy(Scenario scenario, List<? extends OperatorAction> actions) {
         var steps = new ArrayList<>(scenario.timeline());
         for (var action : actions) {
             boolean isFirst = steps.isEmpty() || steps.get(steps.size() - 1).action() instanceof Fault;
-            steps.add(new Step(isFirst ? new Step.At(PAUSE) : new Step.After(Step.PREVIOUS, PAUSE, Optional.empty()), action));
+            steps.add(new Step(
+                    isFirst ? new Step.At(PAUSE) : new Step.After(Step.PREVIOUS, PAUSE, Optional.empty()), action));
         }
         return scenario.withTimeline(steps);
     }
@@ -75,7 +79,8 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
         base.initiallyDown().forEach(node -> steps.add(crash(node)));
         base.timeline().stream()
                 .filter(step -> step.start().equals(BEGINNING) && step.action() instanceof OperatorAction)
-                .forEach(step -> steps.add(new Step(new Step.At(PAUSE), step.action(), Optional.empty(), Optional.of("in-progress"), false)));
+                .forEach(step -> steps.add(new Step(
+                        new Step.At(PAUSE), step.action(), Optional.empty(), Optional.of("in-progress"), false)));
         return base.withTimeline(steps).withExpect(List.of()).withWorkloads(List.of());
     }
 
@@ -86,8 +91,12 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
 
     /** Returns the scenario in which the nodes are down from the beginning. */
     static Scenario withDown(Scenario base, List<NodeId> nodes) {
-        var crashes = nodes.stream().distinct().filter(node -> !base.initiallyDown().contains(node)).map(Change::crash);
-        return base.withTimeline(Stream.concat(crashes, base.timeline().stream()).toList());
+        var crashes = nodes.stream()
+                .distinct()
+                .filter(node -> !base.initiallyDown().contains(node))
+                .map(Change::crash);
+        return base.withTimeline(
+                Stream.concat(crashes, base.timeline().stream()).toList());
     }
 
     private static Step crash(NodeId node) {
@@ -98,11 +107,21 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     Change on(TokenRing ring) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         ring.members().forEach(member -> tokens.put(member.node(), member.tokens()));
-        return with(scenario.with(new RingSpec(ring.partitioner(), scenario.ring().datacenters().stream()
-                .map(dc -> new RingSpec.Datacenter(dc.name(), dc.racks(), dc.numTokens(), dc.nodes().stream()
-                        .map(node -> new RingSpec.Node(node.node(), node.location(), node.numTokens(), tokens.getOrDefault(node.node(), node.tokens())))
-                        .toList()))
-                .toList())));
+        return with(scenario.with(new RingSpec(
+                ring.partitioner(),
+                scenario.ring().datacenters().stream()
+                        .map(dc -> new RingSpec.Datacenter(
+                                dc.name(),
+                                dc.racks(),
+                                dc.numTokens(),
+                                dc.nodes().stream()
+                                        .map(node -> new RingSpec.Node(
+                                                node.node(),
+                                                node.location(),
+                                                node.numTokens(),
+                                                tokens.getOrDefault(node.node(), node.tokens())))
+                                        .toList()))
+                        .toList())));
     }
 
     Change with(Scenario other) {
@@ -126,6 +145,7 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     /** Returns whether a joining node's tokens depend on the seed. */
     boolean hasRandomTokens() {
         return scenario.model().plugins().hasRandomTokens(scenario.profile())
-                && scenario.bootstraps().stream().anyMatch(joining -> joining.tokens().isEmpty());
+                && scenario.bootstraps().stream()
+                        .anyMatch(joining -> joining.tokens().isEmpty());
     }
 }

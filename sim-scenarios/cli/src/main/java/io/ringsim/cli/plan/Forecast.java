@@ -1,32 +1,32 @@
 package io.ringsim.cli.plan;
 
-import java.util.SortedMap;
-import java.util.Collections;
-import java.time.Duration;
+import io.ringsim.input.BadInput;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Cleanup;
+import io.ringsim.plan.Estimate;
+import io.ringsim.plan.Plan;
+import io.ringsim.plan.Risks;
+import io.ringsim.plan.Topology;
+import io.ringsim.plan.Verdict;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
-import io.ringsim.plan.Risks;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.ringsim.scenario.plan.TimelinePlan;
-import io.ringsim.input.BadInput;
-import java.util.Comparator;
-import java.util.function.Function;
-import java.util.TreeMap;
 import io.ringsim.scenario.Scenario;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.LinkedHashSet;
-import io.ringsim.operation.Cleanup;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.Verdict;
-import io.ringsim.plan.Topology;
-import io.ringsim.plan.Estimate;
+import io.ringsim.scenario.plan.TimelinePlan;
 import io.ringsim.scenario.plan.TimelinePlan.Entry;
-import io.ringsim.scenario.Step;
-import io.ringsim.scenario.Limits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The prediction for a whole change.
@@ -34,8 +34,15 @@ import io.ringsim.scenario.Limits;
  * @param cleanup the cleanups that follow the last step
  * @param samples the spread of the results, if tokens are random or fitted
  */
-record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology before, Topology after,
-        Optional<Samples> samples, List<String> warnings, List<String> notes) {
+record Forecast(
+        Change change,
+        List<Entry> steps,
+        List<Plan> cleanup,
+        Topology before,
+        Topology after,
+        Optional<Samples> samples,
+        List<String> warnings,
+        List<String> notes) {
     private static final int MAX_SAMPLES = 51;
     private static final int MIN_SAMPLES = 5;
 
@@ -55,29 +62,44 @@ record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology b
         }
     }
 
-    record Samples(int count, int failing, Spread<Long> totalBytes, Spread<Duration> duration, Spread<Double> balance) {}
+    record Samples(
+            int count, int failing, Spread<Long> totalBytes, Spread<Duration> duration, Spread<Double> balance) {}
 
     static Forecast of(Change change, LoadedRing ring) {
         TimelinePlan plan = change.plan(change.scenario().seed());
         List<Entry> steps = change.reported(plan);
         if (steps.isEmpty()) {
-            throw BadInput.in(ring.file(), "the timeline has no operation to plan", "add one, or name it: ringsim plan add --ring FILE");
+            throw BadInput.in(
+                    ring.file(),
+                    "the timeline has no operation to plan",
+                    "add one, or name it: ringsim plan add --ring FILE");
         }
         Topology before = steps.get(0).plan().before();
         Topology after = plan.end().topology();
         var warnings = new LinkedHashSet<String>();
         var notes = new LinkedHashSet<String>();
         for (var step : steps) {
-            step.plan().warnings().forEach(warning -> warnings.add((steps.size() > 1 ? step.plan().label() + ": " : "") + warning));
-            notes.addAll(steps.size() > 1 ? List.of() : step.plan().notes());
+            step.plan()
+                    .warnings()
+                    .forEach(warning ->
+                            warnings.add((steps.size() > 1 ? step.plan().label() + ": " : "") + warning));
+            // The runbook repeats the advice for each bootstrap.
+            notes.addAll(
+                    step.plan().operation() instanceof Bootstrap || change.kind() == Change.Kind.SEQUENCE
+                            ? List.of()
+                            : step.plan().notes());
         }
         var cleanup = works(steps) ? plan.finalCleanup() : List.<Plan>of();
         if (works(steps)) {
             warnings.addAll(Risks.ofResult(before, after));
             notes.addAll(before.ring().equals(after.ring()) ? List.of() : Risks.unevenRacks(after));
-            cleanup.stream().filter(each -> !each.verdict().works()).forEach(each -> warnings.add(each.label() + ": " + each.reason()));
-            if (!plan.unfilled().isEmpty() && steps.stream().anyMatch(step -> !step.plan().unfilled().isEmpty())) {
-                warnings.add("reads can miss data until rebuild or repair has run on " + PlanPrinter.names(plan.unfilled()));
+            cleanup.stream()
+                    .filter(each -> !each.verdict().works())
+                    .forEach(each -> warnings.add(each.label() + ": " + each.reason()));
+            if (!plan.unfilled().isEmpty()
+                    && steps.stream().anyMatch(step -> !step.plan().unfilled().isEmpty())) {
+                warnings.add(
+                        "reads can miss data until rebuild or repair has run on " + PlanPrinter.names(plan.unfilled()));
             }
         }
         if (!plan.unplanned().isEmpty()) {
@@ -85,8 +107,9 @@ record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology b
         }
         change.scenario().unplannedLoad().ifPresent(notes::add);
         var samples = samples(change, ring, steps);
-        samples.filter(all -> all.failing > 0 && all.failing < all.count).ifPresent(all ->
-                warnings.add("the outcome depends on the tokens: " + all.failing + " of " + all.count + " samples fail"));
+        samples.filter(all -> all.failing > 0 && all.failing < all.count)
+                .ifPresent(all -> warnings.add(
+                        "the outcome depends on the tokens: " + all.failing + " of " + all.count + " samples fail"));
         return new Forecast(change, steps, cleanup, before, after, samples, List.copyOf(warnings), List.copyOf(notes));
     }
 
@@ -95,15 +118,26 @@ record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology b
         if (!change.hasRandomTokens() && rings.size() == 1) {
             return Optional.empty();
         }
-        long work = first.stream().map(Entry::plan)
-                .mapToLong(plan -> plan.before().ring().size() + 10L * plan.peers().stream().mapToInt(Plan.PeerPlan::ranges).sum()).sum();
-        int count = (int) Math.min(change.hasRandomTokens() ? MAX_SAMPLES : rings.size(), Math.max(MIN_SAMPLES, SAMPLE_WORK / work));
+        long work = first.stream()
+                .map(Entry::plan)
+                .mapToLong(plan -> plan.before().ring().size()
+                        + 10L
+                                * plan.peers().stream()
+                                        .mapToInt(Plan.PeerPlan::ranges)
+                                        .sum())
+                .sum();
+        int count = (int) Math.min(
+                change.hasRandomTokens() ? MAX_SAMPLES : rings.size(), Math.max(MIN_SAMPLES, SAMPLE_WORK / work));
         var bytes = new ArrayList<Long>();
         var durations = new ArrayList<Duration>();
         var balances = new ArrayList<Double>();
         int failing = 0;
         for (int i = 0; i < count; i++) {
-            var steps = i == 0 ? first : change.reported(change.on(rings.get(i % rings.size()).view().ring()).plan(change.scenario().seed() + i));
+            var steps = i == 0
+                    ? first
+                    : change.reported(
+                            change.on(rings.get(i % rings.size()).view().ring())
+                                    .plan(change.scenario().seed() + i));
             bytes.add(totalBytes(steps));
             durations.add(time(steps, Estimate::likely));
             balances.add(steps.get(steps.size() - 1).plan().after().rackSkew());
@@ -122,7 +156,9 @@ record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology b
 
     /** Returns the first step that does not work. */
     Optional<Plan> failure() {
-        return Stream.concat(plans().stream(), ownCleanup().stream()).filter(plan -> !plan.verdict().works()).findFirst();
+        return Stream.concat(plans().stream(), ownCleanup().stream())
+                .filter(plan -> !plan.verdict().works())
+                .findFirst();
     }
 
     /** Returns the cleanups that are part of the change, and not only advice. */
@@ -135,13 +171,19 @@ record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology b
     }
 
     Plan slowest() {
-        return Collections.max(plans(), Comparator.comparing(plan -> plan.estimate().likely()));
+        return Collections.max(
+                plans(), Comparator.comparing(plan -> plan.estimate().likely()));
     }
 
     /** Returns the topology with the most dead members that any step runs in. */
     Topology during() {
-        return Collections.max(plans().stream().map(Plan::before).toList(),
-                Comparator.comparingLong(topology -> topology.down().stream().filter(topology.ring()::isMember).count()));
+        return Collections.max(
+                plans().stream()
+                        .flatMap(plan -> Stream.of(plan.before(), plan.after()))
+                        .toList(),
+                Comparator.comparingLong(topology -> topology.down().stream()
+                        .filter(topology.ring()::isMember)
+                        .count()));
     }
 
     long totalBytes() {
@@ -163,7 +205,8 @@ record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology b
         for (var step : steps) {
             var estimate = step.plan().estimate();
             if (step.end().compareTo(covered) > 0) {
-                double share = (double) step.end().minus(covered).toMillis() / Math.max(1, estimate.low().toMillis());
+                double share = (double) step.end().minus(covered).toMillis()
+                        / Math.max(1, estimate.low().toMillis());
                 millis += Math.min(1, share) * which.apply(estimate).toMillis();
                 covered = step.end();
             }
@@ -191,18 +234,30 @@ record Forecast(Change change, List<Entry> steps, List<Plan> cleanup, Topology b
 
     /** Returns the change as a scenario that declares the new racks and datacenters, and has time to finish. */
     Scenario scenario() {
-        Scenario planned = Change.followedBy(change.scenario(), ownCleanup().stream().map(plan -> new OperatorAction.Requested(plan.operation())).toList());
+        Scenario planned = Change.followedBy(
+                change.scenario(),
+                ownCleanup().stream()
+                        .map(plan -> new OperatorAction.Requested(plan.operation()))
+                        .toList());
         var datacenters = new LinkedHashMap<String, RingSpec.Datacenter>();
         planned.ring().datacenters().forEach(dc -> datacenters.put(dc.name(), dc));
         for (var joining : planned.bootstraps()) {
             var place = joining.location();
-            datacenters.merge(place.datacenter(),
+            datacenters.merge(
+                    place.datacenter(),
                     new RingSpec.Datacenter(place.datacenter(), List.of(place.rack()), joining.numTokens(), List.of()),
-                    (old, added) -> new RingSpec.Datacenter(old.name(),
-                            Stream.concat(old.racks().stream(), added.racks().stream()).distinct().toList(), old.numTokens(), old.nodes()));
+                    (old, added) -> new RingSpec.Datacenter(
+                            old.name(),
+                            Stream.concat(old.racks().stream(), added.racks().stream())
+                                    .distinct()
+                                    .toList(),
+                            old.numTokens(),
+                            old.nodes()));
         }
         long days = duration().high().plus(cleanupTime()).multipliedBy(2).toDays();
         return planned.with(new RingSpec(planned.ring().partitioner(), List.copyOf(datacenters.values())))
-                .with(new Limits(planned.limits().virtual().plusDays(days), planned.limits().events()));
+                .with(new Limits(
+                        planned.limits().virtual().plusDays(days),
+                        planned.limits().events()));
     }
 }

@@ -1,37 +1,46 @@
 package io.ringsim.cli.plan;
 
-import java.util.Collections;
-import io.ringsim.ring.Location;
-import io.ringsim.nodetool.NodeConfig;
+import io.ringsim.cli.terminal.Arguments;
+import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
+import io.ringsim.nodetool.NodeConfig;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.OperatorAction;
-import java.util.Comparator;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.host.Profile;
-import java.util.OptionalInt;
-import java.util.List;
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
-import java.util.Optional;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
-import io.ringsim.cli.terminal.Arguments;
 import picocli.CommandLine.Option;
-import io.ringsim.scenario.Model;
 
 /** The options that place new nodes and choose their tokens. */
 final class NewNodeOptions {
-    @Option(names = {"--rack", "--racks"}, split = ",", paramLabel = "NAME",
-            description = "The racks for new nodes. Each node goes to the one with the fewest nodes (default: the existing racks).")
+    @Option(
+            names = {"--rack", "--racks"},
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "The racks for new nodes. Each node goes to the one with the fewest nodes (default: the existing racks).")
     private List<String> racks = new ArrayList<>();
 
-    @Option(names = "--num-tokens", paramLabel = "K",
-            description = "The number of tokens per new node (default: that of cassandra.yaml, or the most common number in the datacenter).")
+    @Option(
+            names = "--num-tokens",
+            paramLabel = "K",
+            description =
+                    "The number of tokens per new node (default: that of cassandra.yaml, or the most common number in the datacenter).")
     private Optional<Integer> numTokens = Optional.empty();
 
-    @Option(names = "--allocation", paramLabel = "HOW",
-            description = "The token allocation: random, or even for Cassandra's allocator (default: even since 4.0, otherwise random).")
+    @Option(
+            names = "--allocation",
+            paramLabel = "HOW",
+            description =
+                    "The token allocation: random, or even for Cassandra's allocator (default: even since 4.0, otherwise random).")
     private String allocation = "";
 
     boolean choosesTokens() {
@@ -47,16 +56,31 @@ final class NewNodeOptions {
      *
      * @param template the datacenter whose racks and number of tokens are the defaults
      */
-    List<OperatorAction.Bootstrap> place(LoadedRing ring, List<NodeId> nodes, String datacenter, String template, boolean streams) {
-        int count = numTokens.orElseGet(() -> ring.config().map(NodeConfig::numTokens).orElse(OptionalInt.empty()).orElse(mostCommonTokenCount(ring, template)));
+    List<OperatorAction.Bootstrap> place(
+            LoadedRing ring, List<NodeId> nodes, String datacenter, String template, boolean streams) {
+        int count = numTokens.orElseGet(() -> ring.config()
+                .map(NodeConfig::numTokens)
+                .orElse(OptionalInt.empty())
+                .orElse(mostCommonTokenCount(ring, template)));
         PlanCommand.requireRange("--num-tokens", count, 4_096);
         var sizes = new LinkedHashMap<String, Integer>();
         var existing = ring.locations().values();
-        (racks.isEmpty() ? existing.stream().filter(place -> place.datacenter().equals(template)).map(Location::rack).distinct().sorted().toList() : racks)
-                .forEach(rack -> sizes.put(rack, Collections.frequency(existing, Arguments.read("--rack", rack, name -> new Location(datacenter, name)))));
+        (racks.isEmpty()
+                        ? existing.stream()
+                                .filter(place -> place.datacenter().equals(template))
+                                .map(Location::rack)
+                                .distinct()
+                                .sorted()
+                                .toList()
+                        : racks)
+                .forEach(rack -> sizes.put(
+                        rack,
+                        Collections.frequency(
+                                existing, Arguments.read("--rack", rack, name -> new Location(datacenter, name)))));
         var joins = new ArrayList<OperatorAction.Bootstrap>();
         for (NodeId node : nodes) {
-            String rack = Collections.min(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
+            String rack = Collections.min(sizes.entrySet(), Map.Entry.comparingByValue())
+                    .getKey();
             sizes.merge(rack, 1, Integer::sum);
             joins.add(new OperatorAction.Bootstrap(node, new Location(datacenter, rack), count, List.of(), streams));
         }
@@ -68,7 +92,10 @@ final class NewNodeOptions {
         ring.view().ring().members().stream()
                 .filter(member -> member.location().datacenter().equals(datacenter))
                 .forEach(member -> counts.merge(member.tokens().size(), 1, Integer::sum));
-        return counts.isEmpty() ? ring.profile().numTokens() : Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return counts.isEmpty()
+                ? ring.profile().numTokens()
+                : Collections.max(counts.entrySet(), Map.Entry.comparingByValue())
+                        .getKey();
     }
 
     /** Returns the scenario with the selected allocator. */
@@ -81,12 +108,21 @@ final class NewNodeOptions {
         }
         boolean isEven = allocation.equals("even");
         if (isEven && base.ring().partitioner().preservesOrder()) {
-            throw BadInput.in("--allocation", base.ring().partitioner().name() + " cannot be balanced without knowing the data",
+            throw BadInput.in(
+                    "--allocation",
+                    base.ring().partitioner().name() + " cannot be balanced without knowing the data",
                     "use plan bootstrap --tokens");
         }
         if (isEven && !ring.hasRealTokens() && !base.profile().isAtLeast(Profile.V3_11)) {
-throw BadInput.in("--allocation", "Cassandra " + base.profile() + " has no allocator, and initial_token needs the real tokens", "pass the output of nodetool ring");}
-int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
-        return base.with(base.model().with(base.model().plugins().allocatingFor(isEven ? OptionalInt.of(factor) : OptionalInt.empty(), Optional.empty())));
+            throw BadInput.in(
+                    "--allocation",
+                    "Cassandra " + base.profile() + " has no allocator, and initial_token needs the real tokens",
+                    "pass the output of nodetool ring");
+        }
+        int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
+        return base.with(base.model()
+                .with(base.model()
+                        .plugins()
+                        .allocatingFor(isEven ? OptionalInt.of(factor) : OptionalInt.empty(), Optional.empty())));
     }
 }

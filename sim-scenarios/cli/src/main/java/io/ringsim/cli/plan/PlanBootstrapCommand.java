@@ -1,22 +1,15 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.scenario.Scenario;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
-import io.ringsim.operation.Bootstrap;
-import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.OperatorAction;
-import io.ringsim.sim.TokenAllocation;
-import java.util.ArrayList;
+import io.ringsim.scenario.Scenario;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,7 +23,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "The node's tokens come from --tokens, or from the ring file if it shows the node as joining. Otherwise they are allocated as the Cassandra version does it.",
-"",
+            "",
             "Examples:",
             "  ringsim plan bootstrap --ring ring.txt --status status.txt --keyspace shop"
                     + " --replication NetworkTopologyStrategy:dc1=3 --node 10.0.0.7 --rack r1 --num-tokens 16",
@@ -42,16 +35,16 @@ final class PlanBootstrapCommand implements Callable<Integer> {
     @Mixin
     private PlanOptions.ForRing options = new PlanOptions.ForRing();
 
-@Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
-private String name = "";
+    @Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
+    private String name = "";
 
     @Option(names = "--tokens", paramLabel = "T,T...", description = "The node's tokens.")
     private String tokens = "";
 
     @Mixin
-private NewNodeOptions placement = new NewNodeOptions();
+    private NewNodeOptions placement = new NewNodeOptions();
 
-@Option(
+    @Option(
             names = "--dc",
             paramLabel = "NAME",
             description = "The node's datacenter (default: the ring's only datacenter).")
@@ -64,28 +57,56 @@ private NewNodeOptions placement = new NewNodeOptions();
     @Override
     public Integer call() {
         if (!tokens.isEmpty() && placement.choosesTokens()) {
- throw BadInput.in("--tokens", "explicit tokens cannot be combined with token allocation", "omit --num-tokens and --allocation"); }
-return options.run(shell, this::change);
-}
+            throw BadInput.in(
+                    "--tokens",
+                    "explicit tokens cannot be combined with token allocation",
+                    "omit --num-tokens and --allocation");
+        }
+        return options.run(shell, this::change);
+    }
 
-private Change change(LoadedRing ring, Scenario base) {
-NodeId node = Arguments.read("--node", name, NodeId::new);
-if (ring.view().ring().isMember(node)) { throw BadInput.in("--node", node + " is already a member", "give the joining node a new name"); }
-var known = base.bootstraps().stream().filter(joining -> joining.node().equals(node)).findFirst();
-if (known.isPresent() && placement.choosesTokens()) {
- throw BadInput.in("--num-tokens", ring.file() + " already has the tokens of " + node, "omit the option, or use --tokens"); }
-if (!tokens.isEmpty() && !ring.hasRealTokens()) {
- throw BadInput.in("--tokens", ring.file() + " does not list the other nodes' tokens", "pass the output of nodetool ring"); }
-String datacenter = known.filter(any -> dc.isEmpty()).map(joining -> joining.location().datacenter()).orElseGet(() -> PlanCommand.datacenter(ring, "--dc", dc));
-var placed = known.filter(joining -> joining.location().datacenter().equals(datacenter) && !placement.choosesRack())
- .orElseGet(() -> placement.place(ring, List.of(node), datacenter, datacenter, true).get(0));
-var defined = known.orElse(placed);
-List<Token> own = tokens.isEmpty() ? defined.tokens() : parseTokens(base.ring().partitioner());
-return Change.operation(placement.allocating(base, ring, datacenter),
- new OperatorAction.Bootstrap(node, placed.location(), own.isEmpty() ? defined.numTokens() : own.size(), own, defined.streams()));
-}
+    private Change change(LoadedRing ring, Scenario base) {
+        NodeId node = Arguments.read("--node", name, NodeId::new);
+        if (ring.view().ring().isMember(node)) {
+            throw BadInput.in("--node", node + " is already a member", "give the joining node a new name");
+        }
+        var known = base.bootstraps().stream()
+                .filter(joining -> joining.node().equals(node))
+                .findFirst();
+        if (known.isPresent() && placement.choosesTokens()) {
+            throw BadInput.in(
+                    "--num-tokens",
+                    ring.file() + " already has the tokens of " + node,
+                    "omit the option, or use --tokens");
+        }
+        if (!tokens.isEmpty() && !ring.hasRealTokens()) {
+            throw BadInput.in(
+                    "--tokens",
+                    ring.file() + " does not list the other nodes' tokens",
+                    "pass the output of nodetool ring");
+        }
+        String datacenter = known.filter(any -> dc.isEmpty())
+                .map(joining -> joining.location().datacenter())
+                .orElseGet(() -> PlanCommand.datacenter(ring, "--dc", dc));
+        var placed = known.filter(
+                        joining -> joining.location().datacenter().equals(datacenter) && !placement.choosesRack())
+                .orElseGet(() -> placement
+                        .place(ring, List.of(node), datacenter, datacenter, true)
+                        .get(0));
+        var defined = known.orElse(placed);
+        List<Token> own =
+                tokens.isEmpty() ? defined.tokens() : parseTokens(base.ring().partitioner());
+        return Change.operation(
+                placement.allocating(base, ring, datacenter),
+                new OperatorAction.Bootstrap(
+                        node,
+                        placed.location(),
+                        own.isEmpty() ? defined.numTokens() : own.size(),
+                        own,
+                        defined.streams()));
+    }
 
-private List<Token> parseTokens(Partitioner partitioner) {
+    private List<Token> parseTokens(Partitioner partitioner) {
         var result = new TreeSet<Token>();
         for (String text : tokens.split(",", -1)) {
             Token token = Arguments.read("--tokens", text.strip(), given -> {
@@ -102,5 +123,4 @@ private List<Token> parseTokens(Partitioner partitioner) {
         }
         return List.copyOf(result);
     }
-
-    }
+}

@@ -1,63 +1,91 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.scenario.OperatorAction;
-import java.nio.file.Files;
-import io.ringsim.scenario.Scenario;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.Optional;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Model.CommandSpec;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
-import io.ringsim.operation.Replace;
 import io.ringsim.operation.RequestForms;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The {@code plan} command, which predicts the effects of a topology change. Each operation is a subcommand. */
 @Command(
         name = "plan",
-        description = "Predicts whether a topology change will work, what it streams and how long it takes, and writes a runbook.",
-synopsisSubcommandLabel = "[OPERATION]",
-subcommands = {PlanSequenceCommands.Add.class, PlanSequenceCommands.Shrink.class, PlanSequenceCommands.AddDatacenter.class, PlanSequenceCommands.RemoveDatacenter.class, PlanBootstrapCommand.class, PlanCommand.ReplaceCommand.class},
-footer = {"",
-"The exit code is 1 if the change will fail or is refused. Durations are estimates: low if an operation has its bottleneck"
- + " to itself, likely if it loses a tenth of that capacity, and high if it loses half.", "", "Examples:",
-"  ringsim plan add --ring status.txt --count 3",
-"  ringsim plan decommission --ring ring.txt --replication SimpleStrategy:3 --node 10.0.0.3 --format json",
-"  ringsim plan scenario.yaml"})
+        description =
+                "Predicts whether a topology change will work, what it streams and how long it takes, and writes a runbook.",
+        synopsisSubcommandLabel = "[OPERATION]",
+        subcommands = {
+            PlanSequenceCommands.Add.class,
+            PlanSequenceCommands.Shrink.class,
+            PlanSequenceCommands.AddDatacenter.class,
+            PlanSequenceCommands.RemoveDatacenter.class,
+            PlanBootstrapCommand.class,
+            PlanCommand.ReplaceCommand.class
+        },
+        footer = {
+            "",
+            "The exit code is 1 if the change will fail or is refused. Durations are estimates: low if an operation has its bottleneck"
+                    + " to itself, likely if it loses a tenth of that capacity, and high if it loses half.",
+            "",
+            "Examples:",
+            "  ringsim plan add --ring status.txt --count 3",
+            "  ringsim plan decommission --ring ring.txt --replication SimpleStrategy:3 --node 10.0.0.3 --format json",
+            "  ringsim plan scenario.yaml"
+        })
 public final class PlanCommand implements Callable<Integer> {
-private final Shell shell;
+    private final Shell shell;
 
-@Parameters(arity = "0..1", paramLabel = "SCENARIO", description = "A scenario file whose timeline to plan; - reads standard input.")
-private String file = "";
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SCENARIO",
+            description = "A scenario file whose timeline to plan; - reads standard input.")
+    private String file = "";
 
-@Mixin
-private PlanOptions options = new PlanOptions();
+    @Mixin
+    private PlanOptions options = new PlanOptions();
 
-@Spec
-private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-PlanCommand(Shell shell) { this.shell = shell; }
+    PlanCommand(Shell shell) {
+        this.shell = shell;
+    }
 
-@Override
-public Integer call() {
-if (file.isEmpty() || (file.matches("[a-z][a-z-]*") && !Files.exists(Path.of(file)))) {
- throw BadInput.in("plan", file.isEmpty() ? "no operation or scenario file was given" : "'" + file + "' is neither an operation nor a file",
-   Suggestion.remedy(file, List.copyOf(spec.subcommands().keySet()))); }
-return options.run(shell, file, (ring, base) -> new Change("timeline", Change.Kind.TIMELINE, ring.scenario().isPresent() ? base : Change.present(base), 0));
-}
+    @Override
+    public Integer call() {
+        if (file.isEmpty() || (file.matches("[a-z][a-z-]*") && !Files.exists(Path.of(file)))) {
+            throw BadInput.in(
+                    "plan",
+                    file.isEmpty()
+                            ? "no operation or scenario file was given"
+                            : "'" + file + "' is neither an operation nor a file",
+                    Suggestion.remedy(file, List.copyOf(spec.subcommands().keySet())));
+        }
+        return options.run(
+                shell,
+                file,
+                (ring, base) -> new Change(
+                        "timeline",
+                        Change.Kind.TIMELINE,
+                        ring.scenario().isPresent() ? base : Change.present(base),
+                        0));
+    }
 
-/** Adds a subcommand for each {@link RequestForms request form}. */
+    /** Adds a subcommand for each {@link RequestForms request form}. */
     public static void addForms(CommandLine plan, Shell shell) {
         RequestForms.ALL.forEach(form -> plan.addSubcommand(form.name(), PlanFormCommand.of(form, shell)));
     }
@@ -80,8 +108,8 @@ return options.run(shell, file, (ring, base) -> new Change("timeline", Change.Ki
         @Mixin
         private PlanOptions.ForRing options = new PlanOptions.ForRing();
 
-@Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
-private String name = "";
+        @Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
+        private String name = "";
 
         @Option(names = "--replaced", required = true, paramLabel = "NODE", description = "The dead node to replace.")
         private String replaced = "";
@@ -109,28 +137,42 @@ private String name = "";
                         ring, "--replaced", Arguments.read("--replaced", replaced, NodeId::new));
                 Location old = ring.view().location(dead);
                 String datacenter = dc.isEmpty() ? old.datacenter() : datacenter(ring, "--dc", dc);
-                var action = new OperatorAction.Replace(Arguments.read("--node", name, NodeId::new), dead, new Location(datacenter, rack.isEmpty() ? old.rack() : rack));
-return operation(ring, base, action, Optional.of(dead));
+                var action = new OperatorAction.Replace(
+                        Arguments.read("--node", name, NodeId::new),
+                        dead,
+                        new Location(datacenter, rack.isEmpty() ? old.rack() : rack));
+                return operation(ring, base, action, Optional.of(dead));
             });
         }
     }
 
     /** Returns a single operation. The node that it replaces or removes is assumed to be down, unless the input says otherwise. */
-static Change operation(LoadedRing ring, Scenario base, OperatorAction action, Optional<NodeId> dead) {
-var assumed = dead.filter(node -> !ring.isUp(node) && base.step(action.name(), action.node()).isEmpty());
-return Change.operation(Change.withDown(base, assumed.stream().toList()), action);
-}
+    static Change operation(LoadedRing ring, Scenario base, OperatorAction action, Optional<NodeId> dead) {
+        var assumed = dead.filter(node ->
+                !ring.isUp(node) && base.step(action.name(), action.node()).isEmpty());
+        return Change.operation(Change.withDown(base, assumed.stream().toList()), action);
+    }
 
-/** Returns the named datacenter or, for an empty name, the ring's only one. */
-static String datacenter(LoadedRing ring, String option, String name) {
-List<String> known = ring.datacenters();
-if (name.isEmpty() && known.size() > 1) { throw BadInput.in(option, ring.file() + " has several datacenters", "use " + option + " NAME: " + String.join(" or ", known)); }
-if (!name.isEmpty() && !known.contains(name)) { throw BadInput.in(option, "cannot find datacenter " + name + " in " + ring.file(), Suggestion.remedy(name, known)); }
-return name.isEmpty() ? known.get(0) : name;
-}
+    /** Returns the named datacenter or, for an empty name, the ring's only one. */
+    static String datacenter(LoadedRing ring, String option, String name) {
+        List<String> known = ring.datacenters();
+        if (name.isEmpty() && known.size() > 1) {
+            throw BadInput.in(
+                    option,
+                    ring.file() + " has several datacenters",
+                    "use " + option + " NAME: " + String.join(" or ", known));
+        }
+        if (!name.isEmpty() && !known.contains(name)) {
+            throw BadInput.in(
+                    option, "cannot find datacenter " + name + " in " + ring.file(), Suggestion.remedy(name, known));
+        }
+        return name.isEmpty() ? known.get(0) : name;
+    }
 
-static int requireRange(String option, int value, int max) {
-if (value < 1 || value > max) { throw BadInput.in(option, "'" + value + "' is out of range", "use a number from 1 to " + max); }
-return value;
-}
+    static int requireRange(String option, int value, int max) {
+        if (value < 1 || value > max) {
+            throw BadInput.in(option, "'" + value + "' is out of range", "use a number from 1 to " + max);
+        }
+        return value;
+    }
 }

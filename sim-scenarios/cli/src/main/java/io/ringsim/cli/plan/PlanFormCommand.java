@@ -1,26 +1,26 @@
 package io.ringsim.cli.plan;
 
-import java.util.SortedMap;
-import io.ringsim.scenario.OperatorAction;
-import io.ringsim.scenario.Step;
-import io.ringsim.scenario.Scenario;
-import java.util.ArrayList;
-import picocli.CommandLine.Option;
-import io.ringsim.operation.Rebuild;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.FormValues;
+import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The {@code plan} subcommand for a {@link RequestForm}. Each field of the form becomes an option. */
@@ -38,8 +38,12 @@ public final class PlanFormCommand implements Callable<Integer> {
     @Mixin
     private PlanOptions.ForRing options = new PlanOptions.ForRing();
 
-@Option(names = "--node", required = true, paramLabel = "NODE", description = "The node that the operation applies to.")
-private String name = "";
+    @Option(
+            names = "--node",
+            required = true,
+            paramLabel = "NODE",
+            description = "The node that the operation applies to.")
+    private String name = "";
 
     private PlanFormCommand(Shell shell, RequestForm form) {
         this.shell = shell;
@@ -86,28 +90,44 @@ private String name = "";
     }
 
     private Change change(LoadedRing ring, Scenario base) {
-NodeId node = Arguments.read("--node", name, NodeId::new);
-var own = base.step(form.name(), node).map(Step::action).filter(OperatorAction.Requested.class::isInstance).map(OperatorAction.Requested.class::cast);
-var values = new TreeMap<String, String>();
-own.ifPresentOrElse(step -> values.putAll(step.values()), () -> PlanOptions.requireMember(ring, "--node", node));
-Request request = request(ring, node, values);
-var action = new OperatorAction.Requested(request, values, own.flatMap(OperatorAction.Requested::by));
-var steps = new ArrayList<OperatorAction>();
-if (own.isEmpty() && request instanceof Rebuild rebuild) { steps.addAll(missingReplication(ring, base, rebuild)); }
-steps.add(action);
-return steps.size() > 1 ? Change.sequence(form.name(), base, steps) : PlanCommand.operation(ring, base, action, request.dead());
-}
+        NodeId node = Arguments.read("--node", name, NodeId::new);
+        var own = base.step(form.name(), node)
+                .map(Step::action)
+                .filter(OperatorAction.Requested.class::isInstance)
+                .map(OperatorAction.Requested.class::cast);
+        var values = new TreeMap<String, String>();
+        own.ifPresentOrElse(
+                step -> values.putAll(step.values()), () -> PlanOptions.requireMember(ring, "--node", node));
+        Request request = request(ring, node, values);
+        var action = new OperatorAction.Requested(request, values, own.flatMap(OperatorAction.Requested::by));
+        var steps = new ArrayList<OperatorAction>();
+        if (own.isEmpty() && request instanceof Rebuild rebuild) {
+            steps.addAll(missingReplication(ring, base, rebuild));
+        }
+        steps.add(action);
+        return steps.size() > 1
+                ? Change.sequence(form.name(), base, steps)
+                : PlanCommand.operation(ring, base, action, request.dead());
+    }
 
-/** Returns the replication changes without which a rebuild from another datacenter would stream nothing. */
-private static List<OperatorAction> missingReplication(LoadedRing ring, Scenario base, Rebuild rebuild) {
-String target = ring.view().location(rebuild.node()).datacenter();
-if (rebuild.fromDatacenter().isEmpty() || ring.keyspaces().stream().anyMatch(keyspace -> keyspace.replication().replicationFactor(target) > 0)) { return List.of(); }
-var topology = Change.settled(base);
-return Sequences.replicate(topology, rebuild.fromDatacenter().get(), target, usual -> Math.min(usual, topology.nodesIn(target).size()));
-}
+    /** Returns the replication changes without which a rebuild from another datacenter would stream nothing. */
+    private static List<OperatorAction> missingReplication(LoadedRing ring, Scenario base, Rebuild rebuild) {
+        String target = ring.view().location(rebuild.node()).datacenter();
+        if (rebuild.fromDatacenter().isEmpty()
+                || ring.keyspaces().stream()
+                        .anyMatch(keyspace -> keyspace.replication().replicationFactor(target) > 0)) {
+            return List.of();
+        }
+        var topology = Change.settled(base);
+        return Sequences.replicate(
+                topology,
+                rebuild.fromDatacenter().get(),
+                target,
+                usual -> Math.min(usual, topology.nodesIn(target).size()));
+    }
 
-/** Adds the options to the values, and returns their request. */
-private Request request(LoadedRing ring, NodeId node, SortedMap<String, String> values) {
+    /** Adds the options to the values, and returns their request. */
+    private Request request(LoadedRing ring, NodeId node, SortedMap<String, String> values) {
         var keyspaces = ring.keyspaces().stream().map(Keyspace::name).toList();
         var known = new FormValues(ring.view().ring().partitioner(), ring.datacenters(), keyspaces);
         for (var field : fields(form)) {

@@ -1,66 +1,54 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.scenario.KeyspaceSpec;
-import io.ringsim.scenario.file.ScenarioWriter;
-import java.nio.file.Files;
-import io.ringsim.scenario.generate.ScenarioGenerator;
-import io.ringsim.input.Problems;
-import io.ringsim.scenario.OperatorAction;
-import java.util.LinkedHashMap;
-import io.ringsim.scenario.Rate;
-import io.ringsim.scenario.Step;
-import io.ringsim.cli.terminal.Outputs;
-import io.ringsim.scenario.plan.TimelinePlan;
-import java.nio.file.Path;
-import io.ringsim.scenario.file.ScenarioReader;
-import io.ringsim.storage.sized.SizedTable;
-import java.util.stream.Stream;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import io.ringsim.operation.Bootstrap;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.Topology;
-import io.ringsim.plan.ClusterState;
-import io.ringsim.storage.sized.Compaction;
-import io.ringsim.input.Source;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.data.TableId;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
-import io.ringsim.operation.OperationSettings;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Request;
-import io.ringsim.plan.Planner;
-import io.ringsim.plan.Speeds;
-import io.ringsim.plan.TableSize;
+import io.ringsim.plan.ClusterState;
+import io.ringsim.plan.Plan;
+import io.ringsim.plan.Topology;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Proximity;
-import io.ringsim.ring.TokenAllocator;
-import io.ringsim.ring.movement.SourceChoice;
+import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Model;
-import io.ringsim.scenario.ModelPlugins;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.generate.ScenarioRing;
-import java.time.Duration;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.generate.ScenarioGenerator;
+import io.ringsim.scenario.plan.TimelinePlan;
+import io.ringsim.storage.sized.Compaction;
+import io.ringsim.storage.sized.SizedTable;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options shared by all {@code plan} subcommands. */
 final class PlanOptions {
     /** The name in {@code --free} for the nodes that the plan adds. */
-private static final String NEW_NODES = "new";
+    private static final String NEW_NODES = "new";
 
-@Mixin
+    @Mixin
     private RingOptions ring = new RingOptions();
 
     @Option(
@@ -89,8 +77,6 @@ private static final String NEW_NODES = "new";
     @Option(names = "--down", split = ",", paramLabel = "NODE", description = "Nodes to treat as down.")
     private List<String> down = new ArrayList<>();
 
-    
-
     @Option(
             names = "--throughput",
             paramLabel = "RATE",
@@ -103,28 +89,43 @@ private static final String NEW_NODES = "new";
             description = "The value of inter_dc_stream_throughput_outbound, for example 24MiB/s.")
     private String interDcThroughput = "";
 
-    @Option(names = "--entire-sstable-throughput", paramLabel = "RATE",
- description = "The value of entire_sstable_stream_throughput_outbound (4.1 and later).")
-private String entireThroughput = "";
+    @Option(
+            names = "--entire-sstable-throughput",
+            paramLabel = "RATE",
+            description = "The value of entire_sstable_stream_throughput_outbound (4.1 and later).")
+    private String entireThroughput = "";
 
-@Option(names = "--entire-sstable-inter-dc-throughput", paramLabel = "RATE",
- description = "The value of entire_sstable_inter_dc_stream_throughput_outbound (4.1 and later).")
-private String entireInterDcThroughput = "";
+    @Option(
+            names = "--entire-sstable-inter-dc-throughput",
+            paramLabel = "RATE",
+            description = "The value of entire_sstable_inter_dc_stream_throughput_outbound (4.1 and later).")
+    private String entireInterDcThroughput = "";
 
-@Option(names = "--compaction", paramLabel = "NAME", description = "The compaction strategy of all tables: STCS, TWCS, LCS or UCS.")
-private String compaction = "";
+    @Option(
+            names = "--compaction",
+            paramLabel = "NAME",
+            description = "The compaction strategy of all tables: STCS, TWCS, LCS or UCS.")
+    private String compaction = "";
 
-@Option(names = "--free", split = ",", paramLabel = "SIZE",
- description = "The free disk space of every node. NODE=SIZE sets that of one node, and new=SIZE that of the new nodes (default: unknown).")
-private List<String> free = new ArrayList<>();
+    @Option(
+            names = "--free",
+            split = ",",
+            paramLabel = "SIZE",
+            description =
+                    "The free disk space of every node. NODE=SIZE sets that of one node, and new=SIZE that of the new nodes (default: unknown).")
+    private List<String> free = new ArrayList<>();
 
-@Option(names = {"-o", "--output"}, paramLabel = "FILE", description = "Also writes the plan as a scenario for ringsim run.")
-private String scenarioFile = "";
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Also writes the plan as a scenario for ringsim run.")
+    private String scenarioFile = "";
 
-@Option(names = "--overwrite", description = "Overwrites the output file if it exists.")
-private boolean overwrite;
+    @Option(names = "--overwrite", description = "Overwrites the output file if it exists.")
+    private boolean overwrite;
 
-@Option(names = "--bandwidth",
+    @Option(
+            names = "--bandwidth",
             paramLabel = "RATE",
             description = "The network bandwidth of each node (default: 10Gbit/s).")
     private String bandwidth = "";
@@ -151,185 +152,286 @@ private boolean overwrite;
     private OutputOptions output = new OutputOptions();
 
     /** Creates the change to plan from the loaded ring, and from its scenario with all options applied. */
-@FunctionalInterface
-interface ChangeFactory { Change of(LoadedRing ring, Scenario base); }
-
-/** These options together with {@code --ring}. */
-static final class ForRing {
-    @Option(names = "--ring", required = true, paramLabel = "FILE",
-        description = "Output of nodetool status, ring or describering, or a scenario file; - reads standard input.")
-    private String file = "";
-
-    @Mixin
-    private PlanOptions options = new PlanOptions();
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
-
-    int run(Shell shell, ChangeFactory factory) {
-        if (command.parent().commandLine().getParseResult().matchedArgs().stream().anyMatch(argument -> !argument.hidden())) {
-            throw BadInput.in("plan", "there are arguments before " + command.name(), "put them after it");
-        }
-        return options.run(shell, file, (ring, base) -> {
-            RingOptions.requireKeyspaces(ring);
-            return factory.of(ring, base);
-        });
+    @FunctionalInterface
+    interface ChangeFactory {
+        Change of(LoadedRing ring, Scenario base);
     }
-}
 
-/** Plans a bootstrap or decommission that nodetool shows in progress. */
-static Plan planWithDefaults(LoadedRing loaded, Request request) {
-    Scenario base = loaded.toScenario("plan");
-    var change = Change.operation(base, request instanceof Bootstrap joining
-        ? new OperatorAction.Bootstrap(joining.node(), joining.location(), joining.tokens().size(), joining.tokens(), true)
-        : new OperatorAction.Requested(request));
-    return change.reported(change.plan(base.seed())).get(0).plan();
-}
+    /** These options together with {@code --ring}. */
+    static final class ForRing {
+        @Option(
+                names = "--ring",
+                required = true,
+                paramLabel = "FILE",
+                description =
+                        "Output of nodetool status, ring or describering, or a scenario file; - reads standard input.")
+        private String file = "";
 
-int run(Shell shell, String file, ChangeFactory factory) {
-    LoadedRing loaded = ring.read(file, shell);
-    Change change = factory.of(loaded, base(loaded));
-    var forecast = Forecast.of(change.with(withFreeSpace(change.scenario())), loaded);
-    if (!scenarioFile.isEmpty()) { write(shell, forecast.scenario()); }
-    new PlanPrinter(forecast, loaded, assumptions(loaded, change), unknowns(loaded)).print(shell, output.format());
-    return forecast.verdict().works() ? ExitCode.OK : ExitCode.FAILED;
-}
+        @Mixin
+        private PlanOptions options = new PlanOptions();
 
-private void write(Shell shell, Scenario scenario) {
-    if (scenarioFile.equals("-")) { throw BadInput.in("--output", "standard output carries the plan", "name a file"); }
-    Path path = Path.of(scenarioFile);
-    if (Files.exists(path) && !overwrite) { throw BadInput.in(scenarioFile, "the file already exists", "choose another file, or add --overwrite"); }
-    String text = ScenarioWriter.write(scenario);
-    // Reject here what run would reject later.
-    ScenarioReader.read(Source.of("the scenario for " + scenarioFile, text), Path.of("."), List.of(), new Problems());
-    Outputs.write(path, text, overwrite);
-    shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + scenarioFile);
-}
+        @Spec(Spec.Target.MIXEE)
+        private CommandSpec command = CommandSpec.create();
 
-private List<String> assumptions(LoadedRing loaded, Change change) {
-    var all = new ArrayList<>(loaded.assumptions());
-    if (loaded.imported().isPresent() && loads.isEmpty() && loaded.loads().isEmpty()) {
-        all.add("no load is known, so all sizes are 0: use --status or --load");
-    }
-    if (loaded.imported().isPresent() && change.kind() == Change.Kind.OPERATION && sstables == 0
-            && loaded.tables().stream().anyMatch(table -> table.sstables() == 0)) {
-        all.add("the number of SSTables is estimated from the load");
-    }
-    if (loaded.scenario().filter(own -> !own.timeline().stream().map(Step::label).allMatch(
-            label -> change.scenario().timeline().stream().anyMatch(step -> step.label().equals(label)))).isPresent()) {
-        all.add("the scenario's state at time 0; to include its timeline, add the steps to it and run ringsim plan FILE");
-    }
-    if (loaded.profile() == Profile.RINGSIM) {
-        all.add("profile ringsim; the runbook shows the commands of Cassandra 4.1");
-    }
-    return all;
-}
-
-private List<String> unknowns(LoadedRing loaded) {
-    return loaded.unknowns().stream()
-        .filter(what -> free.stream().allMatch(value -> value.contains("=")) || !what.startsWith("free space"))
-        .filter(what -> compaction.isEmpty() || !what.startsWith("compaction"))
-        .filter(what -> throughput.isEmpty() || !what.startsWith("throughput"))
-        .toList();
-}
-
-private Scenario base(LoadedRing loaded) {
-    Scenario written = loaded.toScenario("plan");
-    long seed = ring.seedOr(written.seed());
-    Scenario scenario = ScenarioGenerator.of(written, seed).withSeed(seed);
-    return Change.withDown(scenario.with(model(scenario.model())).withKeyspaces(keyspaces(loaded, scenario)),
-        down.stream().map(name -> requireMember(loaded, "--down", Arguments.read("--down", name, NodeId::new))).toList());
-}
-
-private Model model(Model model) {
-    var streaming = model.streaming();
-    var entire = streaming.entire();
-    var network = model.network();
-    var disk = model.disk();
-    return new Model(
-        new Model.Streaming(rate("--throughput", throughput, streaming.throughput()),
-            rate("--inter-dc-throughput", interDcThroughput, streaming.interDcThroughput()),
-            new Model.EntireSSTables(entire.enabled(), entireRate("--entire-sstable-throughput", entireThroughput, entire.throughput()),
-                entireRate("--entire-sstable-inter-dc-throughput", entireInterDcThroughput, entire.interDcThroughput())),
-            streaming.retries(), streaming.resumesRetries(), streaming.connectionsPerHost(), streaming.socketTimeout()),
-        ringDelay.isEmpty() ? model.ringDelay() : Arguments.read("--ring-delay", ringDelay, Units::time),
-        model.gossipInterval(), model.phiConvictThreshold(), strict.orElse(model.consistentRangeMovement()),
-        model.hintWindow(), model.readRepairChance(), model.commitLogSync(),
-        new Model.Network(network.latency(), network.interDcLatency(), rate("--bandwidth", bandwidth, network.bandwidth()), network.loss()),
-        new Model.Disk(rate("--disk-read", diskRead, disk.read()), rate("--disk-write", diskWrite, disk.write()), disk.capacity(), disk.capacities()),
-        model.costs(), model.compactionThroughput(), model.storage(), model.plugins());
-}
-
-private static Rate rate(String option, String text, Rate fallback) {
-    return text.isEmpty() ? fallback : new Rate(Arguments.read(option, text, Units::rate));
-}
-
-private static Optional<Rate> entireRate(String option, String text, Optional<Rate> fallback) {
-    if (!text.isEmpty() && fallback.isEmpty()) {
-        throw BadInput.in(option, "entire SSTables have no limit of their own in this profile", "use --throughput, or --profile 4.1 or 5.0");
-    }
-    return fallback.map(usual -> rate(option, text, usual));
-}
-
-/** Returns the selected keyspaces and the system keyspaces, with the sizes and compaction that the options give. */
-private List<KeyspaceSpec> keyspaces(LoadedRing loaded, Scenario scenario) {
-    if (sstables != 0) { PlanCommand.requireRange("--sstables", sstables, 100_000); }
-    if (loaded.scenario().isPresent() && (!loads.isEmpty() || sstables > 0)) {
-        throw BadInput.in(loads.isEmpty() ? "--sstables" : "--load", "the scenario already defines its data", "omit the option");
-    }
-    if (!loads.isEmpty() && loads.size() != loaded.keyspaces().size()) {
-        throw BadInput.in("--load", loads.size() + " loads for " + loaded.keyspaces().size() + " keyspaces", "use one --load per keyspace");
-    }
-    var specs = new LinkedHashMap<String, KeyspaceSpec>();
-    for (Keyspace keyspace : loaded.keyspaces()) {
-        var replication = new KeyspaceSpec.Replication(keyspace.replication().name(), keyspace.replication().options());
-        var own = scenario.keyspaces().stream().filter(spec -> spec.name().equals(keyspace.name())).findFirst()
-            .orElse(new KeyspaceSpec(keyspace.name(), replication, List.of()));
-        var load = loads.stream().skip(specs.size()).findFirst().map(text -> Arguments.read("--load", text, PlanOptions::size));
-        specs.put(own.name(), new KeyspaceSpec(own.name(), loaded.scenario().isPresent() ? replication : own.replication(),
-            own.tables().stream().map(table -> table(table, load.map(bytes -> bytes / own.tables().size()))).toList(), own.rowTables()));
-    }
-    scenario.keyspaces().stream().filter(spec -> Topology.isSystem(spec.name())).forEach(spec -> specs.putIfAbsent(spec.name(), spec));
-    return List.copyOf(specs.values());
-}
-
-private KeyspaceSpec.Table table(KeyspaceSpec.Table table, Optional<Long> load) {
-    return new KeyspaceSpec.Table(table.name(), load.orElse(table.dataPerNode()), load.isPresent() ? new TreeMap<>() : table.exceptions(),
-        sstables > 0 ? sstables : load.map(SizedTable::likelySSTables).orElse(table.sstables()), table.traffic(),
-        compaction.isEmpty() ? table.compaction() : Compaction.named(compaction)
-            .orElseThrow(() -> BadInput.in("--compaction", "'" + compaction + "' is not known", "use STCS, TWCS, LCS or UCS")));
-}
-
-/** Applies {@code --free}. A disk's capacity is its node's data plus the free space. */
-private Scenario withFreeSpace(Scenario scenario) {
-    if (free.isEmpty()) { return scenario; }
-    var names = scenario.nodes().stream().map(NodeId::value).toList();
-    var given = new TreeMap<String, Long>();
-    for (String text : free) {
-        String name = text.substring(0, Math.max(0, text.indexOf('=')));
-        if (!name.isEmpty() && !name.equals(NEW_NODES) && !names.contains(name)) {
-            throw BadInput.in("--free", "cannot find node " + name, Suggestion.remedy(name, names));
-        }
-        if (given.put(name, Arguments.read("--free", text.substring(text.indexOf('=') + 1), PlanOptions::size)) != null) {
-            throw BadInput.in("--free", "'" + text + "' repeats an earlier value", "give one size per node");
+        int run(Shell shell, ChangeFactory factory) {
+            if (command.parent().commandLine().getParseResult().matchedArgs().stream()
+                    .anyMatch(argument -> !argument.hidden())) {
+                throw BadInput.in("plan", "there are arguments before " + command.name(), "put them after it");
+            }
+            return options.run(shell, file, (ring, base) -> {
+                RingOptions.requireKeyspaces(ring);
+                return factory.of(ring, base);
+            });
         }
     }
-    var disk = scenario.model().disk();
-    var capacities = new TreeMap<>(disk.capacities());
-    ClusterState cluster = TimelinePlan.of(scenario.withTimeline(List.of()), scenario.seed()).end();
-    for (NodeId node : scenario.nodes()) {
-        Stream.of(node.value(), cluster.topology().ring().isMember(node) ? "" : NEW_NODES, "").filter(given::containsKey).findFirst()
-            .map(given::get).ifPresent(bytes -> capacities.put(node, Math.max(1, cluster.load(node) + bytes)));
+
+    /** Plans a bootstrap or decommission that nodetool shows in progress. */
+    static Plan planWithDefaults(LoadedRing loaded, Request request) {
+        Scenario base = loaded.toScenario("plan");
+        var change = Change.operation(
+                base,
+                request instanceof Bootstrap joining
+                        ? new OperatorAction.Bootstrap(
+                                joining.node(),
+                                joining.location(),
+                                joining.tokens().size(),
+                                joining.tokens(),
+                                true)
+                        : new OperatorAction.Requested(request));
+        return change.reported(change.plan(base.seed())).get(0).plan();
     }
-    return scenario.with(scenario.model().with(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities)));
-}
 
-private static long size(String text) {
-    boolean digits = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
-    return Units.size(digits ? text + "B" : text);
-}
+    int run(Shell shell, String file, ChangeFactory factory) {
+        LoadedRing loaded = ring.read(file, shell);
+        Change change = factory.of(loaded, base(loaded));
+        var forecast = Forecast.of(change.with(withFreeSpace(change.scenario())), loaded);
+        if (!scenarioFile.isEmpty()) {
+            write(shell, forecast.scenario());
+        }
+        new PlanPrinter(forecast, loaded, assumptions(loaded, change), unknowns(loaded)).print(shell, output.format());
+        return forecast.verdict().works() ? ExitCode.OK : ExitCode.FAILED;
+    }
 
-/** Returns the node if it is a member or is joining, and throws {@link BadInput} otherwise. */
+    private void write(Shell shell, Scenario scenario) {
+        if (scenarioFile.equals("-")) {
+            throw BadInput.in("--output", "standard output carries the plan", "name a file");
+        }
+        Path path = Path.of(scenarioFile);
+        if (Files.exists(path) && !overwrite) {
+            throw BadInput.in(scenarioFile, "the file already exists", "choose another file, or add --overwrite");
+        }
+        String text = ScenarioWriter.write(scenario);
+        // Reject here what run would reject later.
+        ScenarioReader.read(
+                Source.of("the scenario for " + scenarioFile, text), Path.of("."), List.of(), new Problems());
+        Outputs.write(path, text, overwrite);
+        shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + scenarioFile);
+    }
+
+    private List<String> assumptions(LoadedRing loaded, Change change) {
+        var all = new ArrayList<>(loaded.assumptions());
+        if (loaded.imported().isPresent() && loads.isEmpty() && loaded.loads().isEmpty()) {
+            all.add("no load is known, so all sizes are 0: use --status or --load");
+        }
+        if (loaded.imported().isPresent()
+                && change.kind() == Change.Kind.OPERATION
+                && sstables == 0
+                && loaded.tables().stream().anyMatch(table -> table.sstables() == 0)) {
+            all.add("the number of SSTables is estimated from the load");
+        }
+        if (loaded.scenario()
+                .filter(own -> !own.timeline().stream()
+                        .map(Step::label)
+                        .allMatch(label -> change.scenario().timeline().stream()
+                                .anyMatch(step -> step.label().equals(label))))
+                .isPresent()) {
+            all.add(
+                    "the scenario's state at time 0; to include its timeline, add the steps to it and run ringsim plan FILE");
+        }
+        if (loaded.profile() == Profile.RINGSIM) {
+            all.add("profile ringsim; the runbook shows the commands of Cassandra 4.1");
+        }
+        return all;
+    }
+
+    private List<String> unknowns(LoadedRing loaded) {
+        return loaded.unknowns().stream()
+                .filter(what -> free.stream().allMatch(value -> value.contains("=")) || !what.startsWith("free space"))
+                .filter(what -> compaction.isEmpty() || !what.startsWith("compaction"))
+                .filter(what -> throughput.isEmpty() || !what.startsWith("throughput"))
+                .toList();
+    }
+
+    private Scenario base(LoadedRing loaded) {
+        Scenario written = loaded.toScenario("plan");
+        long seed = ring.seedOr(written.seed());
+        Scenario scenario = ScenarioGenerator.of(written, seed).withSeed(seed);
+        return Change.withDown(
+                scenario.with(model(scenario.model())).withKeyspaces(keyspaces(loaded, scenario)),
+                down.stream()
+                        .map(name -> requireMember(loaded, "--down", Arguments.read("--down", name, NodeId::new)))
+                        .toList());
+    }
+
+    private Model model(Model model) {
+        var streaming = model.streaming();
+        var entire = streaming.entire();
+        var network = model.network();
+        var disk = model.disk();
+        return new Model(
+                new Model.Streaming(
+                        rate("--throughput", throughput, streaming.throughput()),
+                        rate("--inter-dc-throughput", interDcThroughput, streaming.interDcThroughput()),
+                        new Model.EntireSSTables(
+                                entire.enabled(),
+                                entireRate("--entire-sstable-throughput", entireThroughput, entire.throughput()),
+                                entireRate(
+                                        "--entire-sstable-inter-dc-throughput",
+                                        entireInterDcThroughput,
+                                        entire.interDcThroughput())),
+                        streaming.retries(),
+                        streaming.resumesRetries(),
+                        streaming.connectionsPerHost(),
+                        streaming.socketTimeout()),
+                ringDelay.isEmpty() ? model.ringDelay() : Arguments.read("--ring-delay", ringDelay, Units::time),
+                model.gossipInterval(),
+                model.phiConvictThreshold(),
+                strict.orElse(model.consistentRangeMovement()),
+                model.hintWindow(),
+                model.readRepairChance(),
+                model.commitLogSync(),
+                new Model.Network(
+                        network.latency(),
+                        network.interDcLatency(),
+                        rate("--bandwidth", bandwidth, network.bandwidth()),
+                        network.loss()),
+                new Model.Disk(
+                        rate("--disk-read", diskRead, disk.read()),
+                        rate("--disk-write", diskWrite, disk.write()),
+                        disk.capacity(),
+                        disk.capacities()),
+                model.costs(),
+                model.compactionThroughput(),
+                model.storage(),
+                model.plugins());
+    }
+
+    private static Rate rate(String option, String text, Rate fallback) {
+        return text.isEmpty() ? fallback : new Rate(Arguments.read(option, text, Units::rate));
+    }
+
+    private static Optional<Rate> entireRate(String option, String text, Optional<Rate> fallback) {
+        if (!text.isEmpty() && fallback.isEmpty()) {
+            throw BadInput.in(
+                    option,
+                    "entire SSTables have no limit of their own in this profile",
+                    "use --throughput, or --profile 4.1 or 5.0");
+        }
+        return fallback.map(usual -> rate(option, text, usual));
+    }
+
+    /** Returns the selected keyspaces and the system keyspaces, with the sizes and compaction that the options give. */
+    private List<KeyspaceSpec> keyspaces(LoadedRing loaded, Scenario scenario) {
+        if (sstables != 0) {
+            PlanCommand.requireRange("--sstables", sstables, 100_000);
+        }
+        if (loaded.scenario().isPresent() && (!loads.isEmpty() || sstables > 0)) {
+            throw BadInput.in(
+                    loads.isEmpty() ? "--sstables" : "--load",
+                    "the scenario already defines its data",
+                    "omit the option");
+        }
+        if (!loads.isEmpty() && loads.size() != loaded.keyspaces().size()) {
+            throw BadInput.in(
+                    "--load",
+                    loads.size() + " loads for " + loaded.keyspaces().size() + " keyspaces",
+                    "use one --load per keyspace");
+        }
+        var specs = new LinkedHashMap<String, KeyspaceSpec>();
+        for (Keyspace keyspace : loaded.keyspaces()) {
+            var replication = new KeyspaceSpec.Replication(
+                    keyspace.replication().name(), keyspace.replication().options());
+            var own = scenario.keyspaces().stream()
+                    .filter(spec -> spec.name().equals(keyspace.name()))
+                    .findFirst()
+                    .orElse(new KeyspaceSpec(keyspace.name(), replication, List.of()));
+            var load = loads.stream()
+                    .skip(specs.size())
+                    .findFirst()
+                    .map(text -> Arguments.read("--load", text, PlanOptions::size));
+            specs.put(
+                    own.name(),
+                    new KeyspaceSpec(
+                            own.name(),
+                            loaded.scenario().isPresent() ? replication : own.replication(),
+                            own.tables().stream()
+                                    .map(table -> table(
+                                            table,
+                                            load.map(bytes ->
+                                                    bytes / own.tables().size())))
+                                    .toList(),
+                            own.rowTables()));
+        }
+        scenario.keyspaces().stream()
+                .filter(spec -> Topology.isSystem(spec.name()))
+                .forEach(spec -> specs.putIfAbsent(spec.name(), spec));
+        return List.copyOf(specs.values());
+    }
+
+    private KeyspaceSpec.Table table(KeyspaceSpec.Table table, Optional<Long> load) {
+        return new KeyspaceSpec.Table(
+                table.name(),
+                load.orElse(table.dataPerNode()),
+                load.isPresent() ? new TreeMap<>() : table.exceptions(),
+                sstables > 0 ? sstables : load.map(SizedTable::likelySSTables).orElse(table.sstables()),
+                table.traffic(),
+                compaction.isEmpty()
+                        ? table.compaction()
+                        : Compaction.named(compaction)
+                                .orElseThrow(() -> BadInput.in(
+                                        "--compaction",
+                                        "'" + compaction + "' is not known",
+                                        "use STCS, TWCS, LCS or UCS")));
+    }
+
+    /** Applies {@code --free}. A disk's capacity is its node's data plus the free space. */
+    private Scenario withFreeSpace(Scenario scenario) {
+        if (free.isEmpty()) {
+            return scenario;
+        }
+        var names = scenario.nodes().stream().map(NodeId::value).toList();
+        var given = new TreeMap<String, Long>();
+        for (String text : free) {
+            String name = text.substring(0, Math.max(0, text.indexOf('=')));
+            if (!name.isEmpty() && !name.equals(NEW_NODES) && !names.contains(name)) {
+                throw BadInput.in("--free", "cannot find node " + name, Suggestion.remedy(name, names));
+            }
+            if (given.put(name, Arguments.read("--free", text.substring(text.indexOf('=') + 1), PlanOptions::size))
+                    != null) {
+                throw BadInput.in("--free", "'" + text + "' repeats an earlier value", "give one size per node");
+            }
+        }
+        var disk = scenario.model().disk();
+        var capacities = new TreeMap<>(disk.capacities());
+        ClusterState cluster = TimelinePlan.of(scenario.withTimeline(List.of()), scenario.seed())
+                .end();
+        for (NodeId node : scenario.nodes()) {
+            Stream.of(node.value(), cluster.topology().ring().isMember(node) ? "" : NEW_NODES, "")
+                    .filter(given::containsKey)
+                    .findFirst()
+                    .map(given::get)
+                    .ifPresent(bytes -> capacities.put(node, Math.max(1, cluster.load(node) + bytes)));
+        }
+        return scenario.with(
+                scenario.model().with(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities)));
+    }
+
+    private static long size(String text) {
+        boolean digits = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
+        return Units.size(digits ? text + "B" : text);
+    }
+
+    /** Returns the node if it is a member or is joining, and throws {@link BadInput} otherwise. */
     private static NodeId requireKnown(LoadedRing loaded, String option, NodeId node) {
         if (loaded.locations().containsKey(node)) {
             return node;
@@ -352,5 +454,4 @@ private static long size(String text) {
         }
         return node;
     }
-
-    }
+}

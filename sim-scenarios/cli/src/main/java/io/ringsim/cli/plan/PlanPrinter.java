@@ -1,28 +1,27 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.host.Profile;
-import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.cli.terminal.TextTable;
-import io.ringsim.cli.terminal.Shell;
-import io.ringsim.ring.NodeId;
-import io.ringsim.report.Csv;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.ringsim.plan.Balance;
-import java.util.Comparator;
-import io.ringsim.data.Amounts;
-import java.util.Locale;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.Verdict;
-import io.ringsim.plan.Availability;
-import io.ringsim.plan.Topology;
 import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TextTable;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.data.Amounts;
+import io.ringsim.host.Profile;
 import io.ringsim.operation.Rebuild;
+import io.ringsim.plan.Availability;
+import io.ringsim.plan.Balance;
+import io.ringsim.plan.Plan;
+import io.ringsim.plan.Topology;
+import io.ringsim.report.Csv;
+import io.ringsim.ring.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints a plan as text, JSON, NDJSON or CSV. */
 final class PlanPrinter {
@@ -43,30 +42,49 @@ final class PlanPrinter {
         this.profile = forecast.change().scenario().profile();
     }
 
-    private record KeyspaceRange(String keyspace, @JsonUnwrapped Plan.RangePlan range) {}
+    private record KeyspaceRange(
+            String keyspace, @JsonUnwrapped Plan.RangePlan range) {}
 
     void print(Shell shell, Format format) {
         var ranges = new LinkedHashMap<String, List<Plan.RangePlan>>();
-        forecast.plans().forEach(plan -> plan.keyspaces()
-                .forEach(keyspace -> ranges.computeIfAbsent(keyspace.name(), any -> new ArrayList<>()).addAll(keyspace.fetch())));
-        var notes = Stream.of(assumptions, ring.taken(), unknowns.stream().map(what -> "unknown: " + what).toList(), forecast.notes())
-                .flatMap(List::stream).toList();
+        forecast.plans()
+                .forEach(plan -> plan.keyspaces()
+                        .forEach(keyspace -> ranges.computeIfAbsent(keyspace.name(), any -> new ArrayList<>())
+                                .addAll(keyspace.fetch())));
+        var notes = Stream.of(
+                        assumptions,
+                        ring.taken(),
+                        unknowns.stream().map(what -> "unknown: " + what).toList(),
+                        forecast.notes())
+                .flatMap(List::stream)
+                .toList();
         switch (format) {
             case TEXT -> shell.out().print(text());
             case JSON -> {
-                var keyspaces = ranges.entrySet().stream().map(each -> new Plan.KeyspacePlan(each.getKey(), each.getValue())).toList();
+                var keyspaces = ranges.entrySet().stream()
+                        .map(each -> new Plan.KeyspacePlan(each.getKey(), each.getValue()))
+                        .toList();
                 shell.out().print(format.json(PlanJson.of(forecast, ring, Optional.of(keyspaces), notes)));
             }
             case NDJSON -> {
                 shell.out().print(format.json(PlanJson.of(forecast, ring, Optional.empty(), notes)));
-                ranges.forEach((keyspace, all) -> all.forEach(range -> shell.out().print(format.json(new KeyspaceRange(keyspace, range)))));
+                ranges.forEach((keyspace, all) ->
+                        all.forEach(range -> shell.out().print(format.json(new KeyspaceRange(keyspace, range)))));
             }
             case CSV -> {
-                shell.printErr("Verdict: " + forecast.verdict() + forecast.failure().map(plan -> ". " + plan.label() + ": " + plan.reason()).orElse(""));
+                shell.printErr("Verdict: " + forecast.verdict()
+                        + forecast.failure()
+                                .map(plan -> ". " + plan.label() + ": " + plan.reason())
+                                .orElse(""));
                 forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
                 var csv = new Csv("keyspace", "left", "right", "from", "to", "bytes");
-                ranges.forEach((keyspace, all) -> all.forEach(moved ->
-                        csv.row(keyspace, moved.range().left(), moved.range().right(), moved.from(), moved.to(), moved.bytes())));
+                ranges.forEach((keyspace, all) -> all.forEach(moved -> csv.row(
+                        keyspace,
+                        moved.range().left(),
+                        moved.range().right(),
+                        moved.from(),
+                        moved.to(),
+                        moved.bytes())));
                 shell.out().print(csv);
             }
         }
@@ -74,9 +92,15 @@ final class PlanPrinter {
 
     private String text() {
         text.append("Verdict: ").append(forecast.verdict()).append('\n');
-        forecast.plans().stream().filter(plan -> !plan.verdict().works())
-                .forEach(plan -> text.append("! ").append(plan.label()).append(": ").append(plan.reason()).append('\n'));
-        abridged(forecast.warnings()).forEach(warning -> text.append("! ").append(warning).append('\n'));
+        forecast.plans().stream()
+                .filter(plan -> !plan.verdict().works())
+                .forEach(plan -> text.append("! ")
+                        .append(plan.label())
+                        .append(": ")
+                        .append(plan.reason())
+                        .append('\n'));
+        abridged(forecast.warnings())
+                .forEach(warning -> text.append("! ").append(warning).append('\n'));
         text.append('\n').append(headline()).append("\n\n");
         boolean isSingle = forecast.change().kind() == Change.Kind.OPERATION;
         Plan first = forecast.plans().get(0);
@@ -86,7 +110,10 @@ final class PlanPrinter {
         if (forecast.verdict().works()) {
             duration();
             lines("Balance", balance());
-            lines("Fullest disk", first.fullestDisk().filter(any -> isSingle).map(Plan.DiskUse::toString).stream().toList());
+            lines(
+                    "Fullest disk",
+                    first.fullestDisk().filter(any -> isSingle).map(Plan.DiskUse::toString).stream()
+                            .toList());
         }
         lines("Availability", availability());
         lines("Check", ring.warnings());
@@ -103,9 +130,14 @@ final class PlanPrinter {
         String subject = forecast.change().kind() == Change.Kind.OPERATION
                 ? label(plans.get(0))
                 : forecast.change().name() + ", " + Amounts.count(plans.size(), "step");
-        return "Plan: " + subject + "     ring: " + forecast.before().ring().nodes().size() + " -> " + forecast.after().ring().nodes().size()
-                + " nodes" + forecast.before().userKeyspaces().stream()
-                        .map(keyspace -> ", " + keyspace.name() + " " + keyspace.replication().name() + " RF " + keyspace.replication().replicationFactor())
+        return "Plan: " + subject + "     ring: "
+                + forecast.before().ring().nodes().size() + " -> "
+                + forecast.after().ring().nodes().size()
+                + " nodes"
+                + forecast.before().userKeyspaces().stream()
+                        .map(keyspace -> ", " + keyspace.name() + " "
+                                + keyspace.replication().name() + " RF "
+                                + keyspace.replication().replicationFactor())
                         .collect(Collectors.joining());
     }
 
@@ -114,74 +146,133 @@ final class PlanPrinter {
         boolean wasMember = plan.before().ring().isMember(node);
         return wasMember == plan.after().ring().isMember(node)
                 ? plan.label()
-                : plan.label() + " (" + (wasMember ? plan.before() : plan.after()).ring().location(node) + ")";
+                : plan.label() + " ("
+                        + (wasMember ? plan.before() : plan.after()).ring().location(node) + ")";
     }
 
     private static TextTable peers(Plan plan) {
         var table = new TextTable("Streams from", "To", ">Ranges", ">Bytes", ">Files");
-        plan.peers().stream().sorted(Comparator.comparingLong(peer -> -peer.bytes())).limit(MAX_ROWS)
-                .forEach(peer -> table.row(peer.from().value(), peer.to().value(), Amounts.count(peer.ranges()), Amounts.bytes(peer.bytes()), Amounts.count(peer.files())));
+        plan.peers().stream()
+                .sorted(Comparator.comparingLong(peer -> -peer.bytes()))
+                .limit(MAX_ROWS)
+                .forEach(peer -> table.row(
+                        peer.from().value(),
+                        peer.to().value(),
+                        Amounts.count(peer.ranges()),
+                        Amounts.bytes(peer.bytes()),
+                        Amounts.count(peer.files())));
         if (plan.peers().size() > MAX_ROWS) {
             table.row("... and " + (plan.peers().size() - MAX_ROWS) + " more", "", "", "", "");
         }
         int ranges = plan.peers().stream().mapToInt(Plan.PeerPlan::ranges).sum();
-        return table.row("total", "", Amounts.count(ranges), Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()));
+        return table.row(
+                "total", "", Amounts.count(ranges), Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()));
     }
 
     private TextTable steps() {
         var table = new TextTable("Step", ">Streams", ">Time", "Fullest disk", ">Balance", "Verdict");
         for (Plan plan : forecast.plans()) {
-            table.row(label(plan), Amounts.bytes(plan.totalBytes()), plan.verdict().works() ? Amounts.duration(plan.estimate().likely()) : "",
-                    plan.fullestDisk().map(Plan.DiskUse::toString).orElse(""), ratio(plan.after().rackSkew()), plan.verdict().toString());
+            table.row(
+                    label(plan),
+                    Amounts.bytes(plan.totalBytes()),
+                    plan.verdict().works() ? Amounts.duration(plan.estimate().likely()) : "",
+                    plan.fullestDisk().map(Plan.DiskUse::toString).orElse(""),
+                    ratio(plan.after().rackSkew()),
+                    plan.verdict().toString());
         }
-        return table.row("total", Amounts.bytes(forecast.totalBytes()), forecast.verdict().works() ? Amounts.duration(forecast.duration().likely()) : "", "", "", "");
+        return table.row(
+                "total",
+                Amounts.bytes(forecast.totalBytes()),
+                forecast.verdict().works()
+                        ? Amounts.duration(forecast.duration().likely())
+                        : "",
+                "",
+                "",
+                "");
     }
 
     private void duration() {
         var total = forecast.duration();
         Plan slowest = forecast.slowest();
         var estimate = slowest.estimate();
-        line("Duration", total.high().isZero() ? "not estimated" : Amounts.duration(total.low()) + " / " + Amounts.duration(total.likely()) + " / "
-                + Amounts.duration(total.high()) + " (low / likely / high); limited by " + estimate.limitedBy());
-        raise(slowest, profile).ifPresent(command -> lines("Limit", List.of(
-                estimate.settings().stream().map(limit -> Runbook.setting(limit, profile)).collect(Collectors.joining(", "))
-                        + ". To raise, on " + (slowest.peers().isEmpty() ? "the node:" : "each sender:"),
-                "  " + command)));
-        long entire = forecast.plans().stream().flatMap(plan -> plan.peers().stream()).mapToLong(Plan.PeerPlan::entireBytes).sum();
+        line(
+                "Duration",
+                total.high().isZero()
+                        ? "not estimated"
+                        : Amounts.duration(total.low()) + " / " + Amounts.duration(total.likely()) + " / "
+                                + Amounts.duration(total.high()) + " (low / likely / high); limited by "
+                                + estimate.limitedBy());
+        raise(slowest, profile)
+                .ifPresent(command -> lines(
+                        "Limit",
+                        List.of(
+                                estimate.settings().stream()
+                                                .map(limit -> Runbook.setting(limit, profile))
+                                                .collect(Collectors.joining(", "))
+                                        + ". To raise, on "
+                                        + (slowest.peers().isEmpty() ? "the node:" : "each sender:"),
+                                "  " + command)));
+        long entire = forecast.plans().stream()
+                .flatMap(plan -> plan.peers().stream())
+                .mapToLong(Plan.PeerPlan::entireBytes)
+                .sum();
         if (entire > 0) {
             line("", Amounts.percentage((double) entire / forecast.totalBytes()) + " of the bytes are entire SSTables");
         }
-        forecast.samples().ifPresent(samples -> lines("Samples", List.of(
-                "tokens are " + (forecast.change().hasRandomTokens() ? "random" : "fitted") + ", so this plan is one of " + samples.count()
-                        + " samples (lowest / median / highest):",
-                samples.totalBytes().format(Amounts::bytes) + " in " + samples.duration().format(Amounts::duration) + "; balance "
-                        + samples.balance().format(PlanPrinter::ratio))));
+        forecast.samples()
+                .ifPresent(samples -> lines(
+                        "Samples",
+                        List.of(
+                                "tokens are " + (forecast.change().hasRandomTokens() ? "random" : "fitted")
+                                        + ", so this plan is one of " + samples.count()
+                                        + " samples (lowest / median / highest):",
+                                samples.totalBytes().format(Amounts::bytes) + " in "
+                                        + samples.duration().format(Amounts::duration) + "; balance "
+                                        + samples.balance().format(PlanPrinter::ratio))));
         var cleanup = forecast.cleanup();
         if (!cleanup.isEmpty()) {
-            line("Cleanup", "frees " + Amounts.bytes(forecast.freed().values().stream().mapToLong(Long::longValue).sum()) + " on "
-                    + Amounts.count(cleanup.size(), "node") + " in another " + Amounts.duration(forecast.cleanupTime())
-                    + cleanup.get(cleanup.size() - 1).fullestDisk().map(disk -> "; the fullest disk is then " + disk).orElse(""));
+            line(
+                    "Cleanup",
+                    "frees "
+                            + Amounts.bytes(forecast.freed().values().stream()
+                                    .mapToLong(Long::longValue)
+                                    .sum()) + " on "
+                            + Amounts.count(cleanup.size(), "node") + " in another "
+                            + Amounts.duration(forecast.cleanupTime())
+                            + cleanup.get(cleanup.size() - 1)
+                                    .fullestDisk()
+                                    .map(disk -> "; the fullest disk is then " + disk)
+                                    .orElse(""));
         }
     }
 
     /** Returns the commands that raise the settings which limit an operation, or empty if no setting does. */
     static Optional<String> raise(Plan plan, Profile profile) {
-        return plan.estimate().settings().stream().filter(any -> profile != Profile.V0_6)
-                .map(limit -> Runbook.raise(limit, profile)).reduce((first, second) -> first + "; " + second);
+        return plan.estimate().settings().stream()
+                .filter(any -> profile != Profile.V0_6)
+                .map(limit -> Runbook.raise(limit, profile))
+                .reduce((first, second) -> first + "; " + second);
     }
 
     private List<String> balance() {
         var earlier = forecast.before().balance();
         return forecast.after().balance().stream()
                 .map(after -> after.keyspace() + " in " + after.datacenter() + ": nodes own "
-                        + earlier.stream().filter(before -> before.keyspace().equals(after.keyspace()) && before.datacenter().equals(after.datacenter()))
-                                .map(PlanPrinter::shares).findFirst().orElse("nothing")
+                        + earlier.stream()
+                                .filter(before -> before.keyspace().equals(after.keyspace())
+                                        && before.datacenter().equals(after.datacenter()))
+                                .map(PlanPrinter::shares)
+                                .findFirst()
+                                .orElse("nothing")
                         + " before, " + shares(after) + " after")
                 .toList();
     }
 
     private static String shares(Balance balance) {
-        return Stream.of(balance.min(), balance.max()).map(Amounts::percentage).distinct().collect(Collectors.joining(" to "));
+        return Stream.of(balance.min(), balance.max())
+                .map(Amounts::percentage)
+                .distinct()
+                .collect(Collectors.joining(" to "));
     }
 
     private static String ratio(double value) {
@@ -195,15 +286,22 @@ final class PlanPrinter {
         if (!forecast.verdict().works()) {
             return lines;
         }
-        var during = new ArrayList<>(levels(forecast.during()).equals(before) ? List.of("as before") : levels(forecast.during()));
-        if (forecast.plans().stream().anyMatch(plan -> plan.operation().statuses().size() > 1 && !plan.peers().isEmpty())) {
-            during.add("Writes to moving ranges need one more acknowledgement, so a receiver's failure counts like a replica's.");
+        var during = new ArrayList<>(
+                levels(forecast.during()).equals(before) ? List.of("as before") : levels(forecast.during()));
+        if (forecast.plans().stream()
+                .anyMatch(plan ->
+                        plan.operation().statuses().size() > 1 && !plan.peers().isEmpty())) {
+            during.add(
+                    "Writes to moving ranges need one more acknowledgement, so a receiver's failure counts like a replica's.");
         }
         if (forecast.plans().stream().anyMatch(plan -> plan.operation() instanceof Rebuild)) {
             during.add("Reads that reach a node before its rebuild has ended can miss data.");
         }
         phase(lines, "during", during);
-        phase(lines, "after", levels(forecast.after()).equals(before) ? List.of("as before") : levels(forecast.after()));
+        phase(
+                lines,
+                "after",
+                levels(forecast.after()).equals(before) ? List.of("as before") : levels(forecast.after()));
         return lines;
     }
 
@@ -215,11 +313,17 @@ final class PlanPrinter {
 
     /** Describes the keyspaces, grouping those with the same availability. */
     private static List<String> levels(Topology topology) {
-        var groups = topology.availability().stream().collect(Collectors.groupingBy(Availability::levels, LinkedHashMap::new, Collectors.toList()));
+        var groups = topology.availability().stream()
+                .collect(Collectors.groupingBy(Availability::levels, LinkedHashMap::new, Collectors.toList()));
         var lines = new ArrayList<String>();
         groups.forEach((levels, same) -> {
-            lines.add((groups.size() > 1 ? same.stream().map(Availability::keyspace).collect(Collectors.joining(", ", "", ": ")) : "") + same.get(0).brief());
-            levels.stream().filter(level -> level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM)
+            lines.add((groups.size() > 1
+                            ? same.stream().map(Availability::keyspace).collect(Collectors.joining(", ", "", ": "))
+                            : "")
+                    + same.get(0).brief());
+            levels.stream()
+                    .filter(level ->
+                            level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM)
                     .forEach(level -> lines.add(level.describe()));
         });
         return lines;
@@ -230,9 +334,13 @@ final class PlanPrinter {
         for (var instruction : Runbook.of(forecast, ring)) {
             text.append(number == 0 ? "\nRunbook\n" : "");
             number++;
-            text.append(number).append(". On ").append(instruction.nodes().stream().map(NodeId::value).collect(Collectors.joining(", ")));
+            text.append(number)
+                    .append(". On ")
+                    .append(instruction.nodes().stream().map(NodeId::value).collect(Collectors.joining(", ")));
             text.append(instruction.nodes().size() > 1 ? ", one at a time:\n" : ":\n");
-            instruction.commands().forEach(command -> text.append("     ").append(command).append('\n'));
+            instruction
+                    .commands()
+                    .forEach(command -> text.append("     ").append(command).append('\n'));
             text.append("   Wait until ").append(instruction.waitFor()).append(".\n");
         }
     }
@@ -242,7 +350,10 @@ final class PlanPrinter {
     }
 
     private static List<String> abridged(List<String> all) {
-        return all.size() <= MAX_ROWS ? all : Stream.concat(all.stream().limit(MAX_ROWS), Stream.of("and " + (all.size() - MAX_ROWS) + " more")).toList();
+        return all.size() <= MAX_ROWS
+                ? all
+                : Stream.concat(all.stream().limit(MAX_ROWS), Stream.of("and " + (all.size() - MAX_ROWS) + " more"))
+                        .toList();
     }
 
     private void lines(String title, List<String> lines) {

@@ -1,19 +1,19 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.scenario.file.Replications;
-import io.ringsim.input.BadInput;
-import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
+import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.data.Amounts;
+import io.ringsim.input.BadInput;
+import io.ringsim.plan.Topology;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.data.Amounts;
-import java.util.List;
-import java.util.TreeSet;
+import io.ringsim.scenario.file.Replications;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import io.ringsim.plan.Topology;
-import io.ringsim.cli.terminal.Arguments;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,19 +29,28 @@ final class PlanSequenceCommands {
         @Option(names = "--count", paramLabel = "N", description = "The number of new nodes.")
         private Optional<Integer> count = Optional.empty();
 
-        @Option(names = "--node", split = ",", paramLabel = "NODE", description = "The new nodes' addresses (default: new1, new2 and so on).")
+        @Option(
+                names = "--node",
+                split = ",",
+                paramLabel = "NODE",
+                description = "The new nodes' addresses (default: new1, new2 and so on).")
         private List<String> names = new ArrayList<>();
 
         List<NodeId> nodes(LoadedRing ring, int usualCount) {
             var taken = new TreeSet<>(ring.locations().keySet());
             if (names.isEmpty()) {
-                return IntStream.iterate(1, i -> i + 1).mapToObj(i -> new NodeId("new" + i)).filter(node -> !taken.contains(node))
-                        .limit(PlanCommand.requireRange("--count", count.orElse(usualCount), 1_000)).toList();
+                return IntStream.iterate(1, i -> i + 1)
+                        .mapToObj(i -> new NodeId("new" + i))
+                        .filter(node -> !taken.contains(node))
+                        .limit(PlanCommand.requireRange("--count", count.orElse(usualCount), 1_000))
+                        .toList();
             }
             if (count.orElse(names.size()) != names.size()) {
                 throw BadInput.in("--count", "--node names " + Amounts.count(names.size(), "node"), "omit --count");
             }
-            var nodes = names.stream().map(name -> Arguments.read("--node", name, NodeId::new)).toList();
+            var nodes = names.stream()
+                    .map(name -> Arguments.read("--node", name, NodeId::new))
+                    .toList();
             for (NodeId node : nodes) {
                 if (!taken.add(node)) {
                     throw BadInput.in("--node", node + " is already in use", "give each new node a new name");
@@ -51,7 +60,9 @@ final class PlanSequenceCommands {
         }
     }
 
-    @Command(name = "add", description = "Plans the bootstrap of several nodes, one after another, and the final cleanup.",
+    @Command(
+            name = "add",
+            description = "Plans the bootstrap of several nodes, one after another, and the final cleanup.",
             footer = {"", "Example:", "  ringsim plan add --ring status.txt --count 3"})
     static final class Add implements Callable<Integer> {
         private final Shell shell;
@@ -76,15 +87,24 @@ final class PlanSequenceCommands {
         public Integer call() {
             return options.run(shell, (ring, base) -> {
                 String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
-                return Change.sequence("add", placement.allocating(base, ring, datacenter),
+                return Change.sequence(
+                        "add",
+                        placement.allocating(base, ring, datacenter),
                         placement.place(ring, names.nodes(ring, 1), datacenter, datacenter, true));
             });
         }
     }
 
-    @Command(name = "shrink", description = "Chooses the nodes to take out of a datacenter, and plans their departure.",
-            footer = {"", "Dead nodes are removed first. Each further node is taken from the largest rack, so that the largest ownership stays smallest.",
-                "", "Example:", "  ringsim plan shrink --ring status.txt --count 2"})
+    @Command(
+            name = "shrink",
+            description = "Chooses the nodes to take out of a datacenter, and plans their departure.",
+            footer = {
+                "",
+                "Dead nodes are removed first. Each further node is taken from the largest rack, so that the largest ownership stays smallest.",
+                "",
+                "Example:",
+                "  ringsim plan shrink --ring status.txt --count 2"
+            })
     static final class Shrink implements Callable<Integer> {
         private final Shell shell;
 
@@ -97,7 +117,9 @@ final class PlanSequenceCommands {
         @Option(names = "--dc", paramLabel = "NAME", description = ONLY_DATACENTER)
         private String dc = "";
 
-        @Option(names = "--force", description = "Decommissions even if fewer nodes than the replication factor would remain.")
+        @Option(
+                names = "--force",
+                description = "Decommissions even if fewer nodes than the replication factor would remain.")
         private boolean force;
 
         Shrink(Shell shell) {
@@ -111,16 +133,30 @@ final class PlanSequenceCommands {
                 Topology topology = Change.settled(base);
                 int nodes = topology.nodesIn(datacenter).size();
                 if (count >= nodes) {
-                    throw BadInput.in("--count", datacenter + " has only " + Amounts.count(nodes, "node"), "use a smaller count, or plan remove-datacenter");
+                    throw BadInput.in(
+                            "--count",
+                            datacenter + " has only " + Amounts.count(nodes, "node"),
+                            "use a smaller count, or plan remove-datacenter");
                 }
-                return Change.sequence("shrink", base, Sequences.shrink(topology, datacenter, PlanCommand.requireRange("--count", count, nodes - 1), force));
+                return Change.sequence(
+                        "shrink",
+                        base,
+                        Sequences.shrink(
+                                topology, datacenter, PlanCommand.requireRange("--count", count, nodes - 1), force));
             });
         }
     }
 
-    @Command(name = "add-datacenter", description = "Plans a new datacenter: its nodes, the replication changes and the rebuilds.",
-            footer = {"", "By default, the new datacenter has the nodes, racks and replication factors of the source.",
-                "", "Example:", "  ringsim plan add-datacenter --ring status.txt --dc dc2 --count 3"})
+    @Command(
+            name = "add-datacenter",
+            description = "Plans a new datacenter: its nodes, the replication changes and the rebuilds.",
+            footer = {
+                "",
+                "By default, the new datacenter has the nodes, racks and replication factors of the source.",
+                "",
+                "Example:",
+                "  ringsim plan add-datacenter --ring status.txt --dc dc2 --count 3"
+            })
     static final class AddDatacenter implements Callable<Integer> {
         private final Shell shell;
 
@@ -136,10 +172,16 @@ final class PlanSequenceCommands {
         @Option(names = "--dc", required = true, paramLabel = "NAME", description = "The new datacenter.")
         private String dc = "";
 
-        @Option(names = "--from", paramLabel = "NAME", description = "The datacenter to stream from (default: the ring's only datacenter).")
+        @Option(
+                names = "--from",
+                paramLabel = "NAME",
+                description = "The datacenter to stream from (default: the ring's only datacenter).")
         private String from = "";
 
-        @Option(names = "--replication-factor", paramLabel = "N", description = "The replication factor in the new datacenter.")
+        @Option(
+                names = "--replication-factor",
+                paramLabel = "N",
+                description = "The replication factor in the new datacenter.")
         private Optional<Integer> factor = Optional.empty();
 
         AddDatacenter(Shell shell) {
@@ -153,28 +195,37 @@ final class PlanSequenceCommands {
 
         private Change change(LoadedRing ring, Scenario base) {
             if (ring.datacenters().contains(dc)) {
-                throw BadInput.in("--dc", dc + " already has nodes", "name a new datacenter, or use plan add or plan rebuild");
+                throw BadInput.in(
+                        "--dc", dc + " already has nodes", "name a new datacenter, or use plan add or plan rebuild");
             }
             String source = PlanCommand.datacenter(ring, "--from", from);
             Topology topology = Change.settled(base);
             for (var keyspace : topology.userKeyspaces()) {
                 if (!Replications.isPerDatacenter(keyspace.replication())) {
-                    throw BadInput.in(ring.file(), keyspace.name() + " uses " + keyspace.replication().name()
-                            + ", which would place its replicas on the new, empty nodes",
+                    throw BadInput.in(
+                            ring.file(),
+                            keyspace.name() + " uses " + keyspace.replication().name()
+                                    + ", which would place its replicas on the new, empty nodes",
                             "alter it to NetworkTopologyStrategy and repair it first, then pass the new --replication");
                 }
             }
-            if (topology.userKeyspaces().stream().allMatch(keyspace -> keyspace.replication().replicationFactor(source) == 0)) {
+            if (topology.userKeyspaces().stream()
+                    .allMatch(keyspace -> keyspace.replication().replicationFactor(source) == 0)) {
                 throw BadInput.in("--from", source + " has no replicas", "name a datacenter that holds the data");
             }
-            var joins = placement.place(ring, names.nodes(ring, topology.nodesIn(source).size()), dc, source, false);
+            var joins = placement.place(
+                    ring, names.nodes(ring, topology.nodesIn(source).size()), dc, source, false);
             factor.ifPresent(replicas -> PlanCommand.requireRange("--replication-factor", replicas, joins.size()));
-            return Change.sequence("add-datacenter", placement.allocating(base, ring, source),
+            return Change.sequence(
+                    "add-datacenter",
+                    placement.allocating(base, ring, source),
                     Sequences.addDatacenter(topology, base.profile(), joins, source, factor));
         }
     }
 
-    @Command(name = RemoveDatacenter.NAME, description = "Plans the removal of a datacenter: the replication changes and the decommissions.",
+    @Command(
+            name = RemoveDatacenter.NAME,
+            description = "Plans the removal of a datacenter: the replication changes and the decommissions.",
             footer = {"", "Example:", "  ringsim plan remove-datacenter --ring status.txt --dc dc2"})
     static final class RemoveDatacenter implements Callable<Integer> {
         static final String NAME = "remove-datacenter";
@@ -197,7 +248,10 @@ final class PlanSequenceCommands {
                 String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
                 Topology topology = Change.settled(base);
                 if (topology.ring().datacenters().size() < 2) {
-                    throw BadInput.in("--dc", datacenter + " is the only datacenter", "add another one first, with plan add-datacenter");
+                    throw BadInput.in(
+                            "--dc",
+                            datacenter + " is the only datacenter",
+                            "add another one first, with plan add-datacenter");
                 }
                 return Change.sequence(NAME, base, Sequences.removeDatacenter(topology, datacenter));
             });

@@ -1,37 +1,36 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.nodetool.ImportedCluster;
-import io.ringsim.host.Profile;
-import io.ringsim.operation.UnsafeRecover;
-import java.util.Collections;
-import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.OperatorAction;
-import java.util.List;
-import io.ringsim.scenario.Step;
-import java.util.Comparator;
-import io.ringsim.ring.CassandraTokenAllocator;
-import io.ringsim.nodetool.ImportedNode;
-import io.ringsim.ring.Location;
-import io.ringsim.scenario.Scenario;
-import io.ringsim.ring.Token;
 import io.ringsim.data.Amounts;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.Optional;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.Topology;
-import io.ringsim.plan.Estimate;
-import io.ringsim.operation.Request;
+import io.ringsim.host.Profile;
+import io.ringsim.nodetool.ImportedCluster;
+import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.operation.Alter;
+import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
-import io.ringsim.operation.Replace;
+import io.ringsim.operation.Move;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Repair;
-import io.ringsim.operation.Move;
-import io.ringsim.operation.Decommission;
-import io.ringsim.operation.RemoveNode;
-import io.ringsim.operation.Assassinate;
+import io.ringsim.operation.Replace;
+import io.ringsim.operation.Request;
+import io.ringsim.operation.UnsafeRecover;
+import io.ringsim.plan.Estimate;
+import io.ringsim.plan.Plan;
+import io.ringsim.plan.Topology;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Location;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The instructions that carry out a change on a Cassandra cluster of the profile's version. */
 final class Runbook {
@@ -63,13 +62,38 @@ final class Runbook {
         for (int i = 0; i < steps.size(); i++) {
             Plan plan = steps.get(i).plan();
             // One statement sets the factors of all datacenters.
-            boolean isMerged = plan.operation() instanceof Alter && i + 1 < steps.size() && steps.get(i + 1).plan().label().equals(plan.label());
+            boolean isMerged = plan.operation() instanceof Alter
+                    && i + 1 < steps.size()
+                    && steps.get(i + 1).plan().label().equals(plan.label());
             if (!isMerged) {
-                step(plan, forecast.change().scenario().timeline().get(steps.get(i).index()).action());
+                step(
+                        plan,
+                        forecast.change()
+                                .scenario()
+                                .timeline()
+                                .get(steps.get(i).index())
+                                .action());
+            }
+        }
+        Topology after = forecast.after();
+        for (String datacenter : after.ring().datacenters()) {
+            if (forecast.before().nodesIn(datacenter).isEmpty()) {
+                add(
+                        after.nodesIn(datacenter).get(0),
+                        "the loads in " + datacenter + " fit their ownership; only then send clients there",
+                        List.of(
+                                "# add this node to every node's seeds, and remove auto_bootstrap: false in "
+                                        + datacenter,
+                                "nodetool status"));
             }
         }
         if (!forecast.cleanup().isEmpty()) {
-            instructions.add(new Instruction(forecast.cleanup().stream().map(plan -> plan.operation().node()).toList(), List.of("nodetool cleanup"), RETURNS));
+            instructions.add(new Instruction(
+                    forecast.cleanup().stream()
+                            .map(plan -> plan.operation().node())
+                            .toList(),
+                    List.of("nodetool cleanup"),
+                    RETURNS));
         }
         return instructions;
     }
@@ -77,20 +101,33 @@ final class Runbook {
     private void prepare() {
         Topology before = forecast.before();
         var remaining = forecast.after().ring().datacenters();
-        var checks = new ArrayList<>(List.of(profile == Profile.V0_6 ? "nodetool ring" : "nodetool status; nodetool describecluster"));
+        var checks = new ArrayList<>(
+                List.of(profile == Profile.V0_6 ? "nodetool ring" : "nodetool status; nodetool describecluster"));
         if (!before.ring().datacenters().equals(remaining)) {
             checks.add("# clients must use LOCAL_* levels, and a local datacenter that is neither added nor removed");
         }
-        add(liveNode(before), (before.down().isEmpty() ? "every node is up" : "every node except " + PlanPrinter.names(List.copyOf(before.down())) + " is up")
-                + ", and all have one schema version", checks);
+        add(
+                liveNode(before),
+                (before.down().isEmpty()
+                                ? "every node is up"
+                                : "every node except " + PlanPrinter.names(List.copyOf(before.down())) + " is up")
+                        + ", and all have one schema version",
+                checks);
         for (String datacenter : before.ring().datacenters()) {
             var live = before.nodesIn(datacenter).stream().filter(before::isUp).toList();
             if (!remaining.contains(datacenter) && !live.isEmpty()) {
-                instructions.add(new Instruction(live, List.of(
-                        "# saves the writes that reached only " + datacenter + "; needs all replicas up", fullRepair()), RETURNS));
+                instructions.add(new Instruction(
+                        live,
+                        List.of(
+                                "# saves the writes that reached only " + datacenter + "; needs all replicas up",
+                                fullRepair()),
+                        RETURNS));
                 if (forecast.plans().stream().noneMatch(plan -> plan.label().equals("alter system_auth"))) {
-                    add(liveNode(forecast.after()), "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
-                            List.of("cqlsh -e \"DESCRIBE FULL SCHEMA\" > schema.cql; grep 'CREATE KEYSPACE system_' schema.cql"));
+                    add(
+                            liveNode(forecast.after()),
+                            "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
+                            List.of(
+                                    "cqlsh -e \"DESCRIBE FULL SCHEMA\" > schema.cql; grep 'CREATE KEYSPACE system_' schema.cql"));
                 }
             }
         }
@@ -101,17 +138,36 @@ final class Runbook {
         NodeId node = request.node();
         String status = profile == Profile.V0_6 ? "nodetool ring" : "nodetool status";
         String time = " (about " + Amounts.duration(plan.estimate().likely()) + ")";
-        String normal = status + " shows " + node + " as " + (profile == Profile.V0_6 ? "Up" : "UN") + " on every node" + (request instanceof Join ? "" : time);
+        String normal = status + " shows " + node + " as " + (profile == Profile.V0_6 ? "Up" : "UN") + " on every node"
+                + (request instanceof Join ? "" : time);
         String gone = status + " no longer lists " + node + time;
-        boolean isRunning = request instanceof Bootstrap ? ring.view().joining().containsKey(node)
+        boolean isRunning = request instanceof Bootstrap
+                ? ring.view().joining().containsKey(node)
                 : request instanceof Decommission && ring.view().leaving().contains(node);
         if (isRunning) {
-            add(node, request instanceof Bootstrap ? normal : gone, List.of("# the " + request.name() + " is already running", "nodetool netstats"));
+            add(
+                    node,
+                    request instanceof Bootstrap ? normal : gone,
+                    List.of("# the " + request.name() + " is already running", "nodetool netstats"));
         } else if (request instanceof Decommission leaving) {
-            add(node, gone + "; then stop Cassandra there, and take it out of all seed lists",
-                    List.of("nodetool decommission" + (leaving.force() && profile.isAtLeast(Profile.V4_0) ? " --force" : "")));
+            add(
+                    node,
+                    gone + "; then stop Cassandra there, and take it out of all seed lists",
+                    List.of("nodetool decommission"
+                            + (leaving.force() && profile.isAtLeast(Profile.V4_0) ? " --force" : "")));
+        } else if (action instanceof OperatorAction.DrainAndRestart) {
+            add(
+                    node,
+                    status + " shows " + node + " as up on every node",
+                    List.of("nodetool drain", "sudo systemctl restart cassandra"));
         } else if (action instanceof OperatorAction.Resume) {
-            add(node, normal, List.of(profile.isAtLeast(Profile.V3_11) ? "nodetool bootstrap resume" : "# empty the data directory, and restart Cassandra"));
+            add(
+                    node,
+                    normal,
+                    List.of(
+                            profile.isAtLeast(Profile.V3_11)
+                                    ? "nodetool bootstrap resume"
+                                    : "# empty the data directory, and restart Cassandra"));
         } else if (request instanceof Bootstrap || request instanceof Join || request instanceof Replace) {
             add(node, normal, start(plan));
         } else if (request.isRunByAnotherNode()) {
@@ -123,8 +179,14 @@ final class Runbook {
         }
         if (request.dead().isPresent()) {
             var gaining = request instanceof Assassinate
-                    ? plan.after().ring().nodes().stream().filter(plan.after()::isUp).toList()
-                    : plan.peers().stream().map(Plan.PeerPlan::to).distinct().sorted().toList();
+                    ? plan.after().ring().nodes().stream()
+                            .filter(plan.after()::isUp)
+                            .toList()
+                    : plan.peers().stream()
+                            .map(Plan.PeerPlan::to)
+                            .distinct()
+                            .sorted()
+                            .toList();
             if (!gaining.isEmpty()) {
                 instructions.add(new Instruction(gaining, List.of(fullRepair()), RETURNS));
             }
@@ -137,21 +199,31 @@ final class Runbook {
         boolean streams = !(request instanceof Join);
         var lines = new ArrayList<String>();
         if (profile == Profile.V0_6) {
-            return List.of("# storage-conf.xml: the node must not be one of its own seeds", "<AutoBootstrap>" + streams + "</AutoBootstrap>",
-                    "<InitialToken>" + plan.tokens().get(0) + "</InitialToken>", "# with an empty data directory", "bin/cassandra");
+            return List.of(
+                    "# storage-conf.xml: the node must not be one of its own seeds",
+                    "<AutoBootstrap>" + streams + "</AutoBootstrap>",
+                    "<InitialToken>" + plan.tokens().get(0) + "</InitialToken>",
+                    "# with an empty data directory",
+                    "bin/cassandra");
         }
-        lines.addAll(List.of("# cassandra-rackdc.properties", "dc=" + location.datacenter(), "rack=" + location.rack(),
+        lines.addAll(List.of(
+                "# cassandra-rackdc.properties",
+                "dc=" + location.datacenter(),
+                "rack=" + location.rack(),
                 "# cassandra.yaml: cluster_name, snitch and seeds as on the other nodes; this node is not a seed",
                 "num_tokens: " + plan.tokens().size()));
         if (request instanceof Replace replace) {
-            lines.addAll(List.of("# cassandra-env.sh", "JVM_OPTS=\"$JVM_OPTS -Dcassandra.replace_address_first_boot=" + replace.replaced() + "\""));
+            lines.addAll(List.of(
+                    "# cassandra-env.sh",
+                    "JVM_OPTS=\"$JVM_OPTS -Dcassandra.replace_address_first_boot=" + replace.replaced() + "\""));
         } else {
             lines.add(tokens(plan));
         }
         if (!streams) {
             lines.add("auto_bootstrap: false");
         } else if (!forecast.change().scenario().model().consistentRangeMovement()) {
-            lines.addAll(List.of("# cassandra-env.sh", "JVM_OPTS=\"$JVM_OPTS -Dcassandra.consistent.rangemovement=false\""));
+            lines.addAll(
+                    List.of("# cassandra-env.sh", "JVM_OPTS=\"$JVM_OPTS -Dcassandra.consistent.rangemovement=false\""));
         }
         lines.add("sudo systemctl start cassandra    # with an empty data directory");
         return lines;
@@ -160,31 +232,45 @@ final class Runbook {
     /** Tokens that were derived from nodetool status have the real ring's shape, but not its positions. */
     private String tokens(Plan plan) {
         Scenario scenario = forecast.change().scenario();
-        boolean isGiven = scenario.bootstraps().stream().anyMatch(joining -> joining.node().equals(plan.operation().node()) && !joining.tokens().isEmpty());
+        boolean isGiven = scenario.bootstraps().stream()
+                .anyMatch(joining -> joining.node().equals(plan.operation().node())
+                        && !joining.tokens().isEmpty());
         if (ring.hasRealTokens() || isGiven) {
-            return "initial_token: " + plan.tokens().stream().map(Token::toString).collect(Collectors.joining(","));
+            return "initial_token: "
+                    + plan.tokens().stream().map(Token::toString).collect(Collectors.joining(","));
         }
         var plugins = scenario.model().plugins();
-if (plugins.hasRandomTokens(profile)) { return "# no initial_token or allocate_tokens_* key: the tokens are random"; }
-return plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V4_0)
- ? "allocate_tokens_for_keyspace: " + plugins.allocateForKeyspace().orElse(ring.keyspaces().get(0).name())
- : "allocate_tokens_for_local_replication_factor: " + plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        if (plugins.hasRandomTokens(profile)) {
+            return "# no initial_token or allocate_tokens_* key: the tokens are random";
+        }
+        return plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V4_0)
+                ? "allocate_tokens_for_keyspace: "
+                        + plugins.allocateForKeyspace()
+                                .orElse(ring.keyspaces().get(0).name())
+                : "allocate_tokens_for_local_replication_factor: "
+                        + plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
     }
 
     private String removal(Plan plan, Step.Action action) {
         NodeId dead = plan.operation().node();
         if (profile == Profile.V0_6) {
-            return "nodetool removetoken " + plan.tokens().stream().map(Token::toString).collect(Collectors.joining());
+            return "nodetool removetoken "
+                    + plan.tokens().stream().map(Token::toString).collect(Collectors.joining());
         }
         if (action instanceof OperatorAction.ForceRemoval) {
             return "nodetool removenode force";
         }
         if (plan.operation() instanceof Assassinate) {
-            return profile.isAtLeast(Profile.V3_11) ? "nodetool assassinate " + dead
-                    : "# through JMX, call unsafeAssassinateEndpoint(" + dead + ") on org.apache.cassandra.net:type=Gossiper";
+            return profile.isAtLeast(Profile.V3_11)
+                    ? "nodetool assassinate " + dead
+                    : "# through JMX, call unsafeAssassinateEndpoint(" + dead
+                            + ") on org.apache.cassandra.net:type=Gossiper";
         }
-        return "nodetool removenode " + ring.reported(dead).map(ImportedNode::hostId).filter(id -> !id.isEmpty())
-                .orElse("HOST_ID    # the Host ID of " + dead + " in nodetool status");
+        return "nodetool removenode "
+                + ring.reported(dead)
+                        .map(ImportedNode::hostId)
+                        .filter(id -> !id.isEmpty())
+                        .orElse("HOST_ID    # the Host ID of " + dead + " in nodetool status");
     }
 
     private void alter(Plan plan, Alter alter) {
@@ -194,33 +280,50 @@ return plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V
                 if (ring.imported().isPresent() && keyspace.name().equals(ImportedCluster.DEFAULT_KEYSPACE)) {
                     statements.add("# for each of your keyspaces, in place of " + keyspace.name());
                 }
-                String name = keyspace.name().matches("[a-z][a-z0-9_]*") ? keyspace.name() : "\\\"" + keyspace.name() + "\\\"";
-                statements.add("cqlsh -e \"ALTER KEYSPACE " + name + " WITH replication = {'class': '" + keyspace.replication().name() + "'"
-                        + keyspace.replication().options().entrySet().stream().filter(option -> !option.getValue().equals("0"))
-                                .map(option -> ", '" + option.getKey() + "': " + option.getValue()).collect(Collectors.joining())
+                String name = keyspace.name().matches("[a-z][a-z0-9_]*")
+                        ? keyspace.name()
+                        : "\\\"" + keyspace.name() + "\\\"";
+                statements.add("cqlsh -e \"ALTER KEYSPACE " + name + " WITH replication = {'class': '"
+                        + keyspace.replication().name() + "'"
+                        + keyspace.replication().options().entrySet().stream()
+                                .map(option -> ", '" + option.getKey() + "': " + option.getValue())
+                                .collect(Collectors.joining())
                         + "}\"");
             }
         }
         add(alter.node(), "nodetool describecluster shows one schema version", statements);
-        boolean isRebuilt = alter.datacenter().filter(dc -> forecast.before().nodesIn(dc).isEmpty()).isPresent();
+        boolean isRebuilt = alter.datacenter()
+                .filter(dc -> forecast.before().nodesIn(dc).isEmpty())
+                .isPresent();
         if (alter.keyspace().equals(Optional.of("system_auth")) && alter.replicas() > 0 && !isRebuilt) {
-            instructions.add(new Instruction(plan.after().ring().nodes().stream().filter(plan.after()::isUp).toList(),
-                    List.of(fullRepair() + " system_auth    # at once: logins can fail until it has run"), RETURNS));
+            instructions.add(new Instruction(
+                    plan.after().ring().nodes().stream()
+                            .filter(plan.after()::isUp)
+                            .toList(),
+                    List.of(fullRepair() + " system_auth    # at once: logins can fail until it has run"),
+                    RETURNS));
         }
     }
 
     private String command(Request request, Step.Action action) {
         if (request instanceof Rebuild rebuild) {
-            return "nodetool rebuild" + rebuild.keyspace().filter(any -> profile.isAtLeast(Profile.V3_11)).map(name -> " -ks " + name).orElse("")
+            return "nodetool rebuild"
+                    + rebuild.keyspace()
+                            .filter(any -> profile.isAtLeast(Profile.V3_11))
+                            .map(name -> " -ks " + name)
+                            .orElse("")
                     + rebuild.fromDatacenter().map(name -> " -- " + name).orElse("");
         }
         if (request instanceof Move move) {
             return "nodetool move " + (profile == Profile.V0_6 ? "" : "-- ") + move.token();
         }
         if (request instanceof Repair && action instanceof OperatorAction.Requested requested) {
-            return fullRepair() + requested.values().entrySet().stream().filter(value -> !value.getValue().equals("false"))
-                    .sorted(Comparator.comparing(value -> value.getKey().equals("keyspace")))
-                    .map(value -> " " + repairOption(value.getKey(), value.getValue())).collect(Collectors.joining());
+            return fullRepair()
+                    + requested.values().entrySet().stream()
+                            .filter(value -> !value.getValue().equals("false"))
+                            .sorted(Comparator.comparing(value -> value.getKey().equals("keyspace")))
+                            .map(value -> " " + repairOption(value.getKey(), value.getValue()))
+                            .collect(Collectors.joining());
         }
         return request instanceof UnsafeRecover
                 ? "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node()
@@ -259,13 +362,15 @@ return plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V
     static String raise(Estimate.Limit limit, Profile profile) {
         long mebibytes = Math.max(100, Math.round(2.0 * limit.bytesPerSecond() / MIB));
         String rate = profile.isAtLeast(Profile.V4_1) ? "-m " + mebibytes : Long.toString(8 * mebibytes);
-        return "nodetool " + switch (limit.resource()) {
-            case STREAM -> "setstreamthroughput " + rate;
-            case INTER_DC -> "setinterdcstreamthroughput " + rate;
-            case ENTIRE -> "setstreamthroughput -e " + mebibytes;
-            case ENTIRE_INTER_DC -> "setinterdcstreamthroughput -e " + mebibytes;
-            case COMPACTION -> "setcompactionthroughput " + mebibytes;
-            case NETWORK_IN, NETWORK_OUT, DISK_READ, DISK_WRITE -> throw new IllegalArgumentException(limit + " is not a setting");
-        };
+        return "nodetool "
+                + switch (limit.resource()) {
+                    case STREAM -> "setstreamthroughput " + rate;
+                    case INTER_DC -> "setinterdcstreamthroughput " + rate;
+                    case ENTIRE -> "setstreamthroughput -e " + mebibytes;
+                    case ENTIRE_INTER_DC -> "setinterdcstreamthroughput -e " + mebibytes;
+                    case COMPACTION -> "setcompactionthroughput " + mebibytes;
+                    case NETWORK_IN, NETWORK_OUT, DISK_READ, DISK_WRITE ->
+                        throw new IllegalArgumentException(limit + " is not a setting");
+                };
     }
 }

@@ -1,28 +1,28 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.host.Profile;
-import java.util.Collections;
-import io.ringsim.scenario.file.Replications;
-import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.OperatorAction;
-import java.util.function.IntUnaryOperator;
-import java.util.List;
-import java.util.LinkedHashMap;
 import io.ringsim.input.BadInput;
-import io.ringsim.ring.TokenRing;
+import io.ringsim.operation.Alter;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.plan.Topology;
 import io.ringsim.ring.Keyspace;
-import java.util.Comparator;
-import java.util.TreeMap;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
-import java.util.stream.Collectors;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.file.Replications;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.ringsim.plan.Topology;
-import io.ringsim.operation.Alter;
-import io.ringsim.operation.Rebuild;
-import io.ringsim.operation.Decommission;
-import io.ringsim.operation.RemoveNode;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
 
 /** Chooses the steps of the changes that consist of several operations. */
 final class Sequences {
@@ -35,15 +35,20 @@ final class Sequences {
 
     /** Returns decommissions that keep the racks equal in size, and the largest ownership as small as possible. */
     static List<OperatorAction> shrink(Topology topology, String datacenter, int count, boolean force) {
-        var strategy = topology.userKeyspaces().stream().map(Keyspace::replication)
-                .max(Comparator.comparingInt(any -> any.replicationFactor(datacenter))).orElseThrow();
+        var strategy = topology.userKeyspaces().stream()
+                .map(Keyspace::replication)
+                .max(Comparator.comparingInt(any -> any.replicationFactor(datacenter)))
+                .orElseThrow();
         var remaining = new ArrayList<>(topology.nodesIn(datacenter));
         var steps = new ArrayList<OperatorAction>();
         TokenRing ring = topology.ring();
         while (steps.size() < count) {
             TokenRing current = ring;
-            NodeId next = remaining.stream().filter(topology.down()::contains).findFirst()
-                    .orElseGet(() -> leaver(current, strategy, remaining, Math.max(1, SEARCH_LIMIT / current.size() / count)));
+            NodeId next = remaining.stream()
+                    .filter(topology.down()::contains)
+                    .findFirst()
+                    .orElseGet(() ->
+                            leaver(current, strategy, remaining, Math.max(1, SEARCH_LIMIT / current.size() / count)));
             steps.add(leave(topology, next, force));
             remaining.remove(next);
             ring = ring.without(next);
@@ -52,33 +57,57 @@ final class Sequences {
     }
 
     private static NodeId leaver(TokenRing ring, ReplicationStrategy strategy, List<NodeId> nodes, int candidates) {
-        var racks = nodes.stream().collect(Collectors.groupingBy(ring::location, LinkedHashMap::new, Collectors.toList())).values();
+        var racks = nodes.stream()
+                .collect(Collectors.groupingBy(ring::location, LinkedHashMap::new, Collectors.toList()))
+                .values();
         int largest = racks.stream().mapToInt(List::size).max().orElseThrow();
         var shares = ring.ownership(strategy);
         var costs = new LinkedHashMap<NodeId, Double>();
-        racks.stream().filter(rack -> rack.size() == largest).flatMap(List::stream)
+        racks.stream()
+                .filter(rack -> rack.size() == largest)
+                .flatMap(List::stream)
                 .sorted(Comparator.comparingDouble(node -> shares.getOrDefault(node, 0.0)))
                 .limit(candidates)
                 .forEach(node -> {
                     var after = ring.without(node).ownership(strategy);
                     // Rounded, so that of equally good nodes the one with the least data leaves.
-                    costs.put(node, Math.rint(1e6 * nodes.stream().mapToDouble(other -> after.getOrDefault(other, 0.0)).max().orElse(0)));
+                    costs.put(
+                            node,
+                            Math.rint(1e6
+                                    * nodes.stream()
+                                            .mapToDouble(other -> after.getOrDefault(other, 0.0))
+                                            .max()
+                                            .orElse(0)));
                 });
         return Collections.min(costs.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
     /** Returns the steps that start empty nodes, extend the replication to them, and rebuild each of them. */
     static List<OperatorAction> addDatacenter(
-            Topology topology, Profile profile, List<OperatorAction.Bootstrap> joins, String source, Optional<Integer> factor) {
+            Topology topology,
+            Profile profile,
+            List<OperatorAction.Bootstrap> joins,
+            String source,
+            Optional<Integer> factor) {
         String datacenter = joins.get(0).location().datacenter();
         NodeId by = coordinator(topology, datacenter);
         var steps = new ArrayList<OperatorAction>();
-        var system = profile.operations().rules().systemKeyspaces().stream().map(Keyspace::name).toList();
-        // With SimpleStrategy, the new nodes would become replicas of system_auth without its data, and logins would fail.
+        var system = profile.operations().rules().systemKeyspaces().stream()
+                .map(Keyspace::name)
+                .toList();
+        // With SimpleStrategy, the new nodes would become replicas of system_auth without its data, and logins would
+        // fail.
         for (String keyspace : system) {
-            if (topology.keyspaces().stream().noneMatch(known -> known.name().equals(keyspace) && Replications.isPerDatacenter(known.replication()))) {
-                topology.ring().datacenters().forEach(old ->
-                        steps.add(alter(by, keyspace, old, Math.min(SYSTEM_REPLICAS, topology.nodesIn(old).size()))));
+            if (topology.keyspaces().stream()
+                    .noneMatch(known ->
+                            known.name().equals(keyspace) && Replications.isPerDatacenter(known.replication()))) {
+                topology.ring()
+                        .datacenters()
+                        .forEach(old -> steps.add(alter(
+                                by,
+                                keyspace,
+                                old,
+                                Math.min(SYSTEM_REPLICAS, topology.nodesIn(old).size()))));
             }
         }
         steps.addAll(joins);
@@ -95,7 +124,10 @@ final class Sequences {
     static List<OperatorAction> replicate(Topology topology, String source, String target, IntUnaryOperator factor) {
         return topology.userKeyspaces().stream()
                 .filter(keyspace -> keyspace.replication().replicationFactor(source) > 0)
-                .map(keyspace -> alter(coordinator(topology, target), keyspace.name(), target,
+                .map(keyspace -> alter(
+                        coordinator(topology, target),
+                        keyspace.name(),
+                        target,
                         factor.applyAsInt(keyspace.replication().replicationFactor(source))))
                 .toList();
     }
@@ -115,7 +147,9 @@ final class Sequences {
                 continue;
             }
             if (factor == keyspace.replication().replicationFactor()) {
-                throw BadInput.in("--dc", datacenter + " has the only replicas of " + keyspace.name() + ", so its data would be lost",
+                throw BadInput.in(
+                        "--dc",
+                        datacenter + " has the only replicas of " + keyspace.name() + ", so its data would be lost",
                         "replicate the keyspace to another datacenter and rebuild there, or drop it");
             }
             (keyspace.name().equals("system_auth") ? last : steps).add(alter(by, keyspace.name(), datacenter, 0));
@@ -149,6 +183,7 @@ final class Sequences {
         values.put("keyspace", keyspace);
         values.put("dc", datacenter);
         values.put(Replications.FACTOR, Integer.toString(factor));
-        return new OperatorAction.Requested(new Alter(by, Optional.of(keyspace), factor, Optional.of(datacenter)), values, Optional.empty());
+        return new OperatorAction.Requested(
+                new Alter(by, Optional.of(keyspace), factor, Optional.of(datacenter)), values, Optional.empty());
     }
 }

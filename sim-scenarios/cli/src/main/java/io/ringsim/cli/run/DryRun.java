@@ -1,33 +1,20 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.scenario.plan.TimelinePlan;
-import java.util.stream.IntStream;
-import io.ringsim.plan.Verdict;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
-import io.ringsim.operation.Request;
 import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
-import io.ringsim.plan.Planner;
-import io.ringsim.plan.Speeds;
-import io.ringsim.plan.TableSize;
+import io.ringsim.plan.Verdict;
 import io.ringsim.report.Csv;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Proximity;
-import io.ringsim.ring.RingView;
-import io.ringsim.ring.TokenRing;
-import io.ringsim.ring.movement.SourceChoice;
-import io.ringsim.scenario.Model;
-import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.StepText;
 import io.ringsim.scenario.file.Variant;
 import io.ringsim.scenario.generate.ScenarioGenerator;
-import io.ringsim.scenario.generate.ScenarioRing;
+import io.ringsim.scenario.plan.TimelinePlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Prints the plan of each operation in a scenario without running the scenario. */
@@ -68,7 +56,8 @@ final class DryRun {
         }
 
         List<String> risks() {
-            return plan().map(plan -> plan.verdict().works() ? plan.warnings() : List.of("will fail: " + plan.reason())).orElse(List.of());
+            return plan().map(plan -> plan.verdict().works() ? plan.warnings() : List.of("will fail: " + plan.reason()))
+                    .orElse(List.of());
         }
 
         String limitedBy() {
@@ -199,15 +188,17 @@ final class DryRun {
     }
 
     private static List<PlannedStep> lines(Scenario scenario, TimelinePlan timeline) {
-var plans = new TreeMap<Integer, Plan>();
-timeline.steps().forEach(step -> plans.put(step.index(), step.plan()));
-return IntStream.range(0, scenario.timeline().size()).filter(index -> !timeline.skipped().contains(index))
- .mapToObj(index -> new PlannedStep(text(scenario, scenario.timeline().get(index)), Optional.ofNullable(plans.get(index)))).toList();
-}
+        var plans = new TreeMap<Integer, Plan>();
+        timeline.steps().forEach(step -> plans.put(step.index(), step.plan()));
+        return IntStream.range(0, scenario.timeline().size())
+                .filter(index -> !timeline.skipped().contains(index))
+                .mapToObj(index -> new PlannedStep(
+                        text(scenario, scenario.timeline().get(index)), Optional.ofNullable(plans.get(index))))
+                .toList();
+    }
 
-private static String text(Scenario scenario, Step step) {
+    private static String text(Scenario scenario, Step step) {
         String text = new StepText(scenario.ring()).of(step);
         return text.substring(2, text.length() - 2);
     }
-
-    }
+}

@@ -49,6 +49,7 @@ class DeadNodesTest {
     private enum Verdict {
         FINE,
         RISK,
+        FAILS,
         REFUSED
     }
 
@@ -60,6 +61,9 @@ class DeadNodesTest {
                     CommandResult.piped(scenario, args.toArray(String[]::new)).json();
             if (json.has("refused")) {
                 return new Planned(Verdict.REFUSED, json.get("refused").asText());
+            }
+            if (json.has("reason")) {
+                return new Planned(Verdict.FAILS, json.get("reason").asText());
             }
             var risks = StreamSupport.stream(json.get("warnings").spliterator(), false)
                     .map(JsonNode::asText)
@@ -74,21 +78,21 @@ class DeadNodesTest {
             delimiter = '|',
             value = {
                 "bootstrap    | n7 | tokens: [-3000000000000000000] |       | FINE    | COMPLETED",
-                "bootstrap    | n7 | tokens: [-3000000000000000000] | n4    | REFUSED | FAILED",
+                "bootstrap    | n7 | tokens: [-3000000000000000000] | n4    | FAILS   | FAILED",
                 "decommission | n3 | force: false                   |       | FINE    | COMPLETED",
                 "decommission | n3 | force: false                   | n3    | REFUSED | REFUSED",
-                "decommission | n3 | force: false                   | n4    | RISK    | FAILED",
+                "decommission | n3 | force: false                   | n4    | FAILS   | FAILED",
                 "decommission | n3 | force: false                   | n2    | FINE    | COMPLETED",
                 "remove       | n3 | by: n1                         |       | REFUSED | REFUSED",
                 "remove       | n3 | by: n1                         | n3    | FINE    | COMPLETED",
                 "remove       | n3 | by: n1                         | n3 n5 | RISK    | INCOMPLETE",
                 "remove       | n3 | by: n1                         | n3 n2 | RISK    | INCOMPLETE",
                 "replace      | n7 | dead: n3                       | n3    | FINE    | COMPLETED",
-                "replace      | n7 | dead: n3                       | n3 n4 | REFUSED | FAILED",
+                "replace      | n7 | dead: n3                       | n3 n4 | FAILS   | FAILED",
                 "move         | n3 | token: 6000000000000000000     |       | FINE    | COMPLETED",
                 "move         | n3 | token: 6000000000000000000     | n3    | REFUSED | REFUSED",
-                "move         | n3 | token: 6000000000000000000     | n5    | RISK    | FAILED",
-                "move         | n3 | token: 6000000000000000000     | n6    | REFUSED | FAILED",
+                "move         | n3 | token: 6000000000000000000     | n5    | FAILS   | FAILED",
+                "move         | n3 | token: 6000000000000000000     | n6    | FAILS   | FAILED",
                 "rebuild      | n3 | keyspace: shop                 |       | FINE    | COMPLETED",
                 "rebuild      | n3 | keyspace: shop                 | n3    | REFUSED | REFUSED",
                 "rebuild      | n3 | keyspace: shop                 | n4    | REFUSED | REFUSED",
@@ -116,7 +120,8 @@ class DeadNodesTest {
             assertThat(ran.outcome()).as(ran.reason()).isEqualTo(outcome);
             // only a plan names Cassandra's system property
             var reason = planned.reason().replaceFirst("\\. If you wish .*rangemovement=false$", "");
-            assertThat(ran.reason()).contains(verdict == Verdict.REFUSED ? reason : "");
+            assertThat(ran.reason())
+                    .contains(verdict.compareTo(Verdict.FAILS) >= 0 && !reason.contains("must receive") ? reason : "");
         });
     }
 

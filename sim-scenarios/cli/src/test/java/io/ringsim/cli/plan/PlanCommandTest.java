@@ -196,13 +196,16 @@ class PlanCommandTest {
         CommandResult sourceDown =
                 plan("bootstrap", "joining", "--node", "127.0.9.4", "--down", "127.0.9.2", "-F", "json");
 
-        assertThat(List.of(others, tooFew, taken, alive, sourceDown)).allSatisfy(ran -> {
+        assertThat(List.of(others, tooFew, taken, alive)).allSatisfy(ran -> {
             assertThat(ran.exitCode()).as(ran.err()).isEqualTo(1);
             assertThat(ran.json().get("schema").asText()).isEqualTo("ringsim/plan/1");
             assertThat(ran.json().get("refused").asText()).isNotBlank();
-            assertThat(ran.json()).hasSize(2);
+            assertThat(ran.json().get("verdict").asText()).isEqualTo("refused");
         });
-        assertThat(plan("remove", "before", "--node", "127.0.9.1").err()).startsWith("Refused: remove 127.0.9.1: ");
+        assertThat(plan("remove", "before", "--node", "127.0.9.1").out())
+                .startsWith("Verdict: refused\n! remove 127.0.9.1: ");
+        assertThat(sourceDown.exitCode()).isEqualTo(1);
+        assertThat(sourceDown.json().get("verdict").asText()).isEqualTo("will fail");
     }
 
     /** One of four nodes leaves, and the only other node in its rack has to receive all of its data. */
@@ -219,14 +222,13 @@ class PlanCommandTest {
                 timeline:
                   - { at: 10s, do: decommission, node: n4 }
                 """;
-        JsonNode warnings = CommandResult.piped(
-                        text, "plan", "decommission", "--ring", "-", "--node", "n4", "-F", "json")
+        JsonNode reason = CommandResult.piped(text, "plan", "decommission", "--ring", "-", "--node", "n4", "-F", "json")
                 .json()
-                .get("warnings");
+                .get("reason");
         var scenario = ScenarioReader.read(Source.of("full.yaml", text), Path.of("."), List.of(), new Problems());
         var run = new RingRunner().run(scenario, scenario.seed(), RunListener.SILENT);
 
-        assertThat(warnings.toString())
+        assertThat(reason.asText())
                 .contains("n1 holds 700 MiB and would receive ", " on a disk of 1 GiB: the disk will fill up");
         assertThat(run.operations().get(0).reason()).contains("n1 reported: cannot write: No space left on device");
     }
@@ -255,7 +257,7 @@ class PlanCommandTest {
                 .allSatisfy(ran -> {
                     assertThat(ran.exitCode()).as(ran.err()).isZero();
                     assertThat(ran.out())
-                            .startsWith("Plan: ")
+                            .startsWith("Verdict: will work")
                             .contains("Duration")
                             .contains("Balance");
                 });
@@ -263,12 +265,10 @@ class PlanCommandTest {
 
     @Test
     void allocatesTokensThatBalanceTheRing() {
-        double random = 0;
-        for (int seed = 1; seed <= 10; seed++) {
-            CommandResult drawn = plan(
-                    "bootstrap", "before", "--node", "n9", "--num-tokens", "16", "--seed", seed + "", "-F", "json");
-            random += drawn.json().get("balanceAfter").get(0).get("skew").asDouble() / 10;
-        }
+        JsonNode samples = plan("bootstrap", "before", "--node", "n9", "--allocation", "random", "-F", "json")
+                .json()
+                .get("samples");
+        double random = samples.at("/balance/median").asDouble();
         JsonNode even = plan(
                         "bootstrap",
                         "before",
@@ -283,6 +283,11 @@ class PlanCommandTest {
                 .json();
 
         assertThat(even.get("balanceAfter").get(0).get("skew").asDouble()).isLessThan(random);
+        assertThat(even.has("samples")).isFalse();
+        assertThat(samples.at("/totalBytes/median").asLong())
+                .isStrictlyBetween(
+                        samples.at("/totalBytes/lowest").asLong(),
+                        samples.at("/totalBytes/highest").asLong());
     }
 
     @Test
@@ -308,13 +313,17 @@ class PlanCommandTest {
                         plan("decommission", "before", "--node", "127.0.9.1", "--load", "lots"),
                         plan("decommission", "before", "--node", "127.0.9.1", "--load", "1GiB", "--load", "2GiB"),
                         plan("decommission", "before", "--node", "127.0.9.1", "--sstables", "-4"),
+                        plan("add", "before", "--count", "0"),
+                        plan("add", "before", "--node", "a,a"),
+                        plan("add", "before", "--free", "n7=1GiB"),
+                        plan("add", "before", "--compaction", "fast"),
+                        plan("add", "before", "--profile", "4.0", "--entire-sstable-throughput", "1MiB/s"),
+                        plan("shrink", "before", "--count", "3"),
+                        plan("add-datacenter", "before", "--dc", "dc2"),
+                        plan("remove-datacenter", "before", "--dc", "datacenter1"),
                         CommandResult.with(
-                                "plan",
-                                "decommission",
-                                "--ring",
-                                CommandResult.captured("ring-before.txt"),
-                                "--node",
-                                "127.0.9.1"),
+                                "plan", "-F", "json", "add", "--ring", CommandResult.captured("ring-before.txt")),
+                        CommandResult.with("plan"),
                         CommandResult.with("plan", "explode")))
                 .allSatisfy(ran -> {
                     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isEqualTo(2);
@@ -332,6 +341,7 @@ class PlanCommandTest {
                         CommandResult.captured("describering-before.txt"),
                         "--node",
                         "127.0.9.1",
+                        "--force",
                         "--format",
                         "json")
                 .json();
@@ -342,6 +352,7 @@ class PlanCommandTest {
                         CommandResult.captured("describering-before.txt"),
                         "--node",
                         "127.0.9.1",
+                        "--force",
                         "--load",
                         "1GiB",
                         "--format",

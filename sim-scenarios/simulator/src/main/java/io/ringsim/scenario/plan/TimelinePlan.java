@@ -1,22 +1,20 @@
 package io.ringsim.scenario.plan;
 
-import io.ringsim.plan.Planner;
-import java.time.Duration;
-import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.Scenario;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.TreeSet;
-import java.util.ArrayList;
-import java.util.Collection;
-import io.ringsim.plan.ClusterState;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.Verdict;
-import io.ringsim.plan.Topology;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Repair;
+import io.ringsim.plan.ClusterState;
+import io.ringsim.plan.Plan;
+import io.ringsim.plan.Planner;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Scenario;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The plans of a timeline's operations.
@@ -25,7 +23,8 @@ import io.ringsim.operation.Repair;
  * @param skipped the timeline indexes of group steps whose node is not a member when they are due
  * @param unplanned the faults whose effects only a run shows
  */
-public record TimelinePlan(Planner planner, List<Entry> steps, List<Integer> skipped, List<String> unplanned, ClusterState end) {
+public record TimelinePlan(
+        Planner planner, List<Entry> steps, List<Integer> skipped, List<String> unplanned, ClusterState end) {
     public TimelinePlan {
         steps = List.copyOf(steps);
         skipped = List.copyOf(skipped);
@@ -57,7 +56,8 @@ public record TimelinePlan(Planner planner, List<Entry> steps, List<Integer> ski
             if (end.topology().isUp(node)) {
                 var cleanup = planner.plan(cluster, new Cleanup(node), List.of());
                 plans.add(cleanup.plan());
-                cluster = cleanup.plan().verdict().works() ? cleanup.completion().apply(cluster) : cluster;
+                cluster =
+                        cleanup.plan().verdict().works() ? cleanup.completion().apply(cluster) : cluster;
             }
         }
         return plans;
@@ -65,7 +65,8 @@ public record TimelinePlan(Planner planner, List<Entry> steps, List<Integer> ski
 
     /** Returns the members that end as replicas of data which no step has streamed to them. */
     public List<NodeId> unfilled() {
-        return outstanding(Plan::unfilled, plan -> plan.operation() instanceof Rebuild || plan.operation() instanceof Repair);
+        return outstanding(
+                Plan::unfilled, plan -> plan.operation() instanceof Rebuild || plan.operation() instanceof Repair);
     }
 
     private List<NodeId> outstanding(Function<Plan, Collection<NodeId>> affected, Predicate<Plan> resolves) {

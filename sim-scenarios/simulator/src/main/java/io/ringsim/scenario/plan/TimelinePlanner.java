@@ -1,52 +1,52 @@
 package io.ringsim.scenario.plan;
 
-import java.util.SortedMap;
-import java.util.NavigableMap;
-import io.ringsim.scenario.StepOrder;
-import java.util.TreeSet;
-import java.util.Collections;
-import io.ringsim.plan.Planner;
-import io.ringsim.runtime.Randomness;
-import java.time.Duration;
-import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.OperatorAction;
-import java.util.BitSet;
-import io.ringsim.plan.TableSize;
-import io.ringsim.scenario.NodeState;
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.ringsim.scenario.condition.HasReceived;
-import io.ringsim.ring.TokenRing;
-import java.util.ArrayDeque;
-import java.util.stream.IntStream;
-import io.ringsim.ring.CassandraTokenAllocator;
-import io.ringsim.scenario.condition.InState;
-import io.ringsim.scenario.generate.ScenarioRing;
-import java.util.TreeMap;
-import java.util.NavigableSet;
-import io.ringsim.plan.Speeds;
-import io.ringsim.scenario.Scenario;
-import io.ringsim.ring.Token;
 import io.ringsim.data.Amounts;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.Optional;
-import java.util.LinkedHashSet;
+import io.ringsim.operation.Assassinate;
+import io.ringsim.operation.Drain;
+import io.ringsim.operation.RemoveNode;
+import io.ringsim.operation.Request;
 import io.ringsim.plan.ClusterState;
 import io.ringsim.plan.Plan;
+import io.ringsim.plan.Planner;
+import io.ringsim.plan.Speeds;
+import io.ringsim.plan.TableSize;
 import io.ringsim.plan.Verdict;
-import io.ringsim.operation.Request;
-import io.ringsim.operation.Replace;
-import io.ringsim.operation.Assassinate;
-import io.ringsim.operation.RemoveNode;
-import io.ringsim.scenario.Step;
-import io.ringsim.scenario.Fault;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Condition;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.NodeState;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import io.ringsim.scenario.StepOrder;
+import io.ringsim.scenario.condition.HasReceived;
+import io.ringsim.scenario.condition.InState;
 import io.ringsim.scenario.condition.Streams;
+import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.scenario.plan.TimelinePlan.Entry;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Walks through a timeline in estimated time. An operation is planned on the state at its start, is visible to
@@ -80,17 +80,29 @@ final class TimelinePlanner {
         this.scenario = scenario;
         this.seed = seed;
         // Cassandra's allocator runs at each step, so the ring need not predict its tokens.
-boolean allocates = scenario.model().plugins().usesCassandraAllocator(scenario.profile());
-ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter(step -> !allocates || (step.action() instanceof OperatorAction.Bootstrap joining && !joining.tokens().isEmpty())).toList()), seed);
+        boolean allocates = scenario.model().plugins().usesCassandraAllocator(scenario.profile());
+        ring = ScenarioRing.of(
+                scenario.withTimeline(scenario.timeline().stream()
+                        .filter(step -> !allocates
+                                || (step.action() instanceof OperatorAction.Bootstrap joining
+                                        && !joining.tokens().isEmpty()))
+                        .toList()),
+                seed);
         order = new StepOrder(scenario.timeline());
         var limits = scenario.model().streaming().limits();
-        planner = new Planner(ring.settings().operations(), ring.settings().storage(), new Speeds(
-                new Speeds.Throttle(limits.outbound(), limits.interDc()),
-                limits.entire().map(entire -> new Speeds.Throttle(entire.outbound(), entire.interDc())),
-                scenario.model().network().bandwidth().bytesPerSecond()));
-        cluster = ClusterState.of(ring.design().ring(), ring.design().keyspaces(), ring.design().sizes().stream()
-                .map(table -> new TableSize(table.id(), table.bytes(), table.sstables(), table.compaction()))
-                .toList());
+        planner = new Planner(
+                ring.settings().operations(),
+                ring.settings().storage(),
+                new Speeds(
+                        new Speeds.Throttle(limits.outbound(), limits.interDc()),
+                        limits.entire().map(entire -> new Speeds.Throttle(entire.outbound(), entire.interDc())),
+                        scenario.model().network().bandwidth().bytesPerSecond()));
+        cluster = ClusterState.of(
+                ring.design().ring(),
+                ring.design().keyspaces(),
+                ring.design().sizes().stream()
+                        .map(table -> new TableSize(table.id(), table.bytes(), table.sstables(), table.compaction()))
+                        .toList());
     }
 
     TimelinePlan plan(Predicate<Entry> isLast) {
@@ -163,8 +175,11 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
         }
         boolean holds = condition instanceof InState in
                 ? isIn(in.node(), in.state())
-                : condition.isAboutLiveness() && hasStopped.stream().anyMatch(node ->
-                        condition.text().equals(node + (cluster.topology().isUp(node) ? " is up" : " is down")));
+                : condition.isAboutLiveness()
+                        && hasStopped.stream()
+                                .anyMatch(node -> condition
+                                        .text()
+                                        .equals(node + (cluster.topology().isUp(node) ? " is up" : " is down")));
         return holds ? Optional.of(Duration.ZERO) : Optional.empty();
     }
 
@@ -174,8 +189,14 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
             case JOINING -> view.joining().containsKey(node);
             case LEAVING -> view.leaving().contains(node);
             case MOVING -> view.moving().containsKey(node);
-            case NORMAL -> view.ring().isMember(node) && !view.leaving().contains(node) && !view.moving().containsKey(node);
-            case LEFT -> !view.knows(node) && planned.values().stream().anyMatch(entry -> entry.plan().before().ring().isMember(node));
+            case NORMAL ->
+                view.ring().isMember(node)
+                        && !view.leaving().contains(node)
+                        && !view.moving().containsKey(node);
+            case LEFT ->
+                !view.knows(node)
+                        && planned.values().stream()
+                                .anyMatch(entry -> entry.plan().before().ring().isMember(node));
         };
     }
 
@@ -188,13 +209,17 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
     }
 
     private static Stream<Plan.PeerPlan> sessionsOf(Entry entry, NodeId node) {
-        return entry.plan().peers().stream().filter(peer -> peer.bytes() > 0 && (peer.from().equals(node) || peer.to().equals(node)));
+        return entry.plan().peers().stream()
+                .filter(peer -> peer.bytes() > 0
+                        && (peer.from().equals(node) || peer.to().equals(node)));
     }
 
     /** Returns the time at which a fraction of an operation's streaming time has passed. */
     private static Duration timeOf(Entry entry, double fraction) {
         var estimate = entry.plan().estimate();
-        return entry.start().plus(estimate.waits()).plusMillis(Math.round(estimate.low().minus(estimate.waits()).toMillis() * fraction));
+        return entry.start()
+                .plus(estimate.waits())
+                .plusMillis(Math.round(estimate.low().minus(estimate.waits()).toMillis() * fraction));
     }
 
     private void start(int index) {
@@ -204,7 +229,10 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
             skipped.add(index);
             finished.set(index);
         } else if (step.action() instanceof OperatorAction.DrainAndRestart restart) {
-            stop(index, List.of(restart.node()), Optional.of(restart.downtime()));
+            Plan drain =
+                    planner.plan(cluster, new Drain(restart.node()), List.of()).plan();
+            planned.put(index, new Entry(index, now, drain));
+            stop(index, drain.verdict().works() ? List.of(restart.node()) : List.of(), Optional.of(restart.downtime()));
         } else if (step.action() instanceof OperatorAction action) {
             begin(index, action);
         } else if (step.action() instanceof Fault fault) {
@@ -222,7 +250,9 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
         for (NodeId node : nodes) {
             cluster = cluster.stopped(node);
             hasStopped.add(node);
-            List.copyOf(running.values()).stream().filter(entry -> needs(entry, node)).forEach(entry -> interrupt(entry, node));
+            List.copyOf(running.values()).stream()
+                    .filter(entry -> needs(entry, node))
+                    .forEach(entry -> interrupt(entry, node));
             downtime.ifPresent(time -> after(time, () -> restart(node)));
         }
         after(downtime.orElse(Duration.ZERO), () -> finished.set(index));
@@ -239,8 +269,11 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
         var sent = new TreeMap<NodeId, Long>();
         entry.plan().peers().forEach(peer -> sent.merge(peer.from(), peer.bytes(), Long::sum));
         return (request.node().equals(node) && !request.isRunByAnotherNode())
-                || sessionsOf(entry, node).anyMatch(peer ->
-                        now.compareTo(timeOf(entry, (double) sent.getOrDefault(peer.from(), 0L) / Collections.max(sent.values()))) <= 0);
+                || sessionsOf(entry, node)
+                        .anyMatch(peer -> now.compareTo(timeOf(
+                                        entry,
+                                        (double) sent.getOrDefault(peer.from(), 0L) / Collections.max(sent.values())))
+                                <= 0);
     }
 
     private void interrupt(Entry entry, NodeId node) {
@@ -248,9 +281,13 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
         String effect = plan.operation() instanceof RemoveNode
                 ? "the removal waits for it until nodetool removenode force is run"
                 : "the operation needs it until streaming has finished";
-        end(plan.verdict().works()
-                ? new Entry(entry.index(), entry.start(), plan.failing(node + " goes down at " + Amounts.duration(now) + ", and " + effect))
-                : entry);
+        end(
+                plan.verdict().works()
+                        ? new Entry(
+                                entry.index(),
+                                entry.start(),
+                                plan.failing(node + " goes down at " + Amounts.duration(now) + ", and " + effect))
+                        : entry);
     }
 
     private void begin(int index, OperatorAction action) {
@@ -261,13 +298,20 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
         try {
             request = request(resumed(action));
         } catch (CassandraTokenAllocator.Rejected rejected) {
-            refuse(index, resumed(action).request(ring.joiners()).orElseThrow(), rejected.getMessage()
-                    + " Add a rack, set initial_token, or remove allocate_tokens_for_local_replication_factor");
+            refuse(
+                    index,
+                    resumed(action).request(ring.joiners()).orElseThrow(),
+                    rejected.getMessage()
+                            + " Add a rack, set initial_token, or remove allocate_tokens_for_local_replication_factor");
             return;
         }
         var busy = runningOn(request.node());
         if (busy.isPresent()) {
-            refuse(index, request, request.node() + " is already running " + busy.get().plan().operation().nodetoolName());
+            refuse(
+                    index,
+                    request,
+                    request.node() + " is already running "
+                            + busy.get().plan().operation().nodetoolName());
             return;
         }
         var transition = planner.plan(cluster, request, remainingStreams());
@@ -277,14 +321,18 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
         after(GOSSIP_DELAY, () -> cluster = running.containsKey(index) ? cluster.during(entry.plan()) : cluster);
         after(entry.plan().estimate().low(), () -> {
             if (running.remove(index, entry)) {
-                cluster = entry.plan().verdict().works() ? transition.completion().apply(cluster) : cluster.during(entry.plan());
+                cluster = entry.plan().verdict().works()
+                        ? transition.completion().apply(cluster)
+                        : cluster.during(entry.plan());
                 end(entry);
             }
         });
     }
 
     private Optional<Entry> runningOn(NodeId node) {
-        return running.values().stream().filter(entry -> entry.plan().operation().node().equals(node)).findFirst();
+        return running.values().stream()
+                .filter(entry -> entry.plan().operation().node().equals(node))
+                .findFirst();
     }
 
     private void refuse(int index, Request request, String reason) {
@@ -294,24 +342,30 @@ ring = ScenarioRing.of(scenario.withTimeline(scenario.timeline().stream().filter
     private List<Plan.PeerPlan> remainingStreams() {
         var streams = new ArrayList<Plan.PeerPlan>();
         for (var entry : running.values()) {
-            double rest = (double) entry.end().minus(now).toMillis() / Math.max(1, entry.plan().estimate().low().toMillis());
+            double rest = (double) entry.end().minus(now).toMillis()
+                    / Math.max(1, entry.plan().estimate().low().toMillis());
             entry.plan().peers().forEach(peer -> streams.add(peer.times(rest)));
         }
         return streams;
     }
 
     /** Returns the action that a resume repeats, or any other action itself. */
-private OperatorAction resumed(OperatorAction action) {
-if (!(action instanceof OperatorAction.Resume)) { return action; }
-var resumable = IntStream.range(0, scenario.timeline().size())
- .filter(index -> OperatorAction.Resume.RESUMABLE.stream().anyMatch(name -> OperatorAction.matches(step(index), name, action.node())))
- .reduce((earlier, later) -> begun.get(later) ? later : earlier);
-return (OperatorAction) step(resumable.orElseThrow()).action();
-}
+    private OperatorAction resumed(OperatorAction action) {
+        if (!(action instanceof OperatorAction.Resume)) {
+            return action;
+        }
+        var resumable = IntStream.range(0, scenario.timeline().size())
+                .filter(index -> OperatorAction.Resume.RESUMABLE.stream()
+                        .anyMatch(name -> OperatorAction.matches(step(index), name, action.node())))
+                .reduce((earlier, later) -> begun.get(later) ? later : earlier);
+        return (OperatorAction) step(resumable.orElseThrow()).action();
+    }
 
-private Request request(OperatorAction action) {
-if (action instanceof OperatorAction.ForceRemoval) { return new Assassinate(action.node()); }
-var tokens = new TreeMap<NodeId, List<Token>>();
+    private Request request(OperatorAction action) {
+        if (action instanceof OperatorAction.ForceRemoval) {
+            return new Assassinate(action.node());
+        }
+        var tokens = new TreeMap<NodeId, List<Token>>();
         if (action instanceof OperatorAction.Bootstrap joining) {
             tokens.put(joining.node(), tokens(joining));
         }
@@ -319,7 +373,9 @@ var tokens = new TreeMap<NodeId, List<Token>>();
     }
 
     private List<Token> tokens(OperatorAction.Bootstrap joining) {
-        var allocator = scenario.model().plugins().newTokenAllocator(scenario.profile(), cluster.topology().keyspaces());
+        var allocator = scenario.model()
+                .plugins()
+                .newTokenAllocator(scenario.profile(), cluster.topology().keyspaces());
         if (!joining.tokens().isEmpty() || !(allocator instanceof CassandraTokenAllocator cassandra)) {
             return ring.joiners().getOrDefault(joining.node(), joining.tokens());
         }
@@ -337,7 +393,11 @@ var tokens = new TreeMap<NodeId, List<Token>>();
         }
         return known.isMember(joining.node())
                 ? known.tokensOf(joining.node())
-                : cassandra.allocate(known, joining.location(), joining.numTokens(), Randomness.of(seed).fork("tokens " + joining.node()));
+                : cassandra.allocate(
+                        known,
+                        joining.location(),
+                        joining.numTokens(),
+                        Randomness.of(seed).fork("tokens " + joining.node()));
     }
 
     private void end(Entry entry) {

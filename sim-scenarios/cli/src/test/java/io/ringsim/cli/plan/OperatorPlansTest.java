@@ -1,0 +1,193 @@
+package io.ringsim.cli.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ringsim.cli.CommandResult;
+import io.ringsim.fixtures.Golden;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.run.RingRunner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks plans against the questions of real operators, and against what their clusters did. */
+class OperatorPlansTest {
+    private static final double GIB = 1 << 30;
+    private static final String SIX = " --ring @troubles/six.txt --replication NetworkTopologyStrategy:3";
+    private static final String TWO_RACKS =
+            " --ring @troubles/t16-two-racks-for-rf3.txt --replication NetworkTopologyStrategy:2";
+    private static final String ZONES = " --ring @47-three-zones-before-a-join-5.0.txt";
+    private static final String ONE_DOWN = " --ring @36-kubectl-one-down-masked-ids.txt";
+    private static final String NEW_DC = " --ring @37-new-dc-still-empty-4.0.txt";
+    private static final String SHOP = " --with @43-describe-keyspace-4.0.txt";
+
+    /** Runs {@code plan}. An argument that starts with @ names a sample input. */
+    private static CommandResult plan(String line, String... more) {
+        var words = Stream.of(("plan " + line).split(" ", -1))
+                .map(word -> word.startsWith("@")
+                        ? Golden.resource("operators/" + word.substring(1)).toString()
+                        : word);
+        return CommandResult.with(Stream.concat(words, Stream.of(more)).toArray(String[]::new));
+    }
+
+    private static JsonNode json(String line, String... more) {
+        var ran = plan(line + " -F json", more);
+        assertThat(ran.exitCode()).as(ran.err()).isIn(0, 1);
+        return ran.json();
+    }
+
+    private static double hours(JsonNode plan, String estimate) {
+        return Duration.parse(plan.get("duration").get(estimate).asText()).toSeconds() / 3600.0;
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "@troubles/t1-two-join.yaml | refused | bootstrap n5: Other bootstrapping/leaving/moving nodes detected",
+                "@troubles/t1b-two-join-unsafe.yaml | will work, with risks | without consistent range movement",
+                "@troubles/t2-decommission-to-a-dead-node.yaml | will fail | 10.9.247.32 is down but must receive",
+                "@troubles/t3-no-space.yaml | will fail | the disk will fill up",
+                "@troubles/t6-remove-hangs.yaml | will fail | nodetool removenode force",
+                "@troubles/t11-second-replace.yaml | refused | replace n7: Other bootstrapping/leaving/moving nodes detected",
+                "@troubles/t12-joiner-pauses.yaml | refused | only ringsim run shows the effect of these faults: hold",
+                "add --ring @troubles/t14-twelfth-node.yaml | will work | initial_token: ",
+                "add --rack r2" + TWO_RACKS
+                        + " | refused | the number of racks 2 in datacenter dc1 is lower than its replication factor 3",
+                "shrink" + TWO_RACKS + " | refused | keyspace system_distributed (RF = 3, N = 3)",
+                "add --rack eu-central-1a --ring @troubles/t18-join-while-another-rack-is-down.txt | will fail | Necessary replicas for strict consistency",
+                "remove --node 172.9.ABC.DEF" + ONE_DOWN
+                        + " | will work, with risks | is left with 2 of its 3 replicas",
+                "replace --node n --replaced 10.198.3.62 --ring @31-scylla-down-no-underline-1.6.txt --replication SimpleStrategy:3 | will work, with risks | replace_address_first_boot=10.198.3.62",
+                "remove --node 10.9.247.32 --ring @05-two-dc-one-down-1.0.txt --replication NetworkTopologyStrategy:3 | will work, with risks | LOCAL_QUORUM in DC2 works, but",
+                "shrink --free 10GiB" + SIX + " | will fail | Not enough disk space for stream",
+                "shrink --free 80GiB" + SIX + " | will work, with risks | but compaction may need",
+                "add --free 1GiB,new=1TiB" + SIX + " | will fail | cleanup needs",
+                "add --profile 4.0" + SIX + " | will work | nodetool setstreamthroughput 800"
+            })
+    void theVerdictComesFirstWithItsCause(String line, String verdict, String cause) {
+        var ran = plan(line);
+
+        assertThat(ran.out())
+                .as(ran.err())
+                .startsWith("Verdict: " + verdict + "\n")
+                .contains(cause);
+        assertThat(ran.exitCode()).isEqualTo(verdict.startsWith("will work") ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "bootstrap --node cassandra12.internal.example-storage2.org --ring @11-status-r-fqdn-joining-4.0.txt | 9011 | 12",
+                "decommission --node 10.238.43.120 --ring @14-scylla-decommission-900g-1.3.txt --replication SimpleStrategy:3 | 742 | 10",
+                "replace --node n --replaced 172.9.ABC.DEF" + ONE_DOWN + " | 45 | 0.53",
+                "rebuild --node 10.8.3.21 --from us-west-2" + NEW_DC + " | 10.2 |",
+                "rebuild --node 10.8.3.21 --from us-west-2" + NEW_DC + SHOP + " | 10.2 |",
+                "rebuild --node n6 --ring @troubles/t17-bigger-datacenter.yaml | 1000 |",
+                "cleanup --node n1 --ring @troubles/t3-no-space.yaml | 0 | 5"
+            })
+    void predictsBytesAndTime(String line, double gibibytes, @Nullable Double hours) {
+        var plan = json(line);
+
+        assertThat(plan.get("totalBytes").asLong() / GIB).isCloseTo(gibibytes, withinPercentage(3));
+        if (hours != null) {
+            assertThat(hours).isBetween(hours(plan, "low"), hours(plan, "high"));
+        }
+    }
+
+    @Test
+    void aSecondNodeInOneZoneTakesHalfOfThatZoneWithoutAnAlarm() {
+        var plan = json("bootstrap --node n4 --rack eu-central-1a" + ZONES);
+
+        assertThat(plan.get("verdict").asText()).isEqualTo("will work");
+        assertThat(plan.get("peers").findValuesAsText("from")).containsExactly("127.0.0.1");
+        assertThat(plan.get("totalBytes").asDouble() / (1 << 20)).isCloseTo(58.46, withinPercentage(3));
+        assertThat(plan.at("/ownershipAfter/n4").asDouble()).isCloseTo(0.485, withinPercentage(0.2));
+        assertThat(plan.get("warnings").toString()).contains("127.0.0.3");
+    }
+
+    @Test
+    void entireSSTablesKeepTheirOwnLimit() {
+        String line = "decommission --node 10.0.0.1 --with @46-cassandra-yaml-5.0.txt" + SIX;
+
+        var plan = json(line);
+
+        assertThat(plan.at("/limitingSettings/0").asText()).isEqualTo("entire_sstable_stream_throughput_outbound");
+        assertThat(plan.get("raiseWith").asText()).isEqualTo("nodetool setstreamthroughput -e 100");
+        assertThat(hours(json(line + " --entire-sstable-throughput 200MiB/s"), "low"))
+                .isLessThan(hours(plan, "low") / 2);
+    }
+
+    @Test
+    void tabletsCannotBePlanned() {
+        var ran = plan(
+                "replace --node n --replaced 172.9.ABC.DEF --with @44-describe-keyspace-tablets-scylla.txt" + ONE_DOWN);
+
+        assertThat(ran.exitCode()).isEqualTo(2);
+        assertThat(ran.err()).contains("tablets");
+    }
+
+    @Test
+    void aRunbookWaitsForARunningJoinAndNeverPinsReplayedTokens() {
+        assertThat(plan("add --count 2 --ring @11-status-r-fqdn-joining-4.0.txt")
+                        .out())
+                .containsSubsequence(
+                        "is already running", "On new1", "allocate_tokens_for_local_replication_factor: 3", "On new2")
+                .containsOnlyOnce("     nodetool cleanup")
+                .doesNotContain("initial_token:");
+    }
+
+    @Test
+    void aNewDatacenterGetsTheSystemKeyspacesBeforeItsRebuilds() {
+        assertThat(plan("add-datacenter --dc dc2" + ZONES).out())
+                .startsWith("Verdict: will work\n")
+                .containsSubsequence(
+                        "ALTER KEYSPACE system_auth",
+                        "repair -full system_auth",
+                        "auto_bootstrap: false",
+                        "ALTER KEYSPACE system_auth",
+                        "'dc1': 3, 'dc2': 3",
+                        "ALTER KEYSPACE ks",
+                        "nodetool rebuild -- dc1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "add --count 3 --free 1GiB" + ZONES,
+                "shrink --count 2 --down 10.0.0.2" + SIX,
+                "add-datacenter --dc dc2 --racks a,b,c" + ZONES,
+                "remove-datacenter --dc us-west-2" + NEW_DC + SHOP,
+                "replace --node n --replaced 10.0.0.2 --down 10.0.0.2" + SIX
+            })
+    void theWrittenScenarioRunsAsPlanned(String line, @TempDir Path folder) {
+        Path file = folder.resolve("plan.yaml");
+        var plan = json(line + " --load 40MiB", "-o", file.toString());
+        var scenario = ScenarioReader.read(file);
+
+        var run = new RingRunner().run(scenario, scenario.seed(), RunListener.SILENT);
+
+        assertThat(plan.get("verdict").asText()).startsWith("will work");
+        assertThat(run.operations())
+                .hasSizeGreaterThanOrEqualTo(plan.get("steps").size())
+                .allSatisfy(operation -> assertThat(operation.outcome())
+                        .as(operation.reason())
+                        .isEqualTo(Expectation.Outcome.COMPLETED));
+        assertThat(run.operations().stream()
+                        .flatMap(operation -> operation.sessions().stream())
+                        .mapToLong(session -> session.bytesReceived() + session.bytesSent())
+                        .sum())
+                .isCloseTo(plan.get("totalBytes").asLong(), withinPercentage(3));
+    }
+}
