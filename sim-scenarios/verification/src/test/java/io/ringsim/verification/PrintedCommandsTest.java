@@ -81,7 +81,7 @@ class PrintedCommandsTest {
         mkdir -p "$captured" docs examples
         cp '%1$s/'"$captured"/*.txt "$captured"
         cp -R '%1$s/docs/images' docs
-        cp -R '%1$s/examples/internals' examples
+        cp -R '%1$s/examples/internals' '%1$s/examples/cluster' examples
         cp '%1$s/pom.xml' .
         printf '#!/bin/sh\nexec "%1$s/ringsim" "$@"\n' > ringsim
         printf '#!/bin/sh\nsed s/datacenter1/dc1/ "%%s/$1-before.txt"\n' "$captured" > nodetool
