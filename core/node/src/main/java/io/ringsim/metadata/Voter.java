@@ -25,7 +25,7 @@ public record Voter(NodeId node, int incarnation, Location location, String host
      * @param candidates the candidates; ties go to the earlier one
      * @return at most {@link #MAX} voters, sorted by name
      */
-    static List<Voter> choose(List<Voter> candidates) {
+    public static List<Voter> choose(List<Voter> candidates) {
         boolean hasOneHost = candidates.stream().map(Voter::host).distinct().count() == 1;
         var rest = new ArrayList<>(candidates);
         var chosen = new ArrayList<Voter>();

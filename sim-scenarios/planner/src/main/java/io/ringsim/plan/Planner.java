@@ -1,5 +1,6 @@
 package io.ringsim.plan;
 
+import io.ringsim.metadata.Voter;
 import java.util.SortedMap;
 import io.ringsim.storage.Coverage;
 import io.ringsim.ring.TokenRange;
@@ -86,12 +87,13 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                 return Optional.of(other.getKey() + " is already replacing " + other.getValue());
             }
         }
-        int members = topology.ring().nodes().size();
-        long down = topology.down().stream().filter(topology.ring()::isMember).count();
+        if (!operations.removalByMajority() || topology.down().isEmpty()) { return Optional.empty(); }
+var voters = Voter.choose(topology.ring().nodes().stream().map(member -> new Voter(member, 0, topology.ring().location(member), member.value())).toList());
+long down = voters.stream().filter(voter -> !topology.isUp(voter.node())).count();
         boolean needsMajority = joins || request.dead().isPresent() || request instanceof Decommission
                 || request instanceof Cleanup || request instanceof Alter;
-        return operations.removalByMajority() && needsMajority && 2 * down > members
-                ? Optional.of(down + " of " + members + " members are down, and the operation needs a majority; start them first")
+        return needsMajority && 2 * down >= voters.size()
+                ? Optional.of(down + " of " + voters.size() + " voters are down, and the operation needs a majority; start them first")
                 : Optional.empty();
     }
 

@@ -598,7 +598,10 @@ public final class SimulatedNode {
         return hasJoined && isPresent();
     }
 
-    boolean isMember() {
+    /** Returns whether the node's attempt to join has ended, and no peer sees its tokens any more. */
+boolean hasAbandonedJoin() { return !hasJoined && operation().filter(RunningOperation::isDone).isPresent() && (mode != Mode.JOINING || !isRunning()); }
+
+boolean isMember() {
         return isMember && !isEvicted;
     }
 
