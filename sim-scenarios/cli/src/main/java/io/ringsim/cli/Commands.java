@@ -1,6 +1,5 @@
 package io.ringsim.cli;
 
-import io.ringsim.cli.plan.ProgressCommand;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.cli.host.AdminCommand;
@@ -13,6 +12,7 @@ import io.ringsim.cli.host.ServeCommand;
 import io.ringsim.cli.host.UpCommand;
 import io.ringsim.cli.plan.ImportCommand;
 import io.ringsim.cli.plan.PlanCommand;
+import io.ringsim.cli.plan.ProgressCommand;
 import io.ringsim.cli.plan.ReplicasCommand;
 import io.ringsim.cli.plan.RingCommand;
 import io.ringsim.cli.plan.TokenCommand;
@@ -85,7 +85,7 @@ public final class Commands {
             ValidateCommand.class,
             PlanCommand.class,
             RingCommand.class,
- ProgressCommand.class,
+            ProgressCommand.class,
             TokenCommand.class,
             ReplicasCommand.class,
             ReportCommand.class,

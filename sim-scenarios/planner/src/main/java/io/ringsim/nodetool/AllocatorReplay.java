@@ -1,21 +1,22 @@
 package io.ringsim.nodetool;
 
-import java.util.ArrayList;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import io.ringsim.ring.ReplicationStrategy;
-import java.util.List;
-import io.ringsim.ring.Partitioner;
 import java.util.stream.IntStream;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.CassandraTokenAllocator;
-import io.ringsim.ring.Token;
 import java.util.stream.Stream;
-import java.util.Comparator;
-import io.ringsim.ring.TokenRing;
+
 /**
  * Rebuilds a datacenter with Cassandra's token allocator. Only the first token is random, so all datacenters whose racks
  * grew in the same order have the same ring, rotated.
@@ -37,18 +38,25 @@ final class AllocatorReplay {
 
     /** Returns plausible orders of joining, most likely first. The list is empty if the datacenter is too large. */
     static List<List<ImportedNode>> orders(List<ImportedNode> nodes) {
-        int tokens = (int) Math.min(Integer.MAX_VALUE, nodes.stream().mapToLong(ImportedNode::tokenCount).sum());
+        int tokens = (int) Math.min(
+                Integer.MAX_VALUE,
+                nodes.stream().mapToLong(ImportedNode::tokenCount).sum());
         if (tokens > MAX_TOKENS) {
             return List.of();
         }
-        var numbered = nodes.stream().sorted(Comparator.comparing(ImportedNode::node, BY_NUMBER)).toList();
+        var numbered = nodes.stream()
+                .sorted(Comparator.comparing(ImportedNode::node, BY_NUMBER))
+                .toList();
         var racks = new ArrayList<>(racks(numbered));
         var orders = new ArrayList<>(List.of(inTurns(racks), numbered));
         var random = Randomness.of(0);
         for (int i = 0; i < RANDOM_ORDERS; i++) {
             orders.add(inTurns(racks));
             // One seed node per rack and then rack by rack, or rack by rack from the start.
-            orders.add(Stream.concat(racks.stream().map(rack -> rack.get(0)), racks.stream().flatMap(rack -> rack.stream().skip(1))).toList());
+            orders.add(Stream.concat(
+                            racks.stream().map(rack -> rack.get(0)),
+                            racks.stream().flatMap(rack -> rack.stream().skip(1)))
+                    .toList());
             orders.add(racks.stream().flatMap(List::stream).toList());
             random.shuffle(racks);
         }
@@ -61,12 +69,17 @@ final class AllocatorReplay {
     }
 
     private static List<List<ImportedNode>> racks(List<ImportedNode> nodes) {
-        return List.copyOf(nodes.stream().collect(Collectors.groupingBy(node -> node.location().rack(), TreeMap::new, Collectors.toList())).values());
+        return List.copyOf(nodes.stream()
+                .collect(Collectors.groupingBy(node -> node.location().rack(), TreeMap::new, Collectors.toList()))
+                .values());
     }
 
     private static List<ImportedNode> inTurns(List<List<ImportedNode>> racks) {
-        return IntStream.range(0, racks.stream().mapToInt(List::size).max().orElse(0)).boxed()
-                .flatMap(turn -> racks.stream().flatMap(rack -> rack.stream().skip(turn).limit(1))).toList();
+        return IntStream.range(0, racks.stream().mapToInt(List::size).max().orElse(0))
+                .boxed()
+                .flatMap(turn ->
+                        racks.stream().flatMap(rack -> rack.stream().skip(turn).limit(1)))
+                .toList();
     }
 
     static TokenRing replay(Partitioner partitioner, List<ImportedNode> order, int factor, Randomness random) {
@@ -78,7 +91,9 @@ final class AllocatorReplay {
     }
 
     static List<Token> allocate(TokenRing ring, ImportedNode node, int factor, Randomness random) {
-        return CassandraTokenAllocator.forLocalReplicationFactor(factor).lenient().allocate(ring, node.location(), node.tokenCount(), random);
+        return CassandraTokenAllocator.forLocalReplicationFactor(factor)
+                .lenient()
+                .allocate(ring, node.location(), node.tokenCount(), random);
     }
 
     /**
@@ -90,15 +105,22 @@ final class AllocatorReplay {
         ToDoubleFunction<ImportedNode> share = node -> shares.getOrDefault(node.node(), 0.0);
         var free = new ArrayList<>(racks(sorted(nodes, node -> Math.rint(share.applyAsDouble(node) * 1000))));
         var members = new ArrayList<TokenRing.Member>();
-        for (var rack : racks(sorted(nodes, node -> node.owns().orElse((double) node.load().orElse(0))))) {
+        for (var rack : racks(sorted(
+                nodes, node -> node.owns().orElse((double) node.load().orElse(0))))) {
             var closest = free.stream()
                     .filter(other -> tokenCounts(other).equals(tokenCounts(rack)))
                     .min(Comparator.comparingDouble(other -> IntStream.range(0, rack.size())
-                            .mapToDouble(i -> Math.abs(share.applyAsDouble(other.get(i)) - rack.get(i).owns().orElse(0))).max().orElse(0)))
+                            .mapToDouble(i -> Math.abs(share.applyAsDouble(other.get(i))
+                                    - rack.get(i).owns().orElse(0)))
+                            .max()
+                            .orElse(0)))
                     .orElseThrow();
             free.remove(closest);
             for (int i = 0; i < rack.size(); i++) {
-                members.add(new TokenRing.Member(rack.get(i).node(), rack.get(i).location(), ring.tokensOf(closest.get(i).node())));
+                members.add(new TokenRing.Member(
+                        rack.get(i).node(),
+                        rack.get(i).location(),
+                        ring.tokensOf(closest.get(i).node())));
             }
         }
         return TokenRing.of(ring.partitioner(), members);
@@ -109,6 +131,10 @@ final class AllocatorReplay {
     }
 
     private static List<ImportedNode> sorted(List<ImportedNode> nodes, ToDoubleFunction<ImportedNode> size) {
-        return nodes.stream().sorted(Comparator.comparingInt(ImportedNode::tokenCount).thenComparingDouble(size).thenComparing(ImportedNode::node, BY_NUMBER)).toList();
+        return nodes.stream()
+                .sorted(Comparator.comparingInt(ImportedNode::tokenCount)
+                        .thenComparingDouble(size)
+                        .thenComparing(ImportedNode::node, BY_NUMBER))
+                .toList();
     }
 }

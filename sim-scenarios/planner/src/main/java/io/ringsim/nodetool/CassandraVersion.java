@@ -1,7 +1,8 @@
 package io.ringsim.nodetool;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+
 /**
  * The version of Cassandra that the input suggests.
  *
@@ -16,39 +17,57 @@ public record CassandraVersion(String profile, String evidence) {
     public static CassandraVersion of(ImportedRing ring, ClusterFiles files) {
         if (files.release().isPresent()) {
             String release = files.release().get();
-            String profile = release.matches("[012]\\..*") ? "2.1" : release.startsWith("3.") ? "3.11"
-                    : release.startsWith("4.0") ? "4.0" : release.startsWith("4.") ? "4.1" : "5.0";
+            String profile = release.matches("[012]\\..*")
+                    ? "2.1"
+                    : release.startsWith("3.")
+                            ? "3.11"
+                            : release.startsWith("4.0") ? "4.0" : release.startsWith("4.") ? "4.1" : "5.0";
             return new CassandraVersion(profile, "version " + release);
         }
         var configured = files.config().map(CassandraVersion::of).filter(version -> !version.equals(DEFAULT));
-        if (ring.style().hasOldUnits() && configured.filter(version -> version.profile.compareTo("4") > 0).isEmpty()) {
+        if (ring.style().hasOldUnits()
+                && configured
+                        .filter(version -> version.profile.compareTo("4") > 0)
+                        .isEmpty()) {
             return new CassandraVersion("2.1", "sizes in KB, MB or GB mean 3.0 or older, or ScyllaDB");
         }
         // 4.0 kept the old key names, so an excerpt with only those does not rule it out.
-boolean isExcerpt = files.config().filter(NodeConfig::hasRandomTokens).isEmpty();
-if (isExcerpt && ring.members().stream().allMatch(node -> node.tokenCount() < OLD_NUM_TOKENS)) {
- configured = configured.map(version -> version.profile.equals("3.11") ? new CassandraVersion("4.0", version.evidence) : version);
-}
-return configured.orElse(ring.members().stream().allMatch(node -> node.tokenCount() >= OLD_NUM_TOKENS)
-                ? new CassandraVersion("3.11", OLD_NUM_TOKENS + " random tokens were the default before 4.0")
-                : DEFAULT);
+        boolean isExcerpt = files.config().filter(CassandraVersion::isExcerpt).isPresent();
+        if (isExcerpt && ring.members().stream().allMatch(node -> node.tokenCount() < OLD_NUM_TOKENS)) {
+            configured = configured.map(version ->
+                    version.profile.equals("3.11") ? new CassandraVersion("4.0", version.evidence) : version);
+        }
+        return configured.orElse(
+                ring.members().stream().allMatch(node -> node.tokenCount() >= OLD_NUM_TOKENS)
+                        ? new CassandraVersion("3.11", OLD_NUM_TOKENS + " random tokens were the default before 4.0")
+                        : DEFAULT);
     }
 
     /** Detects the version from the key names of a {@code cassandra.yaml}. */
     public static CassandraVersion of(NodeConfig config) {
         List<String> keys = config.topology().keys();
         return byKey(keys, "5.0", "storage_compatibility_mode|default_compaction|sstable|cidr_authorizer")
-                .or(() -> byKey(keys, keys.contains("commitlog_sync") ? "4.1" : "5.0",
+                .or(() -> byKey(
+                        keys,
+                        isExcerpt(config) ? "5.0" : "4.1",
                         ".*_throughput(_outbound)?|commitlog_sync_period|read_request_timeout|max_hint_window"))
-                .or(() -> byKey(keys, "3.11", ".*_(in_ms|in_mb|per_sec)").map(old ->
-                        byKey(keys, "4.0", "allocate_tokens_for_local_.*|stream_entire_sstables|network_authorizer|audit_logging_options")
+                .or(() -> byKey(keys, "3.11", ".*_(in_ms|in_mb|per_sec)")
+                        .map(old -> byKey(
+                                        keys,
+                                        "4.0",
+                                        "allocate_tokens_for_local_.*|stream_entire_sstables|network_authorizer|audit_logging_options")
                                 .or(() -> byKey(keys, "2.1", "max_streaming_retries|streaming_socket_timeout_in_ms"))
                                 .orElse(old)))
                 .orElse(DEFAULT);
     }
 
-    private static Optional<CassandraVersion> byKey(List<String> keys, String profile, String pattern) {
-        return keys.stream().filter(key -> key.matches(pattern)).findFirst()
+    /** Returns true if the file is too short for the absence of a key to mean anything. */
+private static boolean isExcerpt(NodeConfig config) { return config.clusterName().isEmpty(); }
+
+private static Optional<CassandraVersion> byKey(List<String> keys, String profile, String pattern) {
+        return keys.stream()
+                .filter(key -> key.matches(pattern))
+                .findFirst()
                 .map(key -> new CassandraVersion(profile, "cassandra.yaml has " + key));
     }
 

@@ -24,8 +24,6 @@ public final class CassandraYaml {
     /** An upper bound far above the bandwidth of any network card. */
     private static final int MAX_MEGABITS = 100_000_000;
 
-    
-
     private CassandraYaml() {}
 
     /**
@@ -44,7 +42,7 @@ public final class CassandraYaml {
 
     private static NodeConfig config(Keys keys, Problems problems) {
         List<String> names = keys.unread();
-return new NodeConfig(
+        return new NodeConfig(
                 optional(keys, "cluster_name").orElse(""),
                 optional(keys, "partitioner").orElse(""),
                 number(keys, "num_tokens", 1, 4_096),
@@ -61,11 +59,20 @@ return new NodeConfig(
                 number(keys, "streaming_connections_per_host", 1, 100),
                 millis(keys, "streaming_socket_timeout_in_ms"),
                 List.of(),
-                new NodeConfig.Topology(names, number(keys, "allocate_tokens_for_local_replication_factor", 1, 100),
-optional(keys, "allocate_tokens_for_keyspace").orElse(""),
-optional(keys, "stream_entire_sstables").flatMap(any -> keys.read("stream_entire_sstables", CassandraYaml::flag)),
-rate(keys, "entire_sstable_stream_throughput_outbound"), rate(keys, "entire_sstable_inter_dc_stream_throughput_outbound"),
-keys.peek("default_compaction").filter(Yaml.Mapping.class::isInstance).flatMap(any -> keys.map("default_compaction")).flatMap(map -> map.text("class_name")).orElse("").replaceFirst(".*\\.", "")),
+                new NodeConfig.Topology(
+                        names,
+                        number(keys, "allocate_tokens_for_local_replication_factor", 1, 100),
+                        optional(keys, "allocate_tokens_for_keyspace").orElse(""),
+                        optional(keys, "stream_entire_sstables")
+                                .flatMap(any -> keys.read("stream_entire_sstables", CassandraYaml::flag)),
+                        rate(keys, "entire_sstable_stream_throughput_outbound"),
+                        rate(keys, "entire_sstable_inter_dc_stream_throughput_outbound"),
+                        keys.peek("default_compaction")
+                                .filter(Yaml.Mapping.class::isInstance)
+                                .flatMap(any -> keys.map("default_compaction"))
+                                .flatMap(map -> map.text("class_name"))
+                                .orElse("")
+                                .replaceFirst(".*\\.", "")),
                 new NodeConfig.WritePath(
                         hintWindow(keys),
                         OptionalDouble.empty(),

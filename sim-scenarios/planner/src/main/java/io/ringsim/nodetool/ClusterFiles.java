@@ -1,26 +1,27 @@
 package io.ringsim.nodetool;
 
-import java.util.SortedMap;
-import java.util.Map;
-import io.ringsim.ring.NodeId;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import io.ringsim.ring.Partitioner;
+import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
+import io.ringsim.input.BadInput;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
-import io.ringsim.ring.Keyspace;
-import java.util.List;
-import java.util.stream.Stream;
 import java.util.Collections;
-import io.ringsim.input.Problems;
-import io.ringsim.data.Amounts;
-import io.ringsim.input.BadInput;
-import java.util.TreeMap;
-import io.ringsim.input.Source;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The files that supplement a ring: schema, {@code cassandra.yaml}, and the outputs of tablestats, df and version. */
 public final class ClusterFiles {
     private static final String DEFAULT_TABLE = "data";
@@ -30,7 +31,7 @@ public final class ClusterFiles {
     private final SortedMap<TableId, TableStats> stats = new TreeMap<>();
     private final SortedMap<NodeId, DiskSpace> disks = new TreeMap<>();
     private final List<String> names = new ArrayList<>();
-private final List<String> taken = new ArrayList<>();
+    private final List<String> taken = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private Optional<NodeConfig> config = Optional.empty();
     private Optional<String> release = Optional.empty();
@@ -57,7 +58,8 @@ private final List<String> taken = new ArrayList<>();
         problems.throwIfAny();
         List<Source> df = plain.stream().filter(InputFileType.DF::isIn).toList();
         if (!df.isEmpty()) {
-            var free = DiskFree.read(df, ring.nodes().stream().map(ImportedNode::node).toList());
+            var free = DiskFree.read(
+                    df, ring.nodes().stream().map(ImportedNode::node).toList());
             files.disks.putAll(free.disks());
             files.taken.add(df.stream().map(Source::name).collect(Collectors.joining(", ")) + ": " + free.summary());
         }
@@ -74,13 +76,20 @@ private final List<String> taken = new ArrayList<>();
             config = Optional.of(CassandraYaml.read(PastedOutput.withoutCommands(source)));
             facts.add(config.get().summary());
         } else if (InputFileType.SCHEMA.isIn(source)) {
-            var schema = DescribedSchema.read(source, ring.datacenters(), name -> selected.isEmpty() || selected.contains(name), warnings);
+            var schema = DescribedSchema.read(
+                    source, ring.datacenters(), name -> selected.isEmpty() || selected.contains(name), warnings);
             for (Keyspace keyspace : schema.keyspaces()) {
                 keyspaces.put(keyspace.name(), keyspace);
-                facts.add("keyspace " + keyspace.name() + " with " + ReportedOwnership.describe(keyspace.replication()));
+                facts.add(
+                        "keyspace " + keyspace.name() + " with " + ReportedOwnership.describe(keyspace.replication()));
             }
-            names.addAll(schema.names()); compactions.putAll(schema.compactions());
-            facts.add(schema.compactions().isEmpty() ? "no tables" : "compaction of " + Amounts.count(schema.compactions().size(), "table"));
+            names.addAll(schema.names());
+            compactions.putAll(schema.compactions());
+            facts.add(
+                    schema.compactions().isEmpty()
+                            ? "no tables"
+                            : "compaction of "
+                                    + Amounts.count(schema.compactions().size(), "table"));
         }
         if (InputFileType.TABLESTATS.isIn(source)) {
             var tables = TableStats.read(source);
@@ -95,8 +104,11 @@ private final List<String> taken = new ArrayList<>();
         if (!facts.isEmpty()) {
             taken.add(source.name() + ": " + String.join("; ", facts));
         } else if (!InputFileType.DF.isIn(source)) {
-            throw BadInput.in(source.name(), "is " + type + ", which --with does not read",
-                    type == InputFileType.NETSTATS ? "use ringsim progress " + source.name()
+            throw BadInput.in(
+                    source.name(),
+                    "is " + type + ", which --with does not read",
+                    type == InputFileType.NETSTATS
+                            ? "use ringsim progress " + source.name()
                             : "provide a cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, or nodetool tablestats, status or version");
         }
     }
@@ -106,16 +118,19 @@ private final List<String> taken = new ArrayList<>();
     }
 
     /**
- * Returns the ring with the partitioner of cassandra.yaml, unless its tokens already show the partitioner.
- *
- * @throws IllegalArgumentException if the partitioner is unknown
- */
-public ImportedRing withPartitioner(ImportedRing ring) {
- return config.map(NodeConfig::partitioner).filter(name -> !name.isEmpty() && !ring.hasTokens())
-  .map(name -> new ImportedRing(Partitioner.named(name), ring.nodes(), ring.described(), ring.style(), ring.warnings())).orElse(ring);
-}
+     * Returns the ring with the partitioner of cassandra.yaml, unless its tokens already show the partitioner.
+     *
+     * @throws IllegalArgumentException if the partitioner is unknown
+     */
+    public ImportedRing withPartitioner(ImportedRing ring) {
+        return config.map(NodeConfig::partitioner)
+                .filter(name -> !name.isEmpty() && !ring.hasTokens())
+                .map(name -> new ImportedRing(
+                        Partitioner.named(name), ring.nodes(), ring.described(), ring.style(), ring.warnings()))
+                .orElse(ring);
+    }
 
-Optional<String> release() {
+    Optional<String> release() {
         return release;
     }
 
@@ -135,7 +150,9 @@ Optional<String> release() {
 
     /** Returns the replicated system keyspaces that the schema describes. */
     public List<Keyspace> systemKeyspaces() {
-        return keyspaces.values().stream().filter(keyspace -> DescribedSchema.isSystem(keyspace.name())).toList();
+        return keyspaces.values().stream()
+                .filter(keyspace -> DescribedSchema.isSystem(keyspace.name()))
+                .toList();
     }
 
     Optional<Keyspace> keyspace(String name) {
@@ -145,7 +162,9 @@ Optional<String> release() {
     /** Returns the application keyspaces that any file mentions. */
     public List<String> keyspaceNames() {
         return Stream.concat(names.stream(), tableIds().map(TableId::keyspace))
-                .filter(name -> !DescribedSchema.isSystem(name)).distinct().toList();
+                .filter(name -> !DescribedSchema.isSystem(name))
+                .distinct()
+                .toList();
     }
 
     boolean hasTableSizes() {
@@ -153,7 +172,8 @@ Optional<String> release() {
     }
 
     private Stream<TableId> tableIds() {
-        return Stream.concat(compactions.keySet().stream(), stats.keySet().stream()).distinct();
+        return Stream.concat(compactions.keySet().stream(), stats.keySet().stream())
+                .distinct();
     }
 
     /**
@@ -166,8 +186,14 @@ Optional<String> release() {
         boolean isSized = hasTableSizes();
         for (Keyspace keyspace : selected) {
             var shares = ring.ownership(keyspace.replication());
-            double mean = shares.values().stream().mapToDouble(share -> share).filter(share -> share > 0).average().orElse(1);
-            List<TableId> named = tableIds().filter(id -> id.keyspace().equals(keyspace.name())).toList();
+            double mean = shares.values().stream()
+                    .mapToDouble(share -> share)
+                    .filter(share -> share > 0)
+                    .average()
+                    .orElse(1);
+            List<TableId> named = tableIds()
+                    .filter(id -> id.keyspace().equals(keyspace.name()))
+                    .toList();
             for (TableId id : named.isEmpty() ? List.of(new TableId(keyspace.name(), DEFAULT_TABLE)) : named) {
                 double size = isSized ? statsOf(id).bytes() : 1.0 / Math.max(1, named.size());
                 var weight = new TreeMap<NodeId, Double>();
@@ -177,19 +203,34 @@ Optional<String> release() {
             }
         }
         double selectedPart = isSized ? bytesOf(weights.keySet()) / bytesOf(stats.keySet()) : 1;
-        List<NodeId> known = loads.keySet().stream().filter(node -> totals.getOrDefault(node, 0.0) > 0).toList();
-        double typical = known.isEmpty() ? (isSized ? 1 : 0)
-                : selectedPart * known.stream().mapToDouble(node -> loads.getOrDefault(node, 0L)).sum()
-                        / known.stream().mapToDouble(node -> totals.getOrDefault(node, 0.0)).sum();
+        List<NodeId> known = loads.keySet().stream()
+                .filter(node -> totals.getOrDefault(node, 0.0) > 0)
+                .toList();
+        double typical = known.isEmpty()
+                ? (isSized ? 1 : 0)
+                : selectedPart
+                        * known.stream()
+                                .mapToDouble(node -> loads.getOrDefault(node, 0L))
+                                .sum()
+                        / known.stream()
+                                .mapToDouble(node -> totals.getOrDefault(node, 0.0))
+                                .sum();
         var scales = new TreeMap<NodeId, Double>();
-        known.forEach(node -> scales.put(node, selectedPart * loads.getOrDefault(node, 0L) / totals.getOrDefault(node, 1.0)));
+        known.forEach(
+                node -> scales.put(node, selectedPart * loads.getOrDefault(node, 0L) / totals.getOrDefault(node, 1.0)));
         var tables = new ArrayList<ClusterTable>();
         weights.forEach((id, weight) -> {
             var bytes = new TreeMap<NodeId, Long>();
             weight.forEach((node, part) -> bytes.put(node, Math.round(part * scales.getOrDefault(node, typical))));
             String compaction = compactions.getOrDefault(id, "");
-            tables.add(new ClusterTable(id, bytes, statsOf(id).sstables(),
-                    compaction.isEmpty() ? config.map(yaml -> yaml.topology().defaultCompaction()).orElse("") : compaction));
+            tables.add(new ClusterTable(
+                    id,
+                    bytes,
+                    statsOf(id).sstables(),
+                    compaction.isEmpty()
+                            ? config.map(yaml -> yaml.topology().defaultCompaction())
+                                    .orElse("")
+                            : compaction));
         });
         return tables;
     }

@@ -1,10 +1,11 @@
 package io.ringsim.nodetool;
 
-import java.util.SortedMap;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import java.util.TreeMap;
 import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /**
  * A table of a real cluster.
  *

@@ -1,22 +1,23 @@
 package io.ringsim.nodetool;
 
-import java.util.regex.MatchResult;
-import java.util.SortedMap;
-import java.util.function.Predicate;
-import java.util.LinkedHashMap;
 import io.ringsim.data.TableId;
-import io.ringsim.ring.NetworkTopologyStrategy;
-import java.util.ArrayList;
-import io.ringsim.ring.Keyspace;
-import java.util.List;
-import io.ringsim.input.MalformedText;
-import java.util.regex.Pattern;
 import io.ringsim.input.BadInput;
-import java.util.TreeMap;
+import io.ringsim.input.MalformedText;
 import io.ringsim.input.Source;
-import java.util.Optional;
-import java.util.regex.Matcher;
+import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.ReplicationStrategy;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * The keyspaces and tables in the output of {@code DESCRIBE}, or in a CQL script.
  *
@@ -27,7 +28,8 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
     private static final Pattern STATEMENT = Pattern.compile(
             "(?i)\\b(?:(?:CREATE|ALTER)\\s+(KEYSPACE|TABLE|COLUMNFAMILY|MATERIALIZED\\s+VIEW)\\s+(?:IF\\s+(?:NOT\\s+)?EXISTS\\s+)?"
                     + "\"?(\\w+)\"?(?:\\.\"?(\\w+))?|USE\\s+\"?(\\w+)\"?;)");
-    private static final Pattern COMMENT = Pattern.compile("(?ims)\\bcomment\\s*=\\s*'[^']*'|/\\*.*?\\*/|^ *(--|//)[^\\n]*");
+    private static final Pattern COMMENT =
+            Pattern.compile("(?ims)\\bcomment\\s*=\\s*'[^']*'|/\\*.*?\\*/|^ *(--|//)[^\\n]*");
     private static final Pattern ENTRY = Pattern.compile("\\s*([^:]*[^:\\s])\\s*:\\s*(\\S+)\\s*");
 
     /**
@@ -44,7 +46,9 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
             throw new MalformedText("the map has no closing brace", remedy);
         }
         var map = new TreeMap<String, String>();
-        for (String part : text.substring(start + 1, end).replaceAll("['\"\u2018\u2019\u201C\u201D]", "").split(",", -1)) {
+        for (String part : text.substring(start + 1, end)
+                .replaceAll("['\"\u2018\u2019\u201C\u201D]", "")
+                .split(",", -1)) {
             Matcher entry = ENTRY.matcher(part);
             if (!entry.matches() || map.put(entry.group(1), entry.group(2)) != null) {
                 throw new MalformedText("the map entry '" + part.strip() + "' is malformed or repeated", remedy);
@@ -57,7 +61,8 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
     }
 
     static boolean isSystem(String keyspace) {
-        return keyspace.matches("system(_(auth|traces|schema|views|virtual_schema|distributed\\w*|cluster_metadata|replicated_keys|backups))?|dse_\\w+");
+        return keyspace.matches(
+                "system(_(auth|traces|schema|views|virtual_schema|distributed\\w*|cluster_metadata|replicated_keys|backups))?|dse_\\w+");
     }
 
     /**
@@ -66,21 +71,29 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
      * @param isSelected whether a keyspace is needed; the others may use unsupported features
      * @param warnings receives a warning for each replicated datacenter that the ring lacks
      */
-    static DescribedSchema read(Source source, List<String> datacenters, Predicate<String> isSelected, List<String> warnings) {
-        String text = COMMENT.matcher(String.join("\n", source.lines())).replaceAll(found -> found.group().replaceAll(".", " "));
+    static DescribedSchema read(
+            Source source, List<String> datacenters, Predicate<String> isSelected, List<String> warnings) {
+        String text = COMMENT.matcher(String.join("\n", source.lines()))
+                .replaceAll(found -> found.group().replaceAll(".", " "));
         List<MatchResult> statements = STATEMENT.matcher(text).results().toList();
         var keyspaces = new LinkedHashMap<String, Keyspace>();
         var compactions = new TreeMap<TableId, String>();
-        var names = new ArrayList<String>(); String current = "";
+        var names = new ArrayList<String>();
+        String current = "";
         for (int i = 0; i < statements.size(); i++) {
             MatchResult statement = statements.get(i);
-            String body = text.substring(statement.end(), i + 1 < statements.size() ? statements.get(i + 1).start() : text.length());
+            String body = text.substring(
+                    statement.end(),
+                    i + 1 < statements.size() ? statements.get(i + 1).start() : text.length());
             try {
                 if (statement.group(4) != null) {
                     current = statement.group(4);
                 } else if (statement.group(1).equalsIgnoreCase("KEYSPACE")) {
-                    current = statement.group(2); names.add(current);
-                    if (isSystem(current) ? current.matches("system_(auth|traces|distributed)") : isSelected.test(current)) {
+                    current = statement.group(2);
+                    names.add(current);
+                    if (isSystem(current)
+                            ? current.matches("system_(auth|traces|distributed)")
+                            : isSelected.test(current)) {
                         keyspaces.put(current, keyspace(current, body, datacenters, warnings));
                     }
                 } else {
@@ -90,7 +103,11 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
                     }
                 }
             } catch (IllegalArgumentException invalid) {
-                int line = (int) text.chars().limit(statement.start()).filter(c -> c == '\n').count() + 1;
+                int line = (int) text.chars()
+                                .limit(statement.start())
+                                .filter(c -> c == '\n')
+                                .count()
+                        + 1;
                 throw BadInput.at(source.name(), line, String.valueOf(invalid.getMessage()), "");
             }
         }
@@ -102,38 +119,53 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
             return new TableId(statement.group(2), statement.group(3));
         }
         if (current.isEmpty()) {
-            throw new MalformedText("table " + statement.group(2) + " has no keyspace", "provide the output of DESCRIBE KEYSPACE");
+            throw new MalformedText(
+                    "table " + statement.group(2) + " has no keyspace", "provide the output of DESCRIBE KEYSPACE");
         }
         return new TableId(current, statement.group(2));
     }
 
     private static String compaction(String body) {
-        return option("compaction", body).filter(map -> map.contains("class"))
-                .map(map -> map.replaceFirst("(?s).*?class\\W+(?:\\w+\\.)*(\\w+).*", "$1")).orElse("");
+        return option("compaction", body)
+                .filter(map -> map.contains("class"))
+                .map(map -> map.replaceFirst("(?s).*?class\\W+(?:\\w+\\.)*(\\w+).*", "$1"))
+                .orElse("");
     }
 
     private static Optional<String> option(String name, String body) {
-        return Pattern.compile("(?i)\\b" + name + "\\s*=\\s*\\{[^}]*\\}?").matcher(body).results().map(MatchResult::group).findFirst();
+        return Pattern.compile("(?i)\\b" + name + "\\s*=\\s*\\{[^}]*\\}?")
+                .matcher(body)
+                .results()
+                .map(MatchResult::group)
+                .findFirst();
     }
 
     private static Keyspace keyspace(String name, String body, List<String> datacenters, List<String> warnings) {
-        if (option("tablets", body).filter(map -> !map.matches("(?is).*enabled\\W+false.*")).isPresent()) {
+        if (option("tablets", body)
+                .filter(map -> !map.matches("(?is).*enabled\\W+false.*"))
+                .isPresent()) {
             throw new MalformedText(
-                    "keyspace " + name + " uses ScyllaDB tablets, which the token ring does not place, so no plan applies to it",
+                    "keyspace " + name
+                            + " uses ScyllaDB tablets, which the token ring does not place, so no plan applies to it",
                     "select a keyspace without tablets with --keyspace");
         }
-        SortedMap<String, String> options = map(option("replication", body).orElseThrow(() ->
-                new MalformedText("keyspace " + name + " has no replication map", "provide the complete statement")));
+        SortedMap<String, String> options = map(option("replication", body)
+                .orElseThrow(() -> new MalformedText(
+                        "keyspace " + name + " has no replication map", "provide the complete statement")));
         String className = String.valueOf(options.remove("class"));
         for (String key : List.copyOf(options.keySet())) {
-            if (className.matches("(.*\\.)?NetworkTopologyStrategy") && !key.equals("replication_factor") && !datacenters.contains(key)) {
+            if (className.matches("(.*\\.)?NetworkTopologyStrategy")
+                    && !key.equals("replication_factor")
+                    && !datacenters.contains(key)) {
                 options.remove(key);
                 warnings.add("Keyspace " + name + " names datacenter '" + key + "', but the ring has only "
                         + String.join(", ", datacenters) + ". Those replicas are left out. Names are case-sensitive.");
             }
         }
-        return new Keyspace(name, options.isEmpty() && className.endsWith("NetworkTopologyStrategy")
-                ? new NetworkTopologyStrategy(new TreeMap<>())
-                : ReplicationStrategy.of(className, options, datacenters));
+        return new Keyspace(
+                name,
+                options.isEmpty() && className.endsWith("NetworkTopologyStrategy")
+                        ? new NetworkTopologyStrategy(new TreeMap<>())
+                        : ReplicationStrategy.of(className, options, datacenters));
     }
 }

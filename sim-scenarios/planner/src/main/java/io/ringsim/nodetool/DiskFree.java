@@ -1,21 +1,22 @@
 package io.ringsim.nodetool;
 
-import java.util.ArrayList;
-import java.util.TreeMap;
-import io.ringsim.input.Source;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.regex.Pattern;
-import io.ringsim.ring.NodeId;
-import java.util.stream.Stream;
-import java.util.Collections;
-import java.util.Comparator;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
+import io.ringsim.ring.NodeId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /**
  * The data disks in one or more outputs of {@code df}.
  *
@@ -41,7 +42,8 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
 
     private record Output(Optional<NodeId> node, List<Mount> mounts) {
         Mount data() {
-            return Collections.max(mounts, Comparator.comparingInt(Mount::rank).thenComparingLong(mount -> mount.space.capacity()));
+            return Collections.max(
+                    mounts, Comparator.comparingInt(Mount::rank).thenComparingLong(mount -> mount.space.capacity()));
         }
     }
 
@@ -50,20 +52,34 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
         for (NodeId node : nodes) {
             names.put(node.value(), node);
             boolean isNumeric = Character.isDigit(node.value().charAt(0));
-            names.putIfAbsent(isNumeric ? "ip-" + node.value().replace('.', '-') : node.value().split("\\.", -1)[0], node);
+            names.putIfAbsent(
+                    isNumeric
+                            ? "ip-" + node.value().replace('.', '-')
+                            : node.value().split("\\.", -1)[0],
+                    node);
         }
-        List<Output> outputs = sources.stream().flatMap(source -> outputs(source, names).stream()).toList();
-        Mount fullest = outputs.stream().map(Output::data).min(Comparator.comparingLong(mount -> mount.space.free())).orElseThrow();
+        List<Output> outputs = sources.stream()
+                .flatMap(source -> outputs(source, names).stream())
+                .toList();
+        Mount fullest = outputs.stream()
+                .map(Output::data)
+                .min(Comparator.comparingLong(mount -> mount.space.free()))
+                .orElseThrow();
         var disks = new TreeMap<NodeId, DiskSpace>();
         outputs.forEach(output -> output.node.ifPresent(node -> disks.put(node, output.data().space)));
         int named = disks.size();
         nodes.forEach(node -> disks.putIfAbsent(node, fullest.space));
         return new DiskFree(
                 disks,
-                Amounts.bytes(fullest.space.free()) + " free of " + Amounts.bytes(fullest.space.capacity()) + " on " + fullest.path
+                Amounts.bytes(fullest.space.free()) + " free of " + Amounts.bytes(fullest.space.capacity()) + " on "
+                        + fullest.path
                         + (outputs.size() > 1 ? " (the fullest of " + outputs.size() + " disks)" : "")
-                        + (named == nodes.size() ? "" : named == 0 ? ", assumed for every node"
-                                : ", also assumed for " + Amounts.count(nodes.size() - named, "unlisted node")));
+                        + (named == nodes.size()
+                                ? ""
+                                : named == 0
+                                        ? ", assumed for every node"
+                                        : ", also assumed for "
+                                                + Amounts.count(nodes.size() - named, "unlisted node")));
     }
 
     private static List<Output> outputs(Source source, Map<String, NodeId> names) {
@@ -81,10 +97,13 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
             }
             Matcher row = ROW.matcher(line);
             boolean isRow = row.find();
-            Optional<NodeId> named = Arrays.stream((isRow ? line.substring(0, row.start()) : line).split("[^\\w.-]+", -1))
+            Optional<NodeId> named = Arrays.stream(
+                            (isRow ? line.substring(0, row.start()) : line).split("[^\\w.-]+", -1))
                     .flatMap(word -> Stream.ofNullable(names.get(word)))
                     .reduce((prompt, argument) -> argument);
-            if (named.isPresent() ? !named.equals(current.node) : line.contains("Filesystem") && !current.mounts.isEmpty()) {
+            if (named.isPresent()
+                    ? !named.equals(current.node)
+                    : line.contains("Filesystem") && !current.mounts.isEmpty()) {
                 current = outputs.stream()
                         .filter(output -> named.isPresent() && output.node.equals(named))
                         .findFirst()
@@ -96,7 +115,9 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
                 }
                 current.mounts.add(new Mount(
                         row.group(4).strip(),
-                        new DiskSpace(bytes(row.group(1), block, source, number), bytes(row.group(3), block, source, number))));
+                        new DiskSpace(
+                                bytes(row.group(1), block, source, number),
+                                bytes(row.group(3), block, source, number))));
             }
         }
         if (outputs.isEmpty()) {

@@ -1,28 +1,27 @@
 package io.ringsim.nodetool;
 
-import io.ringsim.ring.CassandraTokenAllocator;
-import java.util.LinkedHashSet;
-import java.util.OptionalInt;
-import io.ringsim.ring.SimpleStrategy;
-import java.util.Set;
-import io.ringsim.plan.LoadCheck;
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.ring.TokenRing;
-import java.util.ArrayList;
-import io.ringsim.input.Suggestion;
-import io.ringsim.ring.Keyspace;
-import java.util.List;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
-import java.util.Optional;
-import java.util.stream.IntStream;
+import io.ringsim.input.Suggestion;
+import io.ringsim.plan.LoadCheck;
+import io.ringsim.ring.CassandraTokenAllocator;
+import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.SimpleStrategy;
+import io.ringsim.ring.TokenRing;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
+
 /** A real cluster as far as pasted text describes it, with the assumptions that fill the gaps. */
 public final class ImportedCluster {
     /** The name of the keyspace if no input names one. */
     public static final String DEFAULT_KEYSPACE = "ks";
-
-    
 
     /** The factor by which ownership that Owns does not confirm may be wrong. */
     private static final double UNCONFIRMED = 1.35;
@@ -55,14 +54,18 @@ public final class ImportedCluster {
             throw BadInput.in(file, "lists only joining nodes", "run nodetool on a node that has joined");
         }
         List<String> known = files.keyspaceNames();
-for (String name : choices.names) {
- if (!known.isEmpty() && !known.contains(name)) { throw BadInput.in("--keyspace", "the files have no keyspace " + name, Suggestion.remedy(name, known)); }
-}
-this.reported = reported;
+        for (String name : choices.names) {
+            if (!known.isEmpty() && !known.contains(name)) {
+                throw BadInput.in("--keyspace", "the files have no keyspace " + name, Suggestion.remedy(name, known));
+            }
+        }
+        this.reported = reported;
         this.files = files;
         keyspaces = choices.keyspaces.isEmpty() ? inferKeyspaces(choices.names) : List.copyOf(choices.keyspaces);
-        estimate = reported.hasTokens() ? Optional.empty()
-                : Optional.of(new TokenEstimate(file, reported, allocationFactor(choices.allocatesTokens), choices.seed));
+        estimate = reported.hasTokens()
+                ? Optional.empty()
+                : Optional.of(
+                        new TokenEstimate(file, reported, allocationFactor(choices.allocatesTokens), choices.seed));
         ring = estimate.map(estimated -> estimated.sample(0)).orElse(reported);
         tokens = ring.view().ring();
         tokenOrigin().ifPresent(assumptions::add);
@@ -70,18 +73,25 @@ this.reported = reported;
 
     private OptionalInt allocationFactor(boolean byDefault) {
         Optional<NodeConfig> config = files.config();
-        boolean allocates = config.map(yaml -> !yaml.hasRandomTokens() && (byDefault || !yaml.topology().allocationKeyspace().isEmpty())).orElse(byDefault);
+        boolean allocates = config.map(yaml -> !yaml.hasRandomTokens()
+                        && (byDefault || !yaml.topology().allocationKeyspace().isEmpty()))
+                .orElse(byDefault);
         return allocates
-                ? OptionalInt.of(config.map(yaml -> yaml.topology().allocationFactor()).orElse(OptionalInt.empty()).orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR))
+                ? OptionalInt.of(config.map(yaml -> yaml.topology().allocationFactor())
+                        .orElse(OptionalInt.empty())
+                        .orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR))
                 : OptionalInt.empty();
     }
 
     private List<Keyspace> inferKeyspaces(List<String> selected) {
         List<String> known = files.keyspaceNames();
         var inferred = new ArrayList<Keyspace>();
-        for (String name : new LinkedHashSet<>(!selected.isEmpty() ? selected : known.isEmpty() ? List.of(DEFAULT_KEYSPACE) : known)) {
-            
-            files.keyspace(name).or(() -> inferReplication().map(strategy -> new Keyspace(name, strategy))).ifPresent(inferred::add);
+        for (String name : new LinkedHashSet<>(
+                !selected.isEmpty() ? selected : known.isEmpty() ? List.of(DEFAULT_KEYSPACE) : known)) {
+
+            files.keyspace(name)
+                    .or(() -> inferReplication().map(strategy -> new Keyspace(name, strategy)))
+                    .ifPresent(inferred::add);
         }
         return List.copyOf(inferred);
     }
@@ -91,10 +101,13 @@ this.reported = reported;
             return reported.described().get().strategyOn(reported.view().ring());
         }
         var shown = ReportedOwnership.replication(reported);
-        var strategy = shown.isPresent() || reported.hasTokens() ? shown : Optional.of(ReportedOwnership.usual(reported));
+        var strategy =
+                shown.isPresent() || reported.hasTokens() ? shown : Optional.of(ReportedOwnership.usual(reported));
         strategy.ifPresent(chosen -> assumptions.add(ReportedOwnership.describe(chosen)
                 + (chosen instanceof SimpleStrategy ? " with SimpleStrategy" : "")
-                + (shown.isPresent() ? " (from Owns)" : " (a guess, because Owns does not show it: use --replication)")));
+                + (shown.isPresent()
+                        ? " (from Owns)"
+                        : " (a guess, because Owns does not show it: use --replication)")));
         return strategy;
     }
 
@@ -105,21 +118,28 @@ this.reported = reported;
 
     /** Returns further rings that are consistent with the input. The list is empty if the tokens are known or replayed. */
     public List<ImportedRing> alternatives() {
-        return estimate.map(estimated -> IntStream.range(1, estimated.samples()).mapToObj(estimated::sample).toList()).orElse(List.of());
+        return estimate.map(estimated -> IntStream.range(1, estimated.samples())
+                        .mapToObj(estimated::sample)
+                        .toList())
+                .orElse(List.of());
     }
 
     /** Returns a phrase that says how the tokens were estimated, or empty if the input listed them. */
-public Optional<String> tokenOrigin() { return estimate.map(estimated -> estimated.describe(tokens)); }
+    public Optional<String> tokenOrigin() {
+        return estimate.map(estimated -> estimated.describe(tokens));
+    }
 
-/** Returns true if the input listed the tokens. */
+    /** Returns true if the input listed the tokens. */
     public boolean hasRealTokens() {
         return estimate.isEmpty();
     }
 
     /** Returns true if the ring's ownership of the keyspace is real rather than an artefact of estimated tokens. */
     public boolean knowsOwnership(Keyspace keyspace) {
-        return estimate.map(estimated -> estimated.reflects(keyspace.replication())).orElse(true)
-                || tokens.ownership(keyspace.replication()).values().stream().allMatch(share -> Math.abs(share - Math.rint(share)) < 1e-9);
+        return estimate.map(estimated -> estimated.reflects(keyspace.replication()))
+                        .orElse(true)
+                || tokens.ownership(keyspace.replication()).values().stream()
+                        .allMatch(share -> Math.abs(share - Math.rint(share)) < 1e-9);
     }
 
     public ClusterFiles files() {
@@ -139,13 +159,17 @@ public Optional<String> tokenOrigin() { return estimate.map(estimated -> estimat
     /** Returns phrases that say what was assumed about replication, tokens and sizes. */
     public List<String> assumptions() {
         var all = new ArrayList<>(assumptions);
-        var unknown = reported.members().stream().filter(node -> node.load().isEmpty()).map(ImportedNode::node).toList();
+        var unknown = reported.members().stream()
+                .filter(node -> node.load().isEmpty())
+                .map(ImportedNode::node)
+                .toList();
         if (!unknown.isEmpty() && !reported.loads().isEmpty()) {
             all.add("the load of " + LoadCheck.names(unknown) + " is unknown and was estimated from ownership");
         }
         int tables = tables().size();
         if (tables > 1 && !files.hasTableSizes()) {
-            all.add("each node's load is split evenly over " + (keyspaces.size() > 1 ? keyspaces.size() + " keyspaces" : tables + " tables"));
+            all.add("each node's load is split evenly over "
+                    + (keyspaces.size() > 1 ? keyspaces.size() + " keyspaces" : tables + " tables"));
         }
         return all;
     }
@@ -154,25 +178,34 @@ public Optional<String> tokenOrigin() { return estimate.map(estimated -> estimat
     public List<String> warnings() {
         var warnings = new ArrayList<>(files.warnings());
         var shown = ReportedOwnership.replication(reported);
-        boolean isExplained = keyspaces.stream().anyMatch(keyspace -> ReportedOwnership.explains(keyspace.replication(), reported));
+        boolean isExplained =
+                keyspaces.stream().anyMatch(keyspace -> ReportedOwnership.explains(keyspace.replication(), reported));
         if (shown.isPresent() && !isExplained && !keyspaces.isEmpty()) {
             Keyspace first = keyspaces.get(0);
-            warnings.add("The replication of " + first.name() + " (" + spelled(first.replication()) + ") contradicts Owns, which shows "
-                    + spelled(shown.get()) + ". The former is used. Check it, unless nodetool showed another keyspace or an earlier state.");
+            warnings.add("The replication of " + first.name() + " (" + spelled(first.replication())
+                    + ") contradicts Owns, which shows " + spelled(shown.get())
+                    + ". The former is used. Check it, unless nodetool showed another keyspace or an earlier state.");
         } else if (shown.isEmpty() && !isExplained && reported.hasOwns() && !ReportedOwnership.isPrimary(reported)) {
             warnings.add("Owns adds up to " + Amounts.percentage(ReportedOwnership.sum(reported.members()))
                     + " and fits no replication of these nodes. Check that no row is missing.");
         }
         // With several keyspaces, the expected load depends on their sizes.
-        boolean isExact = keyspaces.stream().map(Keyspace::replication).distinct().count() == 1 && knowsOwnership(keyspaces.get(0));
-        warnings.addAll(LoadCheck.warnings(tokens, keyspaces, reported.loads(), isExact ? estimate.map(TokenEstimate::uncertainty).orElse(1.0) : UNCONFIRMED));
+        boolean isExact =
+                keyspaces.stream().map(Keyspace::replication).distinct().count() == 1
+                        && knowsOwnership(keyspaces.get(0));
+        warnings.addAll(LoadCheck.warnings(
+                tokens,
+                keyspaces,
+                reported.loads(),
+                isExact ? estimate.map(TokenEstimate::uncertainty).orElse(1.0) : UNCONFIRMED));
         return warnings;
     }
 
     private static String spelled(ReplicationStrategy strategy) {
         String factors = ReportedOwnership.describe(strategy);
-var named = ConsistencyLevel.datacenters(strategy);
-return factors + (named.size() == 1 && strategy.options().size() == 1 ? " in " + named.firstKey() : "") + " with " + strategy.name();
+        var named = ConsistencyLevel.datacenters(strategy);
+        return factors + (named.size() == 1 && strategy.options().size() == 1 ? " in " + named.firstKey() : "")
+                + " with " + strategy.name();
     }
 
     /** Returns what no input shows, each with the option that supplies it. */

@@ -1,10 +1,10 @@
 package io.ringsim.nodetool;
 
-import java.util.OptionalDouble;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
@@ -23,7 +23,8 @@ public record ImportedNode(
         int tokenCount,
         NodetoolState state,
         UpOrDown liveness,
-        OptionalLong load, OptionalDouble owns,
+        OptionalLong load,
+        OptionalDouble owns,
         String hostId) {
     public ImportedNode {
         tokens = List.copyOf(tokens);
@@ -34,9 +35,16 @@ public record ImportedNode(
         return state != NodetoolState.JOINING;
     }
 
-    ImportedNode withTokens(List<Token> newTokens) { return new ImportedNode(node, location, newTokens, newTokens.size(), state, liveness, load, owns, hostId); }
+    ImportedNode withTokens(List<Token> newTokens) {
+        return new ImportedNode(node, location, newTokens, newTokens.size(), state, liveness, load, owns, hostId);
+    }
 
-ImportedNode withStatus(NodetoolState newState, UpOrDown newLiveness, OptionalLong newLoad, OptionalDouble newOwns, String newHostId) {
+    ImportedNode withStatus(
+            NodetoolState newState,
+            UpOrDown newLiveness,
+            OptionalLong newLoad,
+            OptionalDouble newOwns,
+            String newHostId) {
         return new ImportedNode(
                 node,
                 location,
@@ -44,7 +52,8 @@ ImportedNode withStatus(NodetoolState newState, UpOrDown newLiveness, OptionalLo
                 tokenCount,
                 newState,
                 newLiveness,
-                newLoad.isPresent() ? newLoad : load, newOwns.isPresent() ? newOwns : owns,
+                newLoad.isPresent() ? newLoad : load,
+                newOwns.isPresent() ? newOwns : owns,
                 newHostId.isEmpty() ? hostId : newHostId);
     }
 }

@@ -1,7 +1,5 @@
 package io.ringsim.nodetool;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
 import io.ringsim.input.Problem;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
@@ -11,6 +9,8 @@ import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A ring as reported by nodetool.
@@ -23,36 +23,43 @@ public record ImportedRing(
         Partitioner partitioner,
         List<ImportedNode> nodes,
         Optional<DescribedReplicas> described,
-        Style style, List<Problem> warnings) {
+        Style style,
+        List<Problem> warnings) {
     public ImportedRing {
         nodes = List.copyOf(nodes);
         warnings = List.copyOf(warnings);
     }
 
     /**
- * The traits of the output that depend on the version and the arguments of nodetool.
- *
- * @param saysEffective whether the header calls the ownership effective
- * @param hasOldUnits whether loads are in KB, MB, GB or TB rather than KiB, MiB, GiB or TiB
- */
-public record Style(boolean saysEffective, boolean hasOldUnits) {
- Style or(Style other) { return new Style(saysEffective || other.saysEffective, hasOldUnits || other.hasOldUnits); }
-}
+     * The traits of the output that depend on the version and the arguments of nodetool.
+     *
+     * @param saysEffective whether the header calls the ownership effective
+     * @param hasOldUnits whether loads are in KB, MB, GB or TB rather than KiB, MiB, GiB or TiB
+     */
+    public record Style(boolean saysEffective, boolean hasOldUnits) {
+        Style or(Style other) {
+            return new Style(saysEffective || other.saysEffective, hasOldUnits || other.hasOldUnits);
+        }
+    }
 
-/** Returns the nodes that are not joining. */
-public List<ImportedNode> members() { return nodes.stream().filter(ImportedNode::isMember).toList(); }
+    /** Returns the nodes that are not joining. */
+    public List<ImportedNode> members() {
+        return nodes.stream().filter(ImportedNode::isMember).toList();
+    }
 
-/** Returns true if the ownership of all members is reported. */
-public boolean hasOwns() { return members().stream().allMatch(node -> node.owns().isPresent()); }
+    /** Returns true if the ownership of all members is reported. */
+    public boolean hasOwns() {
+        return members().stream().allMatch(node -> node.owns().isPresent());
+    }
 
-/** Returns the load in bytes of each member that reported one. */
-public SortedMap<NodeId, Long> loads() {
- var loads = new TreeMap<NodeId, Long>();
- members().forEach(node -> node.load().ifPresent(load -> loads.put(node.node(), load)));
- return loads;
-}
+    /** Returns the load in bytes of each member that reported one. */
+    public SortedMap<NodeId, Long> loads() {
+        var loads = new TreeMap<NodeId, Long>();
+        members().forEach(node -> node.load().ifPresent(load -> loads.put(node.node(), load)));
+        return loads;
+    }
 
-public Optional<ImportedNode> node(NodeId id) {
+    public Optional<ImportedNode> node(NodeId id) {
         return nodes.stream().filter(node -> node.node().equals(id)).findFirst();
     }
 

@@ -11,15 +11,17 @@ public enum InputFileType {
     RING("the output of nodetool ring", "\\bAddress\\s+(DC\\s+)?(Rack\\s+)?Status\\s+State\\b"),
     STATUS("the output of nodetool status", "-+\\s+Address\\s+Load\\b"),
     DESCRIBERING("the output of nodetool describering", "\\bTokenRange(:\\s*$|\\()"),
-    CASSANDRA_YAML("a cassandra.yaml", "^ *(cluster_name|num_tokens|partitioner|default_compaction|allocate_tokens_\\w+|\\w*stream_\\w+|compaction_throughput\\w*):"),
+    CASSANDRA_YAML(
+            "a cassandra.yaml",
+            "^ *(cluster_name|num_tokens|partitioner|default_compaction|allocate_tokens_\\w+|\\w*stream_\\w+|compaction_throughput\\w*):"),
     STORAGE_CONF("a storage-conf.xml", "^\\s*<Storage\\b"),
     NETSTATS("the output of nodetool netstats", "^\\s*Mode: [A-Z]+\\s*$"),
     INFO("the output of nodetool info", "^\\s*Gossip active\\s*:"),
     GOSSIPINFO("the output of nodetool gossipinfo", "^\\s*generation:\\d"),
     TABLESTATS("the output of nodetool tablestats", "^\\s*Keyspace ?: \\S+\\s*$|Space used \\(live\\)"),
-SCHEMA("a CQL schema", "(?i)\\b(CREATE|ALTER)\\s+(KEYSPACE|TABLE)\\b"),
-DF("the output of df", DiskFree.ROW_PATTERN),
-VERSION("the output of nodetool version", "(?:ReleaseVersion: |\\| Cassandra )(\\d+\\.\\d[\\d.]*)"),
+    SCHEMA("a CQL schema", "(?i)\\b(CREATE|ALTER)\\s+(KEYSPACE|TABLE)\\b"),
+    DF("the output of df", DiskFree.ROW_PATTERN),
+    VERSION("the output of nodetool version", "(?:ReleaseVersion: |\\| Cassandra )(\\d+\\.\\d[\\d.]*)"),
     DESCRIBECLUSTER("the output of nodetool describecluster", "^\\s*Cluster Information:"),
     UNKNOWN("an unknown format", "(?!)");
 
@@ -51,11 +53,15 @@ VERSION("the output of nodetool version", "(?:ReleaseVersion: |\\| Cassandra )(\
     }
 
     /** Returns true for the outputs that list the nodes of a ring. */
-public boolean describesRing() { return RING_OUTPUTS.contains(this); }
+    public boolean describesRing() {
+        return RING_OUTPUTS.contains(this);
+    }
 
-boolean isIn(Source source) { return source.lines().stream().anyMatch(this::isIn); }
+    boolean isIn(Source source) {
+        return source.lines().stream().anyMatch(this::isIn);
+    }
 
-boolean isIn(String text) {
+    boolean isIn(String text) {
         return line.matcher(text).find();
     }
 

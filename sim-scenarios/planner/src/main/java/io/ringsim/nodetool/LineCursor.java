@@ -1,10 +1,10 @@
 package io.ringsim.nodetool;
 
-import java.util.OptionalDouble;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.SourceSpan;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
@@ -128,12 +128,15 @@ final class LineCursor {
     }
 
     /** Parses the Owns column, {@code 72.78%} or {@code ?}, as a fraction. Returns empty on a parse error. */
-Optional<OptionalDouble> owns() {
+    Optional<OptionalDouble> owns() {
         int start = column();
         String word = word();
         String number = word.endsWith("%") ? word.substring(0, word.length() - 1) : "";
-if (LoadSize.isDecimal(number)) { return Optional.of(OptionalDouble.of(Double.parseDouble(number.replace(',', '.')) / 100)); }
-if (word.equals("NaN%") || word.equals("?") || word.equals("\uFFFD%")) { return Optional.of(OptionalDouble.empty());
+        if (LoadSize.isDecimal(number)) {
+            return Optional.of(OptionalDouble.of(Double.parseDouble(number.replace(',', '.')) / 100));
+        }
+        if (word.equals("NaN%") || word.equals("?") || word.equals("\uFFFD%")) {
+            return Optional.of(OptionalDouble.empty());
         }
         return fail(
                 start,

@@ -30,12 +30,12 @@ final class LoadSize {
     }
 
     /** Parses a number with an optional unit. */
-static OptionalLong bytes(String text) {
- String unit = text.replaceFirst("^[\\d.,]*", "");
- return bytes(text.substring(0, text.length() - unit.length()), unit.isBlank() ? "B" : unit.strip());
-}
+    static OptionalLong bytes(String text) {
+        String unit = text.replaceFirst("^[\\d.,]*", "");
+        return bytes(text.substring(0, text.length() - unit.length()), unit.isBlank() ? "B" : unit.strip());
+    }
 
-static OptionalLong bytes(String number, String unit) {
+    static OptionalLong bytes(String number, String unit) {
         long factor = unit(unit);
         if (factor == 0 || !isDecimal(number)) {
             return OptionalLong.empty();

@@ -1,15 +1,16 @@
 package io.ringsim.nodetool;
 
-import java.time.LocalDate;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.Locale;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Source;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * One output of {@code nodetool netstats}, as printed by {@code NetStats#execute}.
  *
@@ -17,15 +18,19 @@ import java.util.regex.Matcher;
  * @param time the last time printed before the output, for example by {@code date}
  * @param plans the stream plans, each as its operation and ID
  */
-record Netstats(Source source, int line, Optional<Time> time, String mode, List<String> plans, List<Transfer> transfers) {
+record Netstats(
+        Source source, int line, Optional<Time> time, String mode, List<String> plans, List<Transfer> transfers) {
     private static final Pattern MODE = Pattern.compile("\\bMode: ([A-Z_]+)");
-    private static final Pattern PLAN = Pattern.compile("\\b([A-Z][A-Za-z -]{2,40}?) +(\\w{8}(?:-\\w{4}){3}-\\w{12}) *$");
-    private static final Pattern PEER = Pattern.compile(" *(?:([\\w.-]*)/([^\\s/]+)|([\\w*-]+\\.[\\w.:*-]+))(?: \\(using .*\\))? *");
+    private static final Pattern PLAN =
+            Pattern.compile("\\b([A-Z][A-Za-z -]{2,40}?) +(\\w{8}(?:-\\w{4}){3}-\\w{12}) *$");
+    private static final Pattern PEER =
+            Pattern.compile(" *(?:([\\w.-]*)/([^\\s/]+)|([\\w*-]+\\.[\\w.:*-]+))(?: \\(using .*\\))? *");
     private static final Pattern BEGINNING = Pattern.compile("\\b(Receiving|Sending) \\d+ files");
     private static final Pattern TOTALS = Pattern.compile(
             "(Receiving|Sending) (\\d{1,9}) files, (\\S+ ?\\w*) total(?:\\. Already \\w+ (\\d{1,9}) files(?: \\([^)]*\\))?, (\\S+ ?\\w*) total|$)");
     private static final Pattern FILE = Pattern.compile(" (\\d{1,18})/(\\d{1,18}) bytes ?\\(");
-    private static final Pattern CLOCK = Pattern.compile("(?<![\\d:])([01]?\\d|2[0-3]):([0-5]\\d):([0-5]\\d)(?![\\d:])( [AP]M)?");
+    private static final Pattern CLOCK =
+            Pattern.compile("(?<![\\d:])([01]?\\d|2[0-3]):([0-5]\\d):([0-5]\\d)(?![\\d:])( [AP]M)?");
     private static final String MONTHS = "Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec";
     private static final Pattern ISO_DATE = Pattern.compile("\\b(\\d{4})-(\\d\\d)-(\\d\\d)");
     private static final Pattern NAMED_DATE =
@@ -35,7 +40,10 @@ record Netstats(Source source, int line, Optional<Time> time, String mode, List<
     record Time(long seconds, boolean hasDate) {
         Duration since(Time earlier) {
             long difference = seconds - earlier.seconds;
-            return Duration.ofSeconds(hasDate && earlier.hasDate ? difference : Math.floorMod(difference, Duration.ofDays(1).toSeconds()));
+            return Duration.ofSeconds(
+                    hasDate && earlier.hasDate
+                            ? difference
+                            : Math.floorMod(difference, Duration.ofDays(1).toSeconds()));
         }
     }
 
@@ -58,7 +66,8 @@ record Netstats(Source source, int line, Optional<Time> time, String mode, List<
             reader.line(number, reader.source.line(number));
         }
         if (reader.outputs.isEmpty()) {
-            throw BadInput.in(pasted.name(), "is " + InputFileType.of(reader.source), "provide the output of nodetool netstats");
+            throw BadInput.in(
+                    pasted.name(), "is " + InputFileType.of(reader.source), "provide the output of nodetool netstats");
         }
         return reader.outputs;
     }
@@ -89,7 +98,8 @@ record Netstats(Source source, int line, Optional<Time> time, String mode, List<
                 if (sumsFiles) {
                     List<Transfer> transfers = outputs.get(outputs.size() - 1).transfers;
                     Transfer last = transfers.remove(transfers.size() - 1);
-                    transfers.add(last.withDone(last.doneFiles + (file.group(1).equals(file.group(2)) ? 1 : 0),
+                    transfers.add(last.withDone(
+                            last.doneFiles + (file.group(1).equals(file.group(2)) ? 1 : 0),
                             last.doneBytes + Long.parseLong(file.group(1))));
                 }
             } else if (planLine.find()) {
@@ -112,7 +122,8 @@ record Netstats(Source source, int line, Optional<Time> time, String mode, List<
 
         /** Returns the output being read. If grep has removed the Mode lines, a time separates two outputs. */
         private Netstats current(int number) {
-            if (outputs.isEmpty() || (time.isPresent() && outputs.get(outputs.size() - 1).mode.isEmpty())) {
+            if (outputs.isEmpty()
+                    || (time.isPresent() && outputs.get(outputs.size() - 1).mode.isEmpty())) {
                 begin(number, "");
             }
             return outputs.get(outputs.size() - 1);
@@ -120,19 +131,36 @@ record Netstats(Source source, int line, Optional<Time> time, String mode, List<
 
         private void transfer(int number) {
             Matcher totals = TOTALS.matcher(source.line(number).strip());
-            String unwrapped = source.line(number).strip() + " " + source.line(number + 1).strip();
-            if (!totals.find() && (BEGINNING.matcher(source.line(number + 1)).find() || !totals.reset(unwrapped).find())) {
-                throw BadInput.at(source.name(), number, "the totals of this session are incomplete", "provide the complete line");
+            String unwrapped =
+                    source.line(number).strip() + " " + source.line(number + 1).strip();
+            if (!totals.find()
+                    && (BEGINNING.matcher(source.line(number + 1)).find()
+                            || !totals.reset(unwrapped).find())) {
+                throw BadInput.at(
+                        source.name(),
+                        number,
+                        "the totals of this session are incomplete",
+                        "provide the complete line");
             }
             List<Transfer> transfers = current(number).transfers;
             sumsFiles = totals.group(4) == null;
-            transfers.add(new Transfer(plan, peer, totals.group(1).toLowerCase(Locale.ROOT), Integer.parseInt(totals.group(2)),
-                    bytes(totals.group(3), number), sumsFiles ? 0 : Integer.parseInt(totals.group(4)), sumsFiles ? 0 : bytes(totals.group(5), number)));
+            transfers.add(new Transfer(
+                    plan,
+                    peer,
+                    totals.group(1).toLowerCase(Locale.ROOT),
+                    Integer.parseInt(totals.group(2)),
+                    bytes(totals.group(3), number),
+                    sumsFiles ? 0 : Integer.parseInt(totals.group(4)),
+                    sumsFiles ? 0 : bytes(totals.group(5), number)));
         }
 
         private long bytes(String text, int number) {
-            return LoadSize.bytes(text).orElseThrow(() ->
-                    BadInput.at(source.name(), number, "'" + text + "' is not a valid size", "provide the unedited output"));
+            return LoadSize.bytes(text)
+                    .orElseThrow(() -> BadInput.at(
+                            source.name(),
+                            number,
+                            "'" + text + "' is not a valid size",
+                            "provide the unedited output"));
         }
 
         private static Optional<Time> timeIn(String line) {
@@ -159,12 +187,19 @@ record Netstats(Source source, int line, Optional<Time> time, String mode, List<
             }
             return NAMED_DATE.matcher(line).results().findFirst().map(date -> {
                 boolean monthFirst = date.group(1) != null;
-                return epochDay(date.group(5), MONTHS.indexOf(date.group(monthFirst ? 1 : 4)) / 4, date.group(monthFirst ? 2 : 3));
+                return epochDay(
+                        date.group(5),
+                        MONTHS.indexOf(date.group(monthFirst ? 1 : 4)) / 4,
+                        date.group(monthFirst ? 2 : 3));
             });
         }
 
         private static long epochDay(String year, int monthsAfterJanuary, String day) {
-            return LocalDate.of(Integer.parseInt(year), 1, 1).plusMonths(monthsAfterJanuary).toEpochDay() + Integer.parseInt(day) - 1;
+            return LocalDate.of(Integer.parseInt(year), 1, 1)
+                            .plusMonths(monthsAfterJanuary)
+                            .toEpochDay()
+                    + Integer.parseInt(day)
+                    - 1;
         }
     }
 }

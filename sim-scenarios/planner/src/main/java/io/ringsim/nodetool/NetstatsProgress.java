@@ -1,15 +1,16 @@
 package io.ringsim.nodetool;
 
-import java.util.ArrayList;
-import io.ringsim.input.Source;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.time.Duration;
 import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
 /**
  * The progress of a node's streams, from one or more outputs of {@code nodetool netstats}.
  *
@@ -27,7 +28,15 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
      * @param direction {@code receiving} or {@code sending}
      * @param bytesPerSecond the rate between the compared outputs
      */
-    public record Peer(String operation, String peer, String direction, int doneFiles, int files, long doneBytes, long bytes, OptionalDouble bytesPerSecond) {
+    public record Peer(
+            String operation,
+            String peer,
+            String direction,
+            int doneFiles,
+            int files,
+            long doneBytes,
+            long bytes,
+            OptionalDouble bytesPerSecond) {
         public long remainingBytes() {
             return Math.max(0, bytes - doneBytes);
         }
@@ -50,36 +59,64 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
      * @throws BadInput if a source is not netstats, or the outputs do not belong together
      */
     public static NetstatsProgress read(List<Source> sources, Optional<Duration> interval) {
-        List<Netstats> outputs = sources.stream().flatMap(source -> Netstats.read(source).stream()).toList();
+        List<Netstats> outputs = sources.stream()
+                .flatMap(source -> Netstats.read(source).stream())
+                .toList();
         Netstats last = outputs.get(outputs.size() - 1);
-        Optional<Netstats> first = outputs.stream().limit(outputs.size() - 1L).filter(output -> !output.transfers().isEmpty()).findFirst();
+        Optional<Netstats> first = outputs.stream()
+                .limit(outputs.size() - 1L)
+                .filter(output -> !output.transfers().isEmpty())
+                .findFirst();
         if (first.isEmpty() && interval.isPresent()) {
             throw BadInput.in("--interval", "there is no earlier output with streams", "add one, or omit the option");
         }
         var before = new LinkedHashMap<Netstats.Transfer, Long>();
-        first.ifPresent(output -> output.transfers().forEach(transfer -> before.merge(transfer.key(), transfer.doneBytes(), Math::min)));
+        first.ifPresent(output ->
+                output.transfers().forEach(transfer -> before.merge(transfer.key(), transfer.doneBytes(), Math::min)));
         var now = new ArrayList<>(last.transfers());
-        if (first.isPresent() && !now.isEmpty() && Collections.disjoint(first.get().plans(), last.plans())
+        if (first.isPresent()
+                && !now.isEmpty()
+                && Collections.disjoint(first.get().plans(), last.plans())
                 && now.stream().noneMatch(transfer -> before.containsKey(transfer.key()))) {
-            throw error(last, "this output has no stream in common with the first", "take both on the same node during the same operation");
+            throw error(
+                    last,
+                    "this output has no stream in common with the first",
+                    "take both on the same node during the same operation");
         }
         // netstats omits the totals of a finished session while its plan is running.
         before.keySet().stream()
-                .filter(key -> last.plans().contains(key.plan()) && last.transfers().stream().noneMatch(transfer -> transfer.key().equals(key)))
+                .filter(key -> last.plans().contains(key.plan())
+                        && last.transfers().stream()
+                                .noneMatch(transfer -> transfer.key().equals(key)))
                 .forEach(key -> now.add(key.withDone(key.files(), key.bytes())));
-        Optional<Duration> elapsed = interval.or(() -> first.flatMap(Netstats::time).flatMap(start -> last.time().map(end -> end.since(start))));
+        Optional<Duration> elapsed = interval.or(() ->
+                first.flatMap(Netstats::time).flatMap(start -> last.time().map(end -> end.since(start))));
         if (elapsed.filter(time -> time.toMillis() <= 0).isPresent()) {
-            throw error(last, "this output is not later than the first", "put the older output first, or use a positive --interval");
+            throw error(
+                    last,
+                    "this output is not later than the first",
+                    "put the older output first, or use a positive --interval");
         }
         var peers = new ArrayList<Peer>();
         for (Netstats.Transfer transfer : now) {
             long moved = transfer.doneBytes() - before.getOrDefault(transfer.key(), 0L);
             if (moved < 0) {
-                throw error(last, transfer.peer() + " shows fewer bytes here than in the first output", "put the older output first");
+                throw error(
+                        last,
+                        transfer.peer() + " shows fewer bytes here than in the first output",
+                        "put the older output first");
             }
-            peers.add(new Peer(transfer.plan().isEmpty() ? "Streaming" : transfer.plan().replaceFirst(" \\S+$", ""),
-                    transfer.peer(), transfer.direction(), transfer.doneFiles(), transfer.files(), transfer.doneBytes(), transfer.bytes(),
-                    elapsed.stream().mapToDouble(time -> moved * 1e3 / time.toMillis()).findFirst()));
+            peers.add(new Peer(
+                    transfer.plan().isEmpty() ? "Streaming" : transfer.plan().replaceFirst(" \\S+$", ""),
+                    transfer.peer(),
+                    transfer.direction(),
+                    transfer.doneFiles(),
+                    transfer.files(),
+                    transfer.doneBytes(),
+                    transfer.bytes(),
+                    elapsed.stream()
+                            .mapToDouble(time -> moved * 1e3 / time.toMillis())
+                            .findFirst()));
         }
         return new NetstatsProgress(last.mode(), peers, elapsed);
     }
@@ -98,18 +135,23 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
 
     /** Returns the time until the slowest session completes, or empty if a rate is unknown or zero. */
     public Optional<Duration> remaining() {
-        return peers.stream().anyMatch(peer -> peer.remaining().isEmpty()) ? Optional.empty()
+        return peers.stream().anyMatch(peer -> peer.remaining().isEmpty())
+                ? Optional.empty()
                 : peers.stream().flatMap(peer -> peer.remaining().stream()).max(Comparator.naturalOrder());
     }
 
     /** Returns the time to completion if every sender streams at the given bytes per second, or empty if that is 0. */
     public Optional<Duration> remainingAt(long throughput) {
-        long sending = peers.stream().filter(peer -> peer.direction.equals("sending")).mapToLong(Peer::remainingBytes).sum();
+        long sending = peers.stream()
+                .filter(peer -> peer.direction.equals("sending"))
+                .mapToLong(Peer::remainingBytes)
+                .sum();
         return timeFor(peers.stream().mapToLong(Peer::remainingBytes).reduce(sending, Math::max), (double) throughput);
     }
 
     private static Optional<Duration> timeFor(long bytes, double rate) {
-        return bytes == 0 ? Optional.of(Duration.ZERO)
+        return bytes == 0
+                ? Optional.of(Duration.ZERO)
                 : rate == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds((long) Math.ceil(bytes / rate)));
     }
 }

@@ -1,16 +1,16 @@
 package io.ringsim.nodetool;
 
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.MalformedText;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 
 /**
  * The ring-related settings of a Cassandra configuration file. Rates are in bytes per second, and 0 means unlimited.
@@ -69,45 +69,64 @@ public record NodeConfig(
     }
 
     /**
- * The settings for topology changes that Cassandra 3.0 and later added.
- *
- * @param keys all top-level keys of the file
- * @param allocationFactor the value of {@code allocate_tokens_for_local_replication_factor}
- * @param allocationKeyspace the value of {@code allocate_tokens_for_keyspace}, or an empty string
- * @param defaultCompaction the simple class name in {@code default_compaction}, or an empty string
- */
-public record Topology(List<String> keys, OptionalInt allocationFactor, String allocationKeyspace, Optional<Boolean> streamsEntireSSTables,
-  OptionalLong entireThroughput, OptionalLong entireInterDcThroughput, String defaultCompaction) {
- static final Topology NONE = new Topology(List.of(), OptionalInt.empty(), "", Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), "");
+     * The settings for topology changes that Cassandra 3.0 and later added.
+     *
+     * @param keys all top-level keys of the file
+     * @param allocationFactor the value of {@code allocate_tokens_for_local_replication_factor}
+     * @param allocationKeyspace the value of {@code allocate_tokens_for_keyspace}, or an empty string
+     * @param defaultCompaction the simple class name in {@code default_compaction}, or an empty string
+     */
+    public record Topology(
+            List<String> keys,
+            OptionalInt allocationFactor,
+            String allocationKeyspace,
+            Optional<Boolean> streamsEntireSSTables,
+            OptionalLong entireThroughput,
+            OptionalLong entireInterDcThroughput,
+            String defaultCompaction) {
+        static final Topology NONE = new Topology(
+                List.of(), OptionalInt.empty(), "", Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), "");
 
- public Topology { keys = List.copyOf(keys); }
-}
+        public Topology {
+            keys = List.copyOf(keys);
+        }
+    }
 
-/** Returns true if the file has no allocator key, and is more than an excerpt that omits the token settings. */
-public boolean hasRandomTokens() {
- return !topology.keys.isEmpty() && (numTokens.isPresent() || !clusterName.isEmpty()) && topology.allocationFactor.isEmpty() && topology.allocationKeyspace.isEmpty();
-}
+    /** Returns true if the file has no allocator key, and is more than an excerpt that omits the token settings. */
+    public boolean hasRandomTokens() {
+        return !topology.keys.isEmpty()
+                && (numTokens.isPresent() || !clusterName.isEmpty())
+                && topology.allocationFactor.isEmpty()
+                && topology.allocationKeyspace.isEmpty();
+    }
 
-/** Lists the settings that affect a plan. */
-String summary() {
- var parts = new ArrayList<String>();
- numTokens.ifPresent(count -> parts.add("num_tokens " + count));
- topology.allocationFactor.ifPresent(factor -> parts.add("tokens allocated for RF " + factor));
- if (!topology.allocationKeyspace.isEmpty()) { parts.add("tokens allocated for keyspace " + topology.allocationKeyspace); }
- if (hasRandomTokens()) { parts.add("random tokens (no allocate_tokens key)"); }
- BiConsumer<String, OptionalLong> rate = (key, value) -> value.ifPresent(bytes -> parts.add(key + " " + (bytes == 0 ? "unlimited" : Amounts.bytes(bytes) + "/s")));
- rate.accept("stream_throughput_outbound", streamThroughput);
- rate.accept("inter_dc_stream_throughput_outbound", interDcStreamThroughput);
- rate.accept("entire_sstable_stream_throughput_outbound", topology.entireThroughput);
- rate.accept("entire_sstable_inter_dc_stream_throughput_outbound", topology.entireInterDcThroughput);
- rate.accept("compaction_throughput", writePath.compactionThroughput);
- topology.streamsEntireSSTables.ifPresent(enabled -> parts.add("stream_entire_sstables " + enabled));
- if (!topology.defaultCompaction.isEmpty()) { parts.add("default_compaction " + topology.defaultCompaction); }
- parts.add("defaults for other limits");
- return String.join(", ", parts);
-}
+    /** Lists the settings that affect a plan. */
+    String summary() {
+        var parts = new ArrayList<String>();
+        numTokens.ifPresent(count -> parts.add("num_tokens " + count));
+        topology.allocationFactor.ifPresent(factor -> parts.add("tokens allocated for RF " + factor));
+        if (!topology.allocationKeyspace.isEmpty()) {
+            parts.add("tokens allocated for keyspace " + topology.allocationKeyspace);
+        }
+        if (hasRandomTokens()) {
+            parts.add("random tokens (no allocate_tokens key)");
+        }
+        BiConsumer<String, OptionalLong> rate = (key, value) -> value.ifPresent(
+                bytes -> parts.add(key + " " + (bytes == 0 ? "unlimited" : Amounts.bytes(bytes) + "/s")));
+        rate.accept("stream_throughput_outbound", streamThroughput);
+        rate.accept("inter_dc_stream_throughput_outbound", interDcStreamThroughput);
+        rate.accept("entire_sstable_stream_throughput_outbound", topology.entireThroughput);
+        rate.accept("entire_sstable_inter_dc_stream_throughput_outbound", topology.entireInterDcThroughput);
+        rate.accept("compaction_throughput", writePath.compactionThroughput);
+        topology.streamsEntireSSTables.ifPresent(enabled -> parts.add("stream_entire_sstables " + enabled));
+        if (!topology.defaultCompaction.isEmpty()) {
+            parts.add("default_compaction " + topology.defaultCompaction);
+        }
+        parts.add("defaults for other limits");
+        return String.join(", ", parts);
+    }
 
-/** A keyspace defined in {@code storage-conf.xml}, with the names of its column families. */
+    /** A keyspace defined in {@code storage-conf.xml}, with the names of its column families. */
     public record KeyspaceConfig(String name, String strategy, String replicationFactor, List<String> tables) {
         public KeyspaceConfig {
             tables = List.copyOf(tables);

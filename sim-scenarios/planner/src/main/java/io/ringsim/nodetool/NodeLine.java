@@ -1,7 +1,7 @@
 package io.ringsim.nodetool;
 
-import java.util.OptionalDouble;
 import io.ringsim.input.SourceSpan;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
@@ -21,7 +21,8 @@ record NodeLine(
         String rack,
         UpOrDown liveness,
         NodetoolState state,
-        OptionalLong load, OptionalDouble owns,
+        OptionalLong load,
+        OptionalDouble owns,
         String token,
         SourceSpan tokenPlace,
         int tokens,

@@ -65,12 +65,16 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
     }
 
     ImportedRing.Style style() {
- return new ImportedRing.Style(
-  source.lines().stream().anyMatch(line -> line.contains("(effective)") || line.contains("Effective-Own")),
-  rows.stream().filter(row -> row.load().orElse(0) >= 1024).limit(1).anyMatch(row -> source.line(row.place().line()).matches(".*\\d ?[KMGT]B\\b.*")));
-}
+        return new ImportedRing.Style(
+                source.lines().stream()
+                        .anyMatch(line -> line.contains("(effective)") || line.contains("Effective-Own")),
+                rows.stream()
+                        .filter(row -> row.load().orElse(0) >= 1024)
+                        .limit(1)
+                        .anyMatch(row -> source.line(row.place().line()).matches(".*\\d ?[KMGT]B\\b.*")));
+    }
 
-private static final class Reader {
+    private static final class Reader {
         private static final Pattern ELLIPSIS = Pattern.compile("\\W*(\\.{2,}|\u2026)\\W*");
         private static final Pattern MORE_COLUMNS = Pattern.compile("(Owns|\\(effective\\)|Host ID|Token|Rack|\\s)+");
         /**

@@ -1,16 +1,17 @@
 package io.ringsim.nodetool;
 
-import java.util.ArrayList;
-import java.math.BigInteger;
-import java.util.HashMap;
-import java.math.BigDecimal;
-import java.util.List;
-import io.ringsim.ring.Partitioner;
-import java.util.Map;
-import io.ringsim.ring.Token;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.TokenRing;
+import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 /** Moves the tokens of a ring, keeping their order, until each node owns a given share. */
 final class OwnershipFit {
     private static final int MAX_ROUNDS = 2_000;
@@ -32,10 +33,13 @@ final class OwnershipFit {
         var indexes = new HashMap<NodeId, Integer>();
         ring.nodes().forEach(node -> indexes.put(node, indexes.size()));
         int[][] replicas = ring.tokens().stream()
-                .map(token -> strategy.replicas(ring, token).stream().mapToInt(node -> indexes.getOrDefault(node, 0)).toArray())
+                .map(token -> strategy.replicas(ring, token).stream()
+                        .mapToInt(node -> indexes.getOrDefault(node, 0))
+                        .toArray())
                 .toArray(int[][]::new);
         double[] targets = ring.nodes().stream()
-                .mapToDouble(node -> Math.max(ReportedOwnership.ROUNDING / 2, shares.getOrDefault(node, 0.0))).toArray();
+                .mapToDouble(node -> Math.max(ReportedOwnership.ROUNDING / 2, shares.getOrDefault(node, 0.0)))
+                .toArray();
         double[] widths = ring.partitioner().owned(ring.tokens());
         int rounds = Math.max(20, Math.min(MAX_ROUNDS, MAX_RANGE_UPDATES / widths.length));
         while (rounds > 0 && scale(widths, replicas, targets) > PRECISION) {
@@ -76,11 +80,16 @@ final class OwnershipFit {
         var tokens = new HashMap<NodeId, List<Token>>();
         int range = 0;
         for (Token old : ring.tokens()) {
-            position = position.add(new BigDecimal(widths[range++] * size.doubleValue()).toBigInteger()).mod(size);
+            position = position.add(new BigDecimal(widths[range++] * size.doubleValue()).toBigInteger())
+                    .mod(size);
             tokens.computeIfAbsent(ring.owner(old), any -> new ArrayList<>())
                     .add(isMurmur3 ? new Token.LongToken(position.longValue()) : new Token.BigIntegerToken(position));
         }
-        return TokenRing.of(ring.partitioner(), ring.nodes().stream()
-                .map(node -> new TokenRing.Member(node, ring.location(node), tokens.getOrDefault(node, List.of()))).toList());
+        return TokenRing.of(
+                ring.partitioner(),
+                ring.nodes().stream()
+                        .map(node ->
+                                new TokenRing.Member(node, ring.location(node), tokens.getOrDefault(node, List.of())))
+                        .toList());
     }
 }

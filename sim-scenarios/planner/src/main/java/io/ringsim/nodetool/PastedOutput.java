@@ -1,11 +1,11 @@
 package io.ringsim.nodetool;
 
-import java.util.stream.Collectors;
 import io.ringsim.input.Source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Removes the markup and line prefixes that terminals, emails, tickets and logs add to nodetool output. Removed text is
@@ -15,11 +15,11 @@ final class PastedOutput {
     private static final Pattern EMPHASIS = Pattern.compile("(?<![*.])\\*\\*(?![*.])|`|\\u001B\\[[0-9;]*[A-Za-z]");
 
     /** Quote marks, or the language name that remains of a code fence. */
-private static final Pattern QUOTE = Pattern.compile("^ *>[ >]*|^ {3}ya?ml$");
+    private static final Pattern QUOTE = Pattern.compile("^ *>[ >]*|^ {3}ya?ml$");
 
-private static final Pattern COMMAND = Pattern.compile("(?m)^ *(\\$|\\[?[\\w.-]+@[^$#\\n]*[$#])( .*)?$");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^ *(\\$|\\[?[\\w.-]+@[^$#\\n]*[$#])( .*)?$");
 
-/** Far above the longest line of nodetool, and low enough for patterns that need quadratic time. */
+    /** Far above the longest line of nodetool, and low enough for patterns that need quadratic time. */
     private static final int MAX_LINE_LENGTH = 16 << 10;
 
     private PastedOutput() {}
@@ -37,18 +37,20 @@ private static final Pattern COMMAND = Pattern.compile("(?m)^ *(\\$|\\[?[\\w.-]+
     }
 
     /** Like {@link #plain}, for text without a table header that would reveal the prefix. Removes email quoting. */
-static Source unquoted(Source pasted) {
- return Source.of(pasted.name(), plain(pasted).lines().stream()
-   .map(line -> QUOTE.matcher(line).replaceFirst(found -> " ".repeat(found.end())))
-   .collect(Collectors.joining("\n")));
-}
+    static Source unquoted(Source pasted) {
+        return Source.of(
+                pasted.name(),
+                plain(pasted).lines().stream()
+                        .map(line -> QUOTE.matcher(line).replaceFirst(found -> " ".repeat(found.end())))
+                        .collect(Collectors.joining("\n")));
+    }
 
-/** Blanks the lines that show a shell command. */
-static Source withoutCommands(Source pasted) {
- return Source.of(pasted.name(), COMMAND.matcher(pasted.text()).replaceAll(""));
-}
+    /** Blanks the lines that show a shell command. */
+    static Source withoutCommands(Source pasted) {
+        return Source.of(pasted.name(), COMMAND.matcher(pasted.text()).replaceAll(""));
+    }
 
-private static String withoutEmphasis(String line) {
+    private static String withoutEmphasis(String line) {
         return line.indexOf('*') < 0 && line.indexOf('`') < 0 && line.indexOf('\u001B') < 0
                 ? line
                 : EMPHASIS.matcher(line)

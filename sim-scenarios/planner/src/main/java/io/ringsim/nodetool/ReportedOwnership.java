@@ -1,15 +1,16 @@
 package io.ringsim.nodetool;
 
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import io.ringsim.client.ConsistencyLevel;
-import java.util.SortedMap;
-import java.util.List;
-import io.ringsim.ring.SimpleStrategy;
 import io.ringsim.ring.NetworkTopologyStrategy;
-import java.util.stream.Stream;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.SimpleStrategy;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Infers replication from the Owns column. Effective ownership adds up to the replication factor. */
 public final class ReportedOwnership {
     /** The largest rounding error of a share that is printed with one decimal. */
@@ -21,9 +22,15 @@ public final class ReportedOwnership {
 
     /** Returns a phrase such as {@code RF 3} or {@code RF 3 in dc1, 2 in dc2}. */
     public static String describe(ReplicationStrategy strategy) {
-        var factors = strategy instanceof NetworkTopologyStrategy topology ? topology.datacenters() : ConsistencyLevel.datacenters(strategy);
-        return "RF " + (factors.size() < 2 ? String.valueOf(strategy.replicationFactor())
-                : factors.entrySet().stream().map(factor -> factor.getValue() + " in " + factor.getKey()).collect(Collectors.joining(", ")));
+        var factors = strategy instanceof NetworkTopologyStrategy topology
+                ? topology.datacenters()
+                : ConsistencyLevel.datacenters(strategy);
+        return "RF "
+                + (factors.size() < 2
+                        ? String.valueOf(strategy.replicationFactor())
+                        : factors.entrySet().stream()
+                                .map(factor -> factor.getValue() + " in " + factor.getKey())
+                                .collect(Collectors.joining(", ")));
     }
 
     /** Returns the replication that is assumed if no input shows it: three replicas in each datacenter that is large enough. */
@@ -45,9 +52,9 @@ public final class ReportedOwnership {
         }
         var factors = new TreeMap<String, Integer>();
         byDatacenter(ring.members()).forEach((name, nodes) -> factors.put(name, (int) Math.round(sum(nodes))));
-        
-        return Stream.<ReplicationStrategy>of(
-                        new NetworkTopologyStrategy(factors), new SimpleStrategy(Math.max(1, (int) Math.round(sum(ring.members())))))
+
+        return Stream.<ReplicationStrategy>of(new NetworkTopologyStrategy(factors), new SimpleStrategy(Math.max(1, (int)
+                        Math.round(sum(ring.members())))))
                 .filter(strategy -> explains(strategy, ring))
                 .findFirst();
     }
@@ -57,7 +64,10 @@ public final class ReportedOwnership {
         List<ImportedNode> members = ring.members();
         if (ring.hasTokens()) {
             var shares = ring.view().ring().ownership(strategy);
-            return members.stream().allMatch(node -> Math.abs(shares.getOrDefault(node.node(), 0.0) - node.owns().orElse(0)) <= ROUNDING);
+            return members.stream()
+                    .allMatch(node -> Math.abs(shares.getOrDefault(node.node(), 0.0)
+                                    - node.owns().orElse(0))
+                            <= ROUNDING);
         }
         if (!(strategy instanceof NetworkTopologyStrategy)) {
             return addsUpTo(members, Math.min(members.size(), strategy.replicationFactor()));
@@ -68,13 +78,18 @@ public final class ReportedOwnership {
 
     /** A rack gets a second replica only when every rack has one ({@code NetworkTopologyStrategy#calculateNaturalReplicas}). */
     private static boolean isSpreadOverRacks(List<ImportedNode> nodes, int factor) {
-        var racks = nodes.stream().collect(Collectors.groupingBy(node -> node.location().rack(), TreeMap::new, Collectors.toList()));
+        var racks = nodes.stream()
+                .collect(Collectors.groupingBy(node -> node.location().rack(), TreeMap::new, Collectors.toList()));
         return addsUpTo(nodes, Math.min(nodes.size(), factor))
-                && racks.values().stream().allMatch(rack -> addsUpTo(rack, 1) || (sum(rack) > 1 ? racks.size() < factor : racks.size() > factor));
+                && racks.values().stream()
+                        .allMatch(rack ->
+                                addsUpTo(rack, 1) || (sum(rack) > 1 ? racks.size() < factor : racks.size() > factor));
     }
 
     static SortedMap<String, List<ImportedNode>> byDatacenter(List<ImportedNode> nodes) {
-        return nodes.stream().collect(Collectors.groupingBy(node -> node.location().datacenter(), TreeMap::new, Collectors.toList()));
+        return nodes.stream()
+                .collect(
+                        Collectors.groupingBy(node -> node.location().datacenter(), TreeMap::new, Collectors.toList()));
     }
 
     private static boolean addsUpTo(List<ImportedNode> nodes, int factor) {

@@ -1,7 +1,5 @@
 package io.ringsim.nodetool;
 
-import java.util.OptionalDouble;
-import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.ring.Location;
@@ -15,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -45,7 +44,12 @@ public final class RingFiles {
         }
         List<ImportedNode> merged = new StatusMerge(ring, second.get(), problems).merge(imported.nodes());
         problems.throwIfAny();
-        return new ImportedRing(imported.partitioner(), merged, imported.described(), imported.style().or(second.get().style()), problems.warnings());
+        return new ImportedRing(
+                imported.partitioner(),
+                merged,
+                imported.described(),
+                imported.style().or(second.get().style()),
+                problems.warnings());
     }
 
     private static ImportedRing fromListing(
@@ -93,12 +97,17 @@ public final class RingFiles {
         }
 
         void add(NodeLine row, ListedTokenParser texts, Problems problems) {
-            boolean isOtherNode = row.tokens() > 0 || !row.load().equals(first.load()) || !row.rack().equals(first.rack());
-if (isOtherNode && !row.place().equals(first.place()) && MaskedAddress.is(row.address())) {
- if (!problems.hasErrors()) { reportConflict(row, problems, "is a masked address that also stands for the node", MaskedAddress.REMEDY); }
- return;
-}
-if (!row.place().equals(first.place()) && row.token().isEmpty()) {
+            boolean isOtherNode = row.tokens() > 0
+                    || !row.load().equals(first.load())
+                    || !row.rack().equals(first.rack());
+            if (isOtherNode && !row.place().equals(first.place()) && MaskedAddress.is(row.address())) {
+                if (!problems.hasErrors()) {
+                    reportConflict(
+                            row, problems, "is a masked address that also stands for the node", MaskedAddress.REMEDY);
+                }
+                return;
+            }
+            if (!row.place().equals(first.place()) && row.token().isEmpty()) {
                 reportConflict(row, problems, "is listed twice, first", "each node must be listed once");
                 return;
             }
@@ -135,7 +144,8 @@ if (!row.place().equals(first.place()) && row.token().isEmpty()) {
                     tokens.isEmpty() ? first.tokens() : tokens.size(),
                     first.state(),
                     first.liveness(),
-                    first.load(), first.owns(),
+                    first.load(),
+                    first.owns(),
                     first.hostId());
         }
     }
@@ -192,7 +202,11 @@ if (!row.place().equals(first.place()) && row.token().isEmpty()) {
                 .map(entry -> describedNode(entry.getKey(), entry.getValue(), listing, problems))
                 .toList();
         return new ImportedRing(
-                partitioner, imported, Optional.of(new DescribedReplicas(replicas)), new ImportedRing.Style(false, false), problems.warnings());
+                partitioner,
+                imported,
+                Optional.of(new DescribedReplicas(replicas)),
+                new ImportedRing.Style(false, false),
+                problems.warnings());
     }
 
     private static ImportedNode describedNode(
@@ -210,7 +224,8 @@ if (!row.place().equals(first.place()) && row.token().isEmpty()) {
                 tokens.size(),
                 NodetoolState.NORMAL,
                 UpOrDown.UNKNOWN,
-                OptionalLong.empty(), OptionalDouble.empty(),
+                OptionalLong.empty(),
+                OptionalDouble.empty(),
                 "");
     }
 

@@ -1,7 +1,7 @@
 package io.ringsim.nodetool;
 
-import java.util.OptionalDouble;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
@@ -48,7 +48,7 @@ final class RingRows implements RowReader {
         NodetoolState state = NodetoolState.ofWord(cursor.word()).orElseThrow();
         Optional<OptionalLong> load = cursor.load();
         Optional<OptionalDouble> owns = load.flatMap(any -> cursor.owns());
-if (owns.isEmpty()) {
+        if (owns.isEmpty()) {
             return Optional.empty();
         }
         int tokenColumn = cursor.column();
@@ -64,7 +64,8 @@ if (owns.isEmpty()) {
                 rack,
                 liveness,
                 state,
-                load.orElseThrow(), owns.get(),
+                load.orElseThrow(),
+                owns.get(),
                 token,
                 cursor.place(tokenColumn, token),
                 0,

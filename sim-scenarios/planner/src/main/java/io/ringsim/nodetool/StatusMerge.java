@@ -24,8 +24,11 @@ final class StatusMerge {
         for (NodeLine row : status.rows()) {
             NodeLine before = rows.putIfAbsent(row.address(), row);
             if (before != null && MaskedAddress.is(row.address())) {
-error(row, "the addresses are masked, so several nodes are named " + row.address(), MaskedAddress.REMEDY);
-} else if (before != null && !status.isRing()) {
+                error(
+                        row,
+                        "the addresses are masked, so several nodes are named " + row.address(),
+                        MaskedAddress.REMEDY);
+            } else if (before != null && !status.isRing()) {
                 error(
                         row,
                         row.address() + " is listed twice, first in line "

@@ -1,7 +1,7 @@
 package io.ringsim.nodetool;
 
-import java.util.OptionalDouble;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
@@ -52,15 +52,19 @@ final class StatusRows implements RowReader {
                     cursor.column(), " ", "the line ends before the address", "check whether the output was truncated");
         }
         if ((MaskedAddress.is(address) && cursor.peek().matches("[^-\\d?].*")) || LoadSize.unit(cursor.peek()) > 0) {
-return cursor.fail(addressColumn, address, "the address is masked or removed, so the columns cannot be read", MaskedAddress.REMEDY);
-}
-Optional<OptionalLong> load = cursor.load();
+            return cursor.fail(
+                    addressColumn,
+                    address,
+                    "the address is masked or removed, so the columns cannot be read",
+                    MaskedAddress.REMEDY);
+        }
+        Optional<OptionalLong> load = cursor.load();
         if (load.isEmpty()) {
             return Optional.empty();
         }
         int tokens = hasTokenCount ? count(cursor) : 1;
         Optional<OptionalDouble> owns = tokens < 0 ? Optional.empty() : cursor.owns();
-if (owns.isEmpty()) {
+        if (owns.isEmpty()) {
             return Optional.empty();
         }
         String hostId = hostId(cursor);
@@ -81,7 +85,8 @@ if (owns.isEmpty()) {
                 rack,
                 UpOrDown.ofLetter(code.charAt(0)),
                 state.get(),
-                load.get(), owns.get(),
+                load.get(),
+                owns.get(),
                 token,
                 cursor.place(tokenColumn, token),
                 tokens,
@@ -114,10 +119,13 @@ if (owns.isEmpty()) {
             return cursor.word();
         }
         String rest = cursor.line().substring(cursor.column() - 1).strip();
-boolean isMasked = rest.split(" +", -1).length > (hasToken ? 2 : 1)
- && (rest.startsWith(word + "  ") || MaskedAddress.is(word) || word.matches("([^-]*+-){3}.*|\\p{XDigit}{6}.*"));
-if (word.startsWith("<") && rest.contains("> ")) { cursor.moveTo(cursor.column() + rest.indexOf("> ") + 1); }
-else if (isMasked || word.equals("null") || word.equals("?")) {
+        boolean isMasked = rest.split(" +", -1).length > (hasToken ? 2 : 1)
+                && (rest.startsWith(word + "  ")
+                        || MaskedAddress.is(word)
+                        || word.matches("([^-]*+-){3}.*|\\p{XDigit}{6}.*"));
+        if (word.startsWith("<") && rest.contains("> ")) {
+            cursor.moveTo(cursor.column() + rest.indexOf("> ") + 1);
+        } else if (isMasked || word.equals("null") || word.equals("?")) {
             cursor.word();
         }
         return "";

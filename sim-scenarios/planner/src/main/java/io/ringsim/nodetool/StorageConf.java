@@ -424,7 +424,8 @@ public final class StorageConf {
                                         .map(family -> family.table().id().table())
                                         .toList()))
                         .toList(),
-                NodeConfig.Topology.NONE, new NodeConfig.WritePath(
+                NodeConfig.Topology.NONE,
+                new NodeConfig.WritePath(
                         flag(StorageConfElement.HINTED_HANDOFF) ? Optional.empty() : Optional.of(Duration.ZERO),
                         OptionalDouble.of(flag(StorageConfElement.CONSISTENCY_CHECKS) ? 1 : 0),
                         Optional.of(sync()),

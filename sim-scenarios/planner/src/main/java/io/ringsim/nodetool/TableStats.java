@@ -1,12 +1,13 @@
 package io.ringsim.nodetool;
 
-import java.util.TreeMap;
-import io.ringsim.input.Source;
-import java.util.SortedMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.ringsim.data.TableId;
 import io.ringsim.input.BadInput;
+import io.ringsim.input.Source;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** The live bytes and the SSTable count of a table on one node, from {@code nodetool tablestats} or {@code cfstats}. */
 record TableStats(long bytes, int sstables) {
     private static final Pattern FIELD = Pattern.compile(
@@ -32,11 +33,17 @@ record TableStats(long bytes, int sstables) {
                     // With --sort, nodetool prints keyspace.table and no Keyspace line.
                     String[] name = (keyspace.isEmpty() ? table : keyspace + "." + table).split("\\.", -1);
                     if (name.length < 2 || !String.join("", name).matches("\\w+")) {
-                        throw BadInput.at(source.name(), number, "this size follows no valid keyspace and table name",
+                        throw BadInput.at(
+                                source.name(),
+                                number,
+                                "this size follows no valid keyspace and table name",
                                 "include the 'Keyspace:' and 'Table:' lines");
                     }
                     if (name.length == 2 && !name[1].isEmpty() && !DescribedSchema.isSystem(name[0])) {
-                        tables.merge(new TableId(name[0], name[1]), new TableStats(amount(value, source, number), sstables), TableStats::larger);
+                        tables.merge(
+                                new TableId(name[0], name[1]),
+                                new TableStats(amount(value, source, number), sstables),
+                                TableStats::larger);
                     }
                 }
                 default -> {
@@ -46,7 +53,9 @@ record TableStats(long bytes, int sstables) {
             }
         }
         if (tables.isEmpty()) {
-            throw BadInput.in(source.name(), "has no 'Space used (live)' line of an application table",
+            throw BadInput.in(
+                    source.name(),
+                    "has no 'Space used (live)' line of an application table",
                     "provide the complete output of nodetool tablestats");
         }
         return tables;
@@ -57,7 +66,8 @@ record TableStats(long bytes, int sstables) {
     }
 
     private static long amount(String text, Source source, int line) {
-        return LoadSize.bytes(text).orElseThrow(() ->
-                BadInput.at(source.name(), line, "'" + text + "' is not a valid number", "provide the unedited output"));
+        return LoadSize.bytes(text)
+                .orElseThrow(() -> BadInput.at(
+                        source.name(), line, "'" + text + "' is not a valid number", "provide the unedited output"));
     }
 }

@@ -1,25 +1,26 @@
 package io.ringsim.nodetool;
 
-import java.util.SortedMap;
-import java.util.TreeSet;
-import java.util.OptionalInt;
-import java.util.Map;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.SimpleStrategy;
-import java.util.Set;
-import io.ringsim.ring.NetworkTopologyStrategy;
-import io.ringsim.ring.TokenRing;
-import java.util.ArrayList;
-import java.util.List;
-import io.ringsim.ring.Token;
-import java.util.stream.Stream;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
-import io.ringsim.runtime.Randomness;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.stream.IntStream;
+import io.ringsim.ring.NetworkTopologyStrategy;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.SimpleStrategy;
+import io.ringsim.ring.Token;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.runtime.Randomness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * Tokens for the output of {@code nodetool status}, which lists only their number. Each datacenter gets the tokens of
  * Cassandra's allocator if they reproduce Owns, and otherwise tokens that are fitted to Owns.
@@ -50,12 +51,19 @@ final class TokenEstimate {
         this.reported = reported;
         this.allocationFactor = reported.partitioner().preservesOrder() ? OptionalInt.empty() : allocationFactor;
         this.seed = seed;
-        tokenCount = reported.nodes().stream().mapToLong(ImportedNode::tokenCount).sum();
+        tokenCount =
+                reported.nodes().stream().mapToLong(ImportedNode::tokenCount).sum();
         if (tokenCount > MAX_TOKENS || reported.nodes().stream().anyMatch(node -> node.tokenCount() == 0)) {
-            throw BadInput.in(file, tokenCount > MAX_TOKENS ? "lists more than " + Amounts.count(MAX_TOKENS, "token") : "lists a node with 0 tokens",
+            throw BadInput.in(
+                    file,
+                    tokenCount > MAX_TOKENS
+                            ? "lists more than " + Amounts.count(MAX_TOKENS, "token")
+                            : "lists a node with 0 tokens",
                     "check the Tokens column, and remove the rows of nodes without tokens");
         }
-        Optional<ReplicationStrategy> shown = ReportedOwnership.isPrimary(reported) ? Optional.of(new SimpleStrategy(1)) : ReportedOwnership.replication(reported);
+        Optional<ReplicationStrategy> shown = ReportedOwnership.isPrimary(reported)
+                ? Optional.of(new SimpleStrategy(1))
+                : ReportedOwnership.replication(reported);
         usesOwns = shown.isPresent();
         strategy = shown.orElseGet(() -> ReportedOwnership.usual(reported));
         datacenters = ReportedOwnership.byDatacenter(reported.members());
@@ -64,10 +72,19 @@ final class TokenEstimate {
     }
 
     private void replay(String datacenter, List<ImportedNode> nodes, int configured) {
-        for (int factor : IntStream.of(configured, strategy.replicationFactor(datacenter)).filter(each -> each > 0).distinct().toArray()) {
+        for (int factor : IntStream.of(configured, strategy.replicationFactor(datacenter))
+                .filter(each -> each > 0)
+                .distinct()
+                .toArray()) {
             for (var order : AllocatorReplay.orders(nodes)) {
                 TokenRing ring = AllocatorReplay.assign(
-                        AllocatorReplay.replay(reported.partitioner(), order, factor, Randomness.of(seed).fork(datacenter)), nodes, strategy);
+                        AllocatorReplay.replay(
+                                reported.partitioner(),
+                                order,
+                                factor,
+                                Randomness.of(seed).fork(datacenter)),
+                        nodes,
+                        strategy);
                 replayed.putIfAbsent(datacenter, ring);
                 if (!usesOwns || !isPerDatacenter()) {
                     return;
@@ -87,42 +104,58 @@ final class TokenEstimate {
 
     private double deviation(TokenRing ring) {
         return ring.ownership(strategy).entrySet().stream()
-                .mapToDouble(share -> Math.abs(share.getValue() - owns.getOrDefault(share.getKey(), 0.0))).max().orElse(0);
+                .mapToDouble(share -> Math.abs(share.getValue() - owns.getOrDefault(share.getKey(), 0.0)))
+                .max()
+                .orElse(0);
     }
 
     /** Returns true if the tokens have the real ownership under the given replication. */
     boolean reflects(ReplicationStrategy other) {
-        return (usesOwns && ReportedOwnership.explains(other, reported)) || (isTestable() && samples() == 1); }
+        return (usesOwns && ReportedOwnership.explains(other, reported)) || (isTestable() && samples() == 1);
+    }
 
-/** Returns false if Owns is missing, or would be the same with any tokens. */
-private boolean isTestable() { return usesOwns && owns.values().stream().anyMatch(share -> share > 0 && share < 1); }
+    /** Returns false if Owns is missing, or would be the same with any tokens. */
+    private boolean isTestable() {
+        return usesOwns && owns.values().stream().anyMatch(share -> share > 0 && share < 1);
+    }
 
-/** Returns the factor by which the ratio of two fitted shares may be wrong, because Owns is rounded. */
-double uncertainty() {
- return 1 + 2 * ReportedOwnership.ROUNDING / owns.values().stream().filter(share -> share > 0).reduce(1.0, Math::min);
-}
+    /** Returns the factor by which the ratio of two fitted shares may be wrong, because Owns is rounded. */
+    double uncertainty() {
+        return 1
+                + 2
+                        * ReportedOwnership.ROUNDING
+                        / owns.values().stream().filter(share -> share > 0).reduce(1.0, Math::min);
+    }
 
     /** Returns the number of samples: 1 if the allocator reproduced every datacenter. */
     int samples() {
-        return matched.size() == datacenters.size() ? 1 : (int) Math.max(3, Math.min(MAX_SAMPLES, SAMPLED_TOKENS / tokenCount));
+        return matched.size() == datacenters.size()
+                ? 1
+                : (int) Math.max(3, Math.min(MAX_SAMPLES, SAMPLED_TOKENS / tokenCount));
     }
 
     /** Returns one of the rings that are consistent with the output. Sample 0 is the most likely. */
     ImportedRing sample(int index) {
         Randomness random = Randomness.of(seed).fork("sample " + index);
         var members = new ArrayList<TokenRing.Member>();
-        datacenters.forEach((name, nodes) -> members.addAll(sample(name, nodes, index, random).members()));
+        datacenters.forEach((name, nodes) ->
+                members.addAll(sample(name, nodes, index, random).members()));
         TokenRing joined = TokenRing.of(reported.partitioner(), members);
         TokenRing ring = isPerDatacenter() ? joined : OwnershipFit.of(joined, strategy, owns);
         var nodes = new ArrayList<ImportedNode>();
         for (ImportedNode node : reported.nodes()) {
             if (!node.isMember()) {
-                ring = ring.with(node.node(), node.location(), allocationFactor.isPresent()
-                        ? AllocatorReplay.allocate(ring, node, allocationFactor.getAsInt(), random) : randomTokens(node, random));
+                ring = ring.with(
+                        node.node(),
+                        node.location(),
+                        allocationFactor.isPresent()
+                                ? AllocatorReplay.allocate(ring, node, allocationFactor.getAsInt(), random)
+                                : randomTokens(node, random));
             }
             nodes.add(node.withTokens(ring.tokensOf(node.node())));
         }
-        return new ImportedRing(reported.partitioner(), nodes, reported.described(), reported.style(), reported.warnings());
+        return new ImportedRing(
+                reported.partitioner(), nodes, reported.described(), reported.style(), reported.warnings());
     }
 
     private TokenRing sample(String datacenter, List<ImportedNode> nodes, int index, Randomness random) {
@@ -130,19 +163,34 @@ double uncertainty() {
         if (allocated != null && (matched.contains(datacenter) || (index == 0 && !usesOwns))) {
             return allocated;
         }
-        TokenRing ring = allocated != null && index == 0 ? allocated
-                : AllocatorReplay.assign(TokenRing.of(reported.partitioner(), nodes.stream()
-                        .map(node -> new TokenRing.Member(node.node(), node.location(), randomTokens(node, random))).toList()), nodes, strategy);
+        TokenRing ring = allocated != null && index == 0
+                ? allocated
+                : AllocatorReplay.assign(
+                        TokenRing.of(
+                                reported.partitioner(),
+                                nodes.stream()
+                                        .map(node -> new TokenRing.Member(
+                                                node.node(), node.location(), randomTokens(node, random)))
+                                        .toList()),
+                        nodes,
+                        strategy);
         if (usesOwns) {
-            return isPerDatacenter() && strategy.replicationFactor(datacenter) > 0 ? OwnershipFit.of(ring, strategy, owns) : ring;
+            return isPerDatacenter() && strategy.replicationFactor(datacenter) > 0
+                    ? OwnershipFit.of(ring, strategy, owns)
+                    : ring;
         }
         var even = new TreeMap<NodeId, Double>();
         nodes.forEach(node -> even.put(node.node(), (double) node.tokenCount()));
-        return allocationFactor.isEmpty() ? ring : OwnershipFit.of(ring, strategy, allocated == null ? even : allocated.ownership(strategy));
+        return allocationFactor.isEmpty()
+                ? ring
+                : OwnershipFit.of(ring, strategy, allocated == null ? even : allocated.ownership(strategy));
     }
 
     private List<Token> randomTokens(ImportedNode node, Randomness random) {
-        return Stream.generate(() -> reported.partitioner().randomToken(random)).distinct().limit(node.tokenCount()).toList();
+        return Stream.generate(() -> reported.partitioner().randomToken(random))
+                .distinct()
+                .limit(node.tokenCount())
+                .toList();
     }
 
     /** Returns a phrase that says where the tokens of a sample come from. */
@@ -154,10 +202,15 @@ double uncertainty() {
         if (samples() == 1) {
             return kind + " (all " + owns.size() + " shares match)";
         }
-        return "tokens fitted to Owns within " + Amounts.decimal(Math.max(0.1, deviation(sample) * 100), 1) + " points ("
-                + (allocationFactor.isEmpty() ? "the real tokens are random"
-                        : replayed.isEmpty() ? "the ring is too large to replay the allocator"
-                        : matched.isEmpty() ? "the allocator's shares do not match"
-                        : "the allocator's shares match only in " + String.join(", ", matched)) + ")";
+        return "tokens fitted to Owns within " + Amounts.decimal(Math.max(0.1, deviation(sample) * 100), 1)
+                + " points ("
+                + (allocationFactor.isEmpty()
+                        ? "the real tokens are random"
+                        : replayed.isEmpty()
+                                ? "the ring is too large to replay the allocator"
+                                : matched.isEmpty()
+                                        ? "the allocator's shares do not match"
+                                        : "the allocator's shares match only in " + String.join(", ", matched))
+                + ")";
     }
 }

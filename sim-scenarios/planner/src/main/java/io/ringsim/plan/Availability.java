@@ -87,7 +87,11 @@ public record Availability(String keyspace, List<Level> levels) {
             if (breaking == 0) {
                 return name() + " survives any " + tolerates + " node failures" + rack;
             }
-            return name() + " survives any single node failure" + rack + " " + (breaking == combinations ? "Any two failures" : Amounts.count(breaking) + " of " + Amounts.count(combinations) + " two-node failures") + " break it" + share
+            return name() + " survives any single node failure" + rack + " "
+                    + (breaking == combinations
+                            ? "Any two failures"
+                            : Amounts.count(breaking) + " of " + Amounts.count(combinations) + " two-node failures")
+                    + " break it" + share
                     + (racks == 1 && maxShare < 0.999 ? ", because all nodes are in one rack." : ".");
         }
 
@@ -102,7 +106,7 @@ public record Availability(String keyspace, List<Level> levels) {
         var shares = new LinkedHashMap<List<NodeId>, Double>();
         double[] owned = ring.partitioner().owned(ring.tokens());
         var down = ring.nodes().stream().filter(isDown).collect(Collectors.toSet());
-int position = 0;
+        int position = 0;
         for (var token : ring.tokens()) {
             List<NodeId> live = strategy.replicas(ring, token).stream()
                     .filter(node -> !down.contains(node))
@@ -178,15 +182,23 @@ int position = 0;
             }
             int spare = sets.stream().mapToInt(Replicas::spare).min().orElse(-1);
             Map<List<NodeId>, Double> breaking = breaking(sets, spare);
-            var lost = breaking.values().stream().mapToDouble(share -> Math.min(1, share)).summaryStatistics();
-            List<NodeId> nodes = sets.stream().flatMap(set -> set.live.stream()).distinct().toList();
+            var lost = breaking.values().stream()
+                    .mapToDouble(share -> Math.min(1, share))
+                    .summaryStatistics();
+            List<NodeId> nodes =
+                    sets.stream().flatMap(set -> set.live.stream()).distinct().toList();
             long count = nodes.size();
             return new Level(
                     level,
                     datacenter,
                     Math.min(1, unavailable),
                     Math.max(0, spare),
-                    spare == 0 ? breaking.keySet().stream().map(one -> one.get(0)).sorted().toList() : List.of(),
+                    spare == 0
+                            ? breaking.keySet().stream()
+                                    .map(one -> one.get(0))
+                                    .sorted()
+                                    .toList()
+                            : List.of(),
                     breaking.size(),
                     breaking.isEmpty() ? 0 : spare == 0 ? count : count * (count - 1) / 2,
                     breaking.isEmpty() ? 0 : lost.getMin(),
@@ -198,7 +210,9 @@ int position = 0;
         private List<NodeId> in(String datacenter, List<NodeId> nodes) {
             return datacenter.isEmpty()
                     ? nodes
-                    : nodes.stream().filter(node -> ring.location(node).datacenter().equals(datacenter)).toList();
+                    : nodes.stream()
+                            .filter(node -> ring.location(node).datacenter().equals(datacenter))
+                            .toList();
         }
 
         private boolean survivesRack(Replicas set) {

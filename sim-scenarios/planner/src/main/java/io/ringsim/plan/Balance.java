@@ -30,12 +30,17 @@ public record Balance(String keyspace, String datacenter, int nodes, double min,
      */
     public static List<String> imbalances(Keyspace keyspace, TokenRing ring) {
         var racks = new TreeMap<String, SortedMap<NodeId, Double>>();
-        ring.ownership(keyspace.replication()).forEach((node, share) ->
-                racks.computeIfAbsent(ring.location(node).toString(), any -> new TreeMap<>()).put(node, share));
+        ring.ownership(keyspace.replication())
+                .forEach((node, share) -> racks.computeIfAbsent(
+                                ring.location(node).toString(), any -> new TreeMap<>())
+                        .put(node, share));
         var warnings = new ArrayList<String>();
         racks.forEach((rack, shares) -> {
             var most = Collections.max(shares.entrySet(), Map.Entry.comparingByValue());
-            double mean = shares.values().stream().mapToDouble(share -> share).average().orElse(0);
+            double mean = shares.values().stream()
+                    .mapToDouble(share -> share)
+                    .average()
+                    .orElse(0);
             if (most.getValue() > mean * MAX_SKEW) {
                 warnings.add(most.getKey() + " owns " + Amounts.percentage(most.getValue()) + " of " + keyspace.name()
                         + ", " + Amounts.decimal(most.getValue() / mean, 2) + " times the mean of rack " + rack + ".");

@@ -25,14 +25,15 @@ public final class LoadCheck {
     private LoadCheck() {}
 
     /**
- * Compares each member's load per share of ownership with the median of its datacenter. Returns whole sentences.
- *
- * @param uncertainty the factor by which real ownership may differ from the ring's; 1 if it is exact
- */
-    public static List<String> warnings(TokenRing ring, List<Keyspace> keyspaces, SortedMap<NodeId, Long> loads, double uncertainty) {
+     * Compares each member's load per share of ownership with the median of its datacenter. Returns whole sentences.
+     *
+     * @param uncertainty the factor by which real ownership may differ from the ring's; 1 if it is exact
+     */
+    public static List<String> warnings(
+            TokenRing ring, List<Keyspace> keyspaces, SortedMap<NodeId, Long> loads, double uncertainty) {
         var shares = new TreeMap<NodeId, Double>();
-        keyspaces.forEach(keyspace ->
-                ring.ownership(keyspace.replication()).forEach((node, share) -> shares.merge(node, share, Double::sum)));
+        keyspaces.forEach(keyspace -> ring.ownership(keyspace.replication())
+                .forEach((node, share) -> shares.merge(node, share, Double::sum)));
         List<Load> all = shares.entrySet().stream()
                 .filter(share -> loads.containsKey(share.getKey()))
                 .map(share -> new Load(share.getKey(), loads.getOrDefault(share.getKey(), 0L), share.getValue()))
@@ -40,14 +41,19 @@ public final class LoadCheck {
         var datacenters = all.stream()
                 .collect(Collectors.groupingBy(
                         load -> ring.location(load.node).datacenter(), TreeMap::new, Collectors.toList()));
-        double fullest = datacenters.values().stream().mapToDouble(LoadCheck::median).max().orElse(0);
+        double fullest = datacenters.values().stream()
+                .mapToDouble(LoadCheck::median)
+                .max()
+                .orElse(0);
         var warnings = new ArrayList<String>();
         datacenters.forEach((name, local) -> {
             long bytes = local.stream().mapToLong(Load::bytes).sum();
             if (local.stream().allMatch(load -> load.share == 0)) {
                 if (bytes / local.size() > NOISE_BYTES) {
-                    warnings.add("Datacenter " + name + " holds " + Amounts.bytes(bytes) + " but owns 0%: the keyspace has"
-                            + " no replicas there. Check that its replication names the datacenter exactly as '" + name + "'.");
+                    warnings.add(
+                            "Datacenter " + name + " holds " + Amounts.bytes(bytes) + " but owns 0%: the keyspace has"
+                                    + " no replicas there. Check that its replication names the datacenter exactly as '"
+                                    + name + "'.");
                 }
             } else if (local.stream().allMatch(load -> load.isBelow(fullest, NEARLY_EMPTY))) {
                 warnings.add("Datacenter " + name + " has replicas but holds only " + Amounts.bytes(bytes)
@@ -71,22 +77,31 @@ public final class LoadCheck {
 
     private static void compare(List<Load> loads, double uncertainty, List<String> warnings) {
         double median = median(loads);
-        var empty = loads.stream().filter(load -> load.isBelow(median, NEARLY_EMPTY)).toList();
-        var low = loads.stream().filter(load -> load.isBelow(median, LOW / uncertainty) && !load.isBelow(median, NEARLY_EMPTY)).toList();
-        var high = loads.stream().filter(load -> load.isAbove(median * uncertainty)).toList();
+        var empty = loads.stream()
+                .filter(load -> load.isBelow(median, NEARLY_EMPTY))
+                .toList();
+        var low = loads.stream()
+                .filter(load -> load.isBelow(median, LOW / uncertainty) && !load.isBelow(median, NEARLY_EMPTY))
+                .toList();
+        var high = loads.stream()
+                .filter(load -> load.isAbove(median * uncertainty))
+                .toList();
         if (!empty.isEmpty()) {
             warnings.add("The load of " + namesOf(empty) + " is "
                     + Amounts.bytes(empty.stream().mapToLong(Load::bytes).sum()) + ", but ownership suggests "
-                    + Amounts.bytes(Math.round(median * empty.stream().mapToDouble(Load::share).sum()))
+                    + Amounts.bytes(Math.round(
+                            median * empty.stream().mapToDouble(Load::share).sum()))
                     + ". The load is stale, or data is missing: check nodetool info there.");
         }
         if (!low.isEmpty()) {
             int others = loads.size() - low.size() - empty.size();
             boolean ownAll = loads.stream().allMatch(load -> Math.abs(load.share - Math.rint(load.share)) < 1e-9);
-            warnings.add(Amounts.count(others, "node") + (others == 1 ? " holds " : " hold ") + excess(median, median(low))
-                    + " more data per share than " + namesOf(low)
-                    + (ownAll ? ". Check for pending compactions and missed repairs."
-                            : ". Run nodetool cleanup on the fuller nodes once no node is joining."));
+            warnings.add(
+                    Amounts.count(others, "node") + (others == 1 ? " holds " : " hold ") + excess(median, median(low))
+                            + " more data per share than " + namesOf(low)
+                            + (ownAll
+                                    ? ". Check for pending compactions and missed repairs."
+                                    : ". Run nodetool cleanup on the fuller nodes once no node is joining."));
         }
         if (!high.isEmpty()) {
             warnings.add(namesOf(high) + (high.size() == 1 ? " holds " : " hold ") + excess(median(high), median)
@@ -100,7 +115,11 @@ public final class LoadCheck {
     }
 
     private static double median(List<Load> loads) {
-        double[] sorted = loads.stream().filter(load -> load.share > 0).mapToDouble(load -> load.bytes / load.share).sorted().toArray();
+        double[] sorted = loads.stream()
+                .filter(load -> load.share > 0)
+                .mapToDouble(load -> load.bytes / load.share)
+                .sorted()
+                .toArray();
         return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
     }
 

@@ -42,7 +42,7 @@ class ConfigTest {
         assertThat(config.streamThroughput()).hasValue(24L << 20);
         assertThat(config.interDcStreamThroughput()).hasValue(0);
         assertThat(config.numTokens()).hasValue(16);
-        assertThat(CassandraVersion.of(config).profile()).isEqualTo("5.0");
+        assertThat(CassandraVersion.of(config).profile()).isEqualTo("4.1");
     }
 
     @Test

@@ -251,10 +251,7 @@ class RingListingTest {
 
     @Test
     void identifiesTheOutputOfOtherNodetoolCommands() {
-        assertThat(errors(Captured.source("status-before.txt").text()))
-                .containsExactly("ring.txt: is nodetool status, which lists no tokens;"
-                        + " provide the output of nodetool ring and pass this file with --status,"
-                        + " or use ringsim import status to create a scenario from this file alone");
+        assertThat(errors(Captured.source("info.txt").text())).singleElement().asString().contains("is the output of nodetool info");
         assertThat(errors("\nError: The keyspace: shop, does not exist\n"))
                 .singleElement()
                 .asString()

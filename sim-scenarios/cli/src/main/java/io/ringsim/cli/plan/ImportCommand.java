@@ -1,6 +1,5 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.nodetool.CassandraVersion;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
@@ -9,17 +8,12 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
-import io.ringsim.input.Units;
+import io.ringsim.nodetool.CassandraVersion;
 import io.ringsim.nodetool.CassandraYaml;
-import io.ringsim.nodetool.ImportedNode;
-import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.nodetool.NodeConfig;
-import io.ringsim.nodetool.RingFiles;
 import io.ringsim.nodetool.StorageConf;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
-import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.file.ScenarioWriter;
@@ -83,8 +77,6 @@ public final class ImportCommand implements Callable<Integer> {
                             + " 3).")
     private int nodes;
 
-    
-
     @Mixin
     private RingOptions ring = new RingOptions();
 
@@ -126,11 +118,15 @@ public final class ImportCommand implements Callable<Integer> {
             case "cassandra.yaml" -> {
                 NodeConfig config = CassandraYaml.read(shell.read(file));
                 var version = CassandraVersion.of(config);
-if (ring.profile().isEmpty()) { shell.printErr("Assumed: " + version.describe() + "."); }
-if (!config.topology().allocationKeyspace().isEmpty() || !config.topology().defaultCompaction().isEmpty()) {
- shell.printErr("Note: allocate_tokens_for_keyspace and default_compaction need keyspaces; import a ring and pass this file with --with.");
-}
-return fromConfig(config, Profile.of(version.profile()).orElseThrow());
+                if (ring.profile().isEmpty()) {
+                    shell.printErr("Assumed: " + version.describe() + ".");
+                }
+                if (!config.topology().allocationKeyspace().isEmpty()
+                        || !config.topology().defaultCompaction().isEmpty()) {
+                    shell.printErr(
+                            "Note: allocate_tokens_for_keyspace and default_compaction need keyspaces; import a ring and pass this file with --with.");
+                }
+                return fromConfig(config, Profile.of(version.profile()).orElseThrow());
             }
             case "storage-conf" -> {
                 var problems = new Problems();
@@ -147,19 +143,26 @@ return fromConfig(config, Profile.of(version.profile()).orElseThrow());
             throw BadInput.in("--nodes", "the file already lists the nodes", "omit the option");
         }
         LoadedRing loaded = ring.read(file, shell);
-if (loaded.imported().isEmpty()) { throw BadInput.in(file, "is already a scenario", "specify a file with nodetool output"); }
-loaded.printNotes(shell);
-if (loaded.keyspaces().isEmpty()) {
- shell.printErr("Note: the scenario has no keyspace; add one with --keyspace and --replication.");
-} else if (loaded.tables().stream().flatMap(table -> table.bytes().values().stream()).allMatch(bytes -> bytes == 0) && loaded.loads().isEmpty()) {
- shell.printErr("Note: the file reports no load, so the nodes have no data; set data_per_node.");
-}
-if (loaded.disks().isEmpty()) { shell.printErr("Note: the disk capacity is unknown, so no disk fills up; add --with df.txt."); }
-return loaded.toScenario(name);
-}
+        if (loaded.imported().isEmpty()) {
+            throw BadInput.in(file, "is already a scenario", "specify a file with nodetool output");
+        }
+        loaded.printNotes(shell);
+        if (loaded.keyspaces().isEmpty()) {
+            shell.printErr("Note: the scenario has no keyspace; add one with --keyspace and --replication.");
+        } else if (loaded.tables().stream()
+                        .flatMap(table -> table.bytes().values().stream())
+                        .allMatch(bytes -> bytes == 0)
+                && loaded.loads().isEmpty()) {
+            shell.printErr("Note: the file reports no load, so the nodes have no data; set data_per_node.");
+        }
+        if (loaded.disks().isEmpty()) {
+            shell.printErr("Note: the disk capacity is unknown, so no disk fills up; add --with df.txt.");
+        }
+        return loaded.toScenario(name);
+    }
 
-private Scenario fromConfig(NodeConfig config, Profile fallback) {
-ring.requireNoSupplements("the option supplements nodetool output, but " + file + " is a configuration file");
+    private Scenario fromConfig(NodeConfig config, Profile fallback) {
+        ring.requireNoSupplements("the option supplements nodetool output, but " + file + " is a configuration file");
         if (nodes < 0 || nodes > 100_000) {
             throw BadInput.in("--nodes", "'" + nodes + "' is out of range", "use a number from 1 to 100000");
         }
@@ -167,8 +170,8 @@ ring.requireNoSupplements("the option supplements nodetool output, but " + file 
         Optional<Partitioner> given = ring.partitioner();
         Partitioner partitioner =
                 given.orElseGet(() -> config.partitioner().isEmpty() ? Partitioner.MURMUR3 : partitionerOf(config));
-        Scenario scenario =
-                Imports.scenario(name, ring.profile().orElse(fallback), config, partitioner, tokens(config, partitioner), count);
+        Scenario scenario = Imports.scenario(
+                name, ring.profile().orElse(fallback), config, partitioner, tokens(config, partitioner), count);
         if (!config.initialTokens().isEmpty()) {
             shell.printErr(
                     "Note: n1 has the initial tokens; those of the other nodes will be generated from the seed.");
@@ -209,6 +212,4 @@ ring.requireNoSupplements("the option supplements nodetool output, but " + file 
             throw BadInput.in(file, String.valueOf(invalid.getMessage()), "or select a partitioner with --partitioner");
         }
     }
-
-    
 }

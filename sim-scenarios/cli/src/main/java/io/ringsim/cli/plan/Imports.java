@@ -1,13 +1,9 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.storage.sized.Compaction;
-import java.util.OptionalInt;
-import io.ringsim.nodetool.ClusterTable;
-import java.util.stream.Stream;
-import io.ringsim.nodetool.DiskSpace;
-import java.util.OptionalLong;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
+import io.ringsim.nodetool.ClusterTable;
+import io.ringsim.nodetool.DiskSpace;
 import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.nodetool.NodeConfig;
 import io.ringsim.ring.Keyspace;
@@ -24,12 +20,15 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ImportReader;
 import io.ringsim.scenario.file.Replications;
 import io.ringsim.sim.RingSettings;
+import io.ringsim.storage.sized.Compaction;
 import io.ringsim.storage.sized.SizedTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Builds scenarios from imported rings and node configurations. */
 final class Imports {
@@ -38,21 +37,27 @@ final class Imports {
     private static final long DEFAULT_KEYSPACE_BYTES = 1L << 30;
 
     /** More SSTables per node would slow down a plan without changing its bytes. */
-private static final int MAX_SSTABLES = 100;
+    private static final int MAX_SSTABLES = 100;
 
-private Imports() {}
+    private Imports() {}
 
     /**
      * Returns a scenario that reproduces the imported ring. The reported loads become the data sizes of the keyspaces.
      */
     static Scenario scenario(String name, LoadedRing loaded) {
-ImportedRing imported = loaded.imported().orElseThrow();
-Profile profile = loaded.profile();
-List<ClusterTable> tables = loaded.tables();
-List<KeyspaceSpec> specs = Stream.concat(loaded.keyspaces().stream(), loaded.systemKeyspaces().stream())
- .map(keyspace -> new KeyspaceSpec(keyspace.name(), Replications.written(keyspace.replication(), imported.datacenters()),
-   tables.stream().filter(table -> table.id().keyspace().equals(keyspace.name())).map(Imports::table).toList())).toList();
-return new Scenario(
+        ImportedRing imported = loaded.imported().orElseThrow();
+        Profile profile = loaded.profile();
+        List<ClusterTable> tables = loaded.tables();
+        List<KeyspaceSpec> specs = Stream.concat(loaded.keyspaces().stream(), loaded.systemKeyspaces().stream())
+                .map(keyspace -> new KeyspaceSpec(
+                        keyspace.name(),
+                        Replications.written(keyspace.replication(), imported.datacenters()),
+                        tables.stream()
+                                .filter(table -> table.id().keyspace().equals(keyspace.name()))
+                                .map(Imports::table)
+                                .toList()))
+                .toList();
+        return new Scenario(
                 name,
                 "",
                 profile,
@@ -72,57 +77,91 @@ return new Scenario(
     }
 
     private static KeyspaceSpec.Table table(ClusterTable table) {
- var sizes = table.bytes().values().stream().mapToLong(Long::longValue).summaryStatistics();
- int sstables = table.sstables() > 0 ? Math.min(MAX_SSTABLES, table.sstables()) : SizedTable.likelySSTables(sizes.getMax());
- return new KeyspaceSpec.Table(table.id().table(), Math.round(sizes.getAverage()), sizes.getMax() == 0 ? new TreeMap<>() : table.bytes(), sstables)
-   .with(Compaction.named(table.compaction()).orElse(Compaction.SIZE_TIERED));
-}
+        var sizes = table.bytes().values().stream().mapToLong(Long::longValue).summaryStatistics();
+        int sstables = table.sstables() > 0
+                ? Math.min(MAX_SSTABLES, table.sstables())
+                : SizedTable.likelySSTables(sizes.getMax());
+        return new KeyspaceSpec.Table(
+                        table.id().table(),
+                        Math.round(sizes.getAverage()),
+                        sizes.getMax() == 0 ? new TreeMap<>() : table.bytes(),
+                        sstables)
+                .with(Compaction.named(table.compaction()).orElse(Compaction.SIZE_TIERED));
+    }
 
-/**
- * Returns the model of an imported cluster. A member's capacity is its data plus the free space that df shows, because
- * other files occupy the rest of its disk. A new node gets the smallest disk.
- */
-static Model model(LoadedRing loaded) {
- Model defaults = defaults(loaded.profile());
- Model model = loaded.config().map(config -> model(config, defaults, loaded.keyspaces().stream().map(Keyspace::name).toList())).orElse(defaults);
- List<ClusterTable> tables = loaded.tables();
- var capacities = new TreeMap<NodeId, Long>();
- loaded.disks().forEach((node, disk) -> {
-  if (loaded.view().ring().isMember(node)) {
-   capacities.put(node, Math.max(1, disk.free() + tables.stream().mapToLong(table -> table.bytes().getOrDefault(node, 0L)).sum()));
-  }
- });
- long smallest = loaded.disks().values().stream().mapToLong(DiskSpace::capacity).min().orElse(Model.Disk.UNKNOWN);
- return model.with(new Model.Disk(model.disk().read(), model.disk().write(), smallest, capacities));
-}
+    /**
+     * Returns the model of an imported cluster. A member's capacity is its data plus the free space that df shows, because
+     * other files occupy the rest of its disk. A new node gets the smallest disk.
+     */
+    static Model model(LoadedRing loaded) {
+        Model defaults = defaults(loaded.profile());
+        Model model = loaded.config()
+                .map(config -> model(
+                        config,
+                        defaults,
+                        loaded.keyspaces().stream().map(Keyspace::name).toList()))
+                .orElse(defaults);
+        List<ClusterTable> tables = loaded.tables();
+        var capacities = new TreeMap<NodeId, Long>();
+        loaded.disks().forEach((node, disk) -> {
+            if (loaded.view().ring().isMember(node)) {
+                capacities.put(
+                        node,
+                        Math.max(
+                                1,
+                                disk.free()
+                                        + tables.stream()
+                                                .mapToLong(
+                                                        table -> table.bytes().getOrDefault(node, 0L))
+                                                .sum()));
+            }
+        });
+        long smallest = loaded.disks().values().stream()
+                .mapToLong(DiskSpace::capacity)
+                .min()
+                .orElse(Model.Disk.UNKNOWN);
+        return model.with(new Model.Disk(model.disk().read(), model.disk().write(), smallest, capacities));
+    }
 
-private static Model defaults(Profile profile) {
- Model model = Model.defaults(profile);
- return model.with(new Model.Disk(model.disk().read(), model.disk().write(), Model.Disk.UNKNOWN));
-}
+    private static Model defaults(Profile profile) {
+        Model model = Model.defaults(profile);
+        return model.with(new Model.Disk(model.disk().read(), model.disk().write(), Model.Disk.UNKNOWN));
+    }
 
-/** Returns a warning for each imported setting that the model replaces with a default. */
-static List<String> unmodelled(LoadedRing loaded) {
- var warnings = new ArrayList<String>();
- loaded.tables().stream().map(ClusterTable::compaction).distinct().filter(name -> !name.isEmpty() && Compaction.named(name).isEmpty())
-  .forEach(name -> warnings.add(name + " is not modelled, so its tables are treated as size-tiered."));
- loaded.config().map(NodeConfig::topology).ifPresent(topology -> {
-  String name = topology.allocationKeyspace();
-  if (!name.isEmpty() && loaded.keyspaces().stream().noneMatch(keyspace -> keyspace.name().equals(name))) {
-   warnings.add("allocate_tokens_for_keyspace has no effect, because keyspace " + name + " is unknown. Add --keyspace " + name + ".");
-  }
-  if ((topology.entireThroughput().isPresent() || topology.entireInterDcThroughput().isPresent()) && loaded.model().streaming().entire().throughput().isEmpty()) {
-   warnings.add("Profile " + loaded.profile() + " has no separate limits for entire SSTables, so those of cassandra.yaml have no effect.");
-  }
- });
- return warnings;
-}
+    /** Returns a warning for each imported setting that the model replaces with a default. */
+    static List<String> unmodelled(LoadedRing loaded) {
+        var warnings = new ArrayList<String>();
+        loaded.tables().stream()
+                .map(ClusterTable::compaction)
+                .distinct()
+                .filter(name -> !name.isEmpty() && Compaction.named(name).isEmpty())
+                .forEach(name -> warnings.add(name + " is not modelled, so its tables are treated as size-tiered."));
+        loaded.config().map(NodeConfig::topology).ifPresent(topology -> {
+            String name = topology.allocationKeyspace();
+            if (!name.isEmpty()
+                    && loaded.keyspaces().stream()
+                            .noneMatch(keyspace -> keyspace.name().equals(name))) {
+                warnings.add("allocate_tokens_for_keyspace has no effect, because keyspace " + name
+                        + " is unknown. Add --keyspace " + name + ".");
+            }
+            if ((topology.entireThroughput().isPresent()
+                            || topology.entireInterDcThroughput().isPresent())
+                    && loaded.model().streaming().entire().throughput().isEmpty()) {
+                warnings.add("Profile " + loaded.profile()
+                        + " has no separate limits for entire SSTables, so those of cassandra.yaml have no effect.");
+            }
+        });
+        return warnings;
+    }
 
     /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
     static Scenario scenario(
             String name, Profile profile, NodeConfig config, Partitioner partitioner, List<Token> initial, int count) {
         int numTokens = config.numTokens()
-                .orElse(!initial.isEmpty() ? initial.size() : profile == Profile.V2_1 || profile == Profile.V3_11 ? 1 : profile.numTokens());
+                .orElse(
+                        !initial.isEmpty()
+                                ? initial.size()
+                                : profile == Profile.V2_1 || profile == Profile.V3_11 ? 1 : profile.numTokens());
         var nodes = new ArrayList<RingSpec.Node>();
         for (int i = 1; i <= count; i++) {
             var tokens = i == 1 ? initial : List.<Token>of();
@@ -186,10 +225,12 @@ static List<String> unmodelled(LoadedRing loaded) {
     }
 
     private static Model model(NodeConfig config, Model model, List<String> keyspaces) {
-var topology = config.topology();
-var entire = model.streaming().entire();
-var allocationKeyspace = Optional.of(topology.allocationKeyspace()).filter(keyspaces::contains);
-boolean setsAllocator = config.hasRandomTokens() || allocationKeyspace.isPresent() || topology.allocationFactor().isPresent();
+        var topology = config.topology();
+        var entire = model.streaming().entire();
+        var allocationKeyspace = Optional.of(topology.allocationKeyspace()).filter(keyspaces::contains);
+        boolean setsAllocator = config.hasRandomTokens()
+                || allocationKeyspace.isPresent()
+                || topology.allocationFactor().isPresent();
         var streaming = model.streaming();
         var storage = model.storage();
         var writes = config.writePath();
@@ -197,8 +238,12 @@ boolean setsAllocator = config.hasRandomTokens() || allocationKeyspace.isPresent
                 new Model.Streaming(
                         rate(config.streamThroughput(), streaming.throughput()),
                         rate(config.interDcStreamThroughput(), streaming.interDcThroughput()),
-                        new Model.EntireSSTables(entire.enabled() && topology.streamsEntireSSTables().orElse(true),
-entire.throughput().map(limit -> rate(topology.entireThroughput(), limit)), entire.interDcThroughput().map(limit -> rate(topology.entireInterDcThroughput(), limit))),
+                        new Model.EntireSSTables(
+                                entire.enabled()
+                                        && topology.streamsEntireSSTables().orElse(true),
+                                entire.throughput().map(limit -> rate(topology.entireThroughput(), limit)),
+                                entire.interDcThroughput()
+                                        .map(limit -> rate(topology.entireInterDcThroughput(), limit))),
                         config.maxStreamingRetries().orElse(streaming.retries()),
                         streaming.resumesRetries(),
                         config.streamingConnectionsPerHost().orElse(streaming.connectionsPerHost()),
@@ -222,7 +267,14 @@ entire.throughput().map(limit -> rate(topology.entireThroughput(), limit)), enti
                         storage.compaction(),
                         writes.gcGrace().orElse(storage.gcGrace()),
                         storage.appendDelay()),
-                setsAllocator ? model.plugins().allocatingFor(allocationKeyspace.isPresent() ? OptionalInt.empty() : topology.allocationFactor(), allocationKeyspace) : model.plugins());
+                setsAllocator
+                        ? model.plugins()
+                                .allocatingFor(
+                                        allocationKeyspace.isPresent()
+                                                ? OptionalInt.empty()
+                                                : topology.allocationFactor(),
+                                        allocationKeyspace)
+                        : model.plugins());
     }
 
     private static Rate rate(OptionalLong given, Rate fallback) {

@@ -1,22 +1,20 @@
 package io.ringsim.cli.plan;
 
-import java.util.function.Function;
-import io.ringsim.scenario.Model;
-import io.ringsim.nodetool.DiskSpace;
-import io.ringsim.nodetool.NodeConfig;
-import io.ringsim.nodetool.ClusterTable;
-import io.ringsim.host.Profile;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.nodetool.ImportedCluster;
-import java.util.stream.Stream;
+import io.ringsim.host.Profile;
+import io.ringsim.nodetool.ClusterTable;
 import io.ringsim.nodetool.DescribedReplicas;
+import io.ringsim.nodetool.DiskSpace;
+import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.nodetool.ImportedRing;
+import io.ringsim.nodetool.NodeConfig;
 import io.ringsim.nodetool.UpOrDown;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.generate.ScenarioRing;
 import java.util.List;
@@ -24,6 +22,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A ring loaded from the {@code --ring} file, in any supported format.
@@ -39,54 +39,99 @@ record LoadedRing(
         RingView view,
         List<Keyspace> keyspaces,
         Optional<ImportedRing> imported,
-        Optional<ImportedCluster> cluster, Profile profile, Optional<String> version, Optional<Scenario> scenario,
+        Optional<ImportedCluster> cluster,
+        Profile profile,
+        Optional<String> version,
+        Optional<Scenario> scenario,
         Optional<ScenarioRing> scenarioRing) {
     LoadedRing {
         keyspaces = List.copyOf(keyspaces);
     }
 
     /** Returns this ring, followed by other rings that fit the input equally well if its tokens are uncertain. */
-List<LoadedRing> samples() {
- return Stream.concat(Stream.of(this), ofCluster(ImportedCluster::alternatives).stream()
-   .map(ring -> new LoadedRing(file, ring.view(), keyspaces, Optional.of(ring), cluster, profile, version, scenario, scenarioRing))).toList();
-}
+    List<LoadedRing> samples() {
+        return Stream.concat(
+                        Stream.of(this),
+                        ofCluster(ImportedCluster::alternatives).stream()
+                                .map(ring -> new LoadedRing(
+                                        file,
+                                        ring.view(),
+                                        keyspaces,
+                                        Optional.of(ring),
+                                        cluster,
+                                        profile,
+                                        version,
+                                        scenario,
+                                        scenarioRing)))
+                .toList();
+    }
 
-/** Returns the file's scenario, or a scenario that reproduces the imported cluster. */
-Scenario toScenario(String name) { return scenario.map(written -> written.withName(name)).orElseGet(() -> Imports.scenario(name, this)); }
+    /** Returns the file's scenario, or a scenario that reproduces the imported cluster. */
+    Scenario toScenario(String name) {
+        return scenario.map(written -> written.withName(name)).orElseGet(() -> Imports.scenario(name, this));
+    }
 
-/** Returns the scenario's model, or the profile's defaults with cassandra.yaml and df applied. */
-Model model() { return scenario.map(Scenario::model).orElseGet(() -> Imports.model(this)); }
+    /** Returns the scenario's model, or the profile's defaults with cassandra.yaml and df applied. */
+    Model model() {
+        return scenario.map(Scenario::model).orElseGet(() -> Imports.model(this));
+    }
 
-List<String> assumptions() { return Stream.concat(version.stream(), ofCluster(ImportedCluster::assumptions).stream()).toList(); }
+    List<String> assumptions() {
+        return Stream.concat(version.stream(), ofCluster(ImportedCluster::assumptions).stream())
+                .toList();
+    }
 
-List<String> taken() { return ofCluster(real -> real.files().taken()); }
+    List<String> taken() {
+        return ofCluster(real -> real.files().taken());
+    }
 
-List<String> warnings() { return Stream.concat(ofCluster(ImportedCluster::warnings).stream(), Imports.unmodelled(this).stream()).toList(); }
+    List<String> warnings() {
+        return Stream.concat(ofCluster(ImportedCluster::warnings).stream(), Imports.unmodelled(this).stream())
+                .toList();
+    }
 
-List<String> unknowns() { return ofCluster(ImportedCluster::unknowns); }
+    List<String> unknowns() {
+        return ofCluster(ImportedCluster::unknowns);
+    }
 
-List<ClusterTable> tables() { return ofCluster(ImportedCluster::tables); }
+    List<ClusterTable> tables() {
+        return ofCluster(ImportedCluster::tables);
+    }
 
-List<Keyspace> systemKeyspaces() { return ofCluster(real -> real.files().systemKeyspaces()); }
+    List<Keyspace> systemKeyspaces() {
+        return ofCluster(real -> real.files().systemKeyspaces());
+    }
 
-SortedMap<NodeId, DiskSpace> disks() { return cluster.map(real -> real.files().disks()).orElseGet(TreeMap::new); }
+    SortedMap<NodeId, DiskSpace> disks() {
+        return cluster.map(real -> real.files().disks()).orElseGet(TreeMap::new);
+    }
 
-Optional<NodeConfig> config() { return cluster.flatMap(real -> real.files().config()); }
+    Optional<NodeConfig> config() {
+        return cluster.flatMap(real -> real.files().config());
+    }
 
-boolean hasRealTokens() { return cluster.map(ImportedCluster::hasRealTokens).orElse(true); }
+    boolean hasRealTokens() {
+        return cluster.map(ImportedCluster::hasRealTokens).orElse(true);
+    }
 
-boolean knowsOwnership(Keyspace keyspace) { return cluster.map(real -> real.knowsOwnership(keyspace)).orElse(true); }
+    boolean knowsOwnership(Keyspace keyspace) {
+        return cluster.map(real -> real.knowsOwnership(keyspace)).orElse(true);
+    }
 
-/** Prints what was read and assumed to standard error, for commands whose output has no place for it. */
-void printNotes(Shell shell) {
- taken().forEach(line -> shell.printErr("Read " + line + "."));
- if (!assumptions().isEmpty()) { shell.printErr("Assumed: " + String.join("; ", assumptions()) + "."); }
- warnings().forEach(warning -> shell.printErr("Warning: " + warning));
-}
+    /** Prints what was read and assumed to standard error, for commands whose output has no place for it. */
+    void printNotes(Shell shell) {
+        taken().forEach(line -> shell.printErr("Read " + line + "."));
+        if (!assumptions().isEmpty()) {
+            shell.printErr("Assumed: " + String.join("; ", assumptions()) + ".");
+        }
+        warnings().forEach(warning -> shell.printErr("Warning: " + warning));
+    }
 
-private <T> List<T> ofCluster(Function<ImportedCluster, List<T>> part) { return cluster.map(part).orElse(List.of()); }
+    private <T> List<T> ofCluster(Function<ImportedCluster, List<T>> part) {
+        return cluster.map(part).orElse(List.of());
+    }
 
-/** Returns the node as nodetool reported it, or empty if nodetool did not report it. */
+    /** Returns the node as nodetool reported it, or empty if nodetool did not report it. */
     Optional<ImportedNode> reported(NodeId node) {
         return imported.flatMap(ring -> ring.node(node));
     }

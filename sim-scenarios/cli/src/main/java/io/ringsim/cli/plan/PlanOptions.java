@@ -82,8 +82,6 @@ final class PlanOptions {
     @Option(names = "--down", split = ",", paramLabel = "NODE", description = "Nodes to treat as down.")
     private List<String> down = new ArrayList<>();
 
-    
-
     @Option(
             names = "--throughput",
             paramLabel = "RATE",

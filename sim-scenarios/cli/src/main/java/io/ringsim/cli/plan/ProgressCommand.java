@@ -1,22 +1,22 @@
 package io.ringsim.cli.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.ringsim.report.Csv;
-import java.util.stream.Collectors;
-import io.ringsim.nodetool.NetstatsProgress;
-import io.ringsim.cli.terminal.Shell;
-import io.ringsim.input.Units;
-import io.ringsim.cli.terminal.OutputOptions;
-import io.ringsim.cli.terminal.TextTable;
-import java.time.Duration;
-import java.util.ArrayList;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.ringsim.cli.terminal.Arguments;
-import java.util.List;
 import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.OutputOptions;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
+import io.ringsim.input.Units;
+import io.ringsim.nodetool.NetstatsProgress;
+import io.ringsim.report.Csv;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,15 +38,24 @@ public final class ProgressCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(arity = "1..*", paramLabel = "FILE", description = "Outputs of nodetool netstats, oldest first; - reads standard input.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Outputs of nodetool netstats, oldest first; - reads standard input.")
     private List<String> files = new ArrayList<>();
 
-    @Option(names = "--interval", paramLabel = "TIME",
-            description = "The time between the first and the last output, for example 10m (default: from the times in the file).")
+    @Option(
+            names = "--interval",
+            paramLabel = "TIME",
+            description =
+                    "The time between the first and the last output, for example 10m (default: from the times in the file).")
     private Optional<String> interval = Optional.empty();
 
-    @Option(names = "--throughput", paramLabel = "RATE",
-            description = "Each sender's throughput limit, used if no rate can be measured (default: " + DEFAULT_THROUGHPUT + ").")
+    @Option(
+            names = "--throughput",
+            paramLabel = "RATE",
+            description = "Each sender's throughput limit, used if no rate can be measured (default: "
+                    + DEFAULT_THROUGHPUT + ").")
     private String throughput = DEFAULT_THROUGHPUT;
 
     @Mixin
@@ -60,45 +69,97 @@ public final class ProgressCommand implements Callable<Integer> {
     private record Row(@JsonUnwrapped NetstatsProgress.Peer session, Optional<Long> remainingSeconds) {}
 
     @JsonInclude(JsonInclude.Include.ALWAYS)
-    private record Document(String schema, String mode, long doneBytes, long totalBytes, boolean measured, Optional<Long> remainingSeconds, List<Row> peers) {}
+    private record Document(
+            String schema,
+            String mode,
+            long doneBytes,
+            long totalBytes,
+            boolean measured,
+            Optional<Long> remainingSeconds,
+            List<Row> peers) {}
 
     @Override
     public Integer call() {
         long limit = Arguments.read("--throughput", throughput, Units::rate);
-        var progress = NetstatsProgress.read(files.stream().map(shell::read).toList(), interval.map(text -> Arguments.read("--interval", text, Units::time)));
+        var progress = NetstatsProgress.read(
+                files.stream().map(shell::read).toList(),
+                interval.map(text -> Arguments.read("--interval", text, Units::time)));
         boolean measured = progress.interval().isPresent();
         Optional<Duration> remaining = measured ? progress.remaining() : progress.remainingAt(limit);
-        List<Row> rows = progress.peers().stream().map(peer -> new Row(peer, peer.remaining().map(Duration::toSeconds))).toList();
-        shell.out().print(switch (output.format()) {
-            case TEXT -> text(progress, remaining, limit);
-            case JSON, NDJSON -> output.format().json(new Document("ringsim/progress/1", progress.mode(), progress.doneBytes(),
-                    progress.bytes(), measured, remaining.map(Duration::toSeconds), rows), rows);
-            case CSV -> csv(progress);
-        });
+        List<Row> rows = progress.peers().stream()
+                .map(peer -> new Row(peer, peer.remaining().map(Duration::toSeconds)))
+                .toList();
+        shell.out()
+                .print(
+                        switch (output.format()) {
+                            case TEXT -> text(progress, remaining, limit);
+                            case JSON, NDJSON ->
+                                output.format()
+                                        .json(
+                                                new Document(
+                                                        "ringsim/progress/1",
+                                                        progress.mode(),
+                                                        progress.doneBytes(),
+                                                        progress.bytes(),
+                                                        measured,
+                                                        remaining.map(Duration::toSeconds),
+                                                        rows),
+                                                rows);
+                            case CSV -> csv(progress);
+                        });
         return ExitCode.OK;
     }
 
     private static String csv(NetstatsProgress progress) {
-        var csv = new Csv("operation", "peer", "direction", "done_files", "files", "done_bytes", "bytes", "remaining_seconds");
-        progress.peers().forEach(peer -> csv.row(peer.operation(), peer.peer(), peer.direction(), peer.doneFiles(), peer.files(),
-                peer.doneBytes(), peer.bytes(), peer.remaining().map(time -> Long.toString(time.toSeconds())).orElse("")));
+        var csv = new Csv(
+                "operation", "peer", "direction", "done_files", "files", "done_bytes", "bytes", "remaining_seconds");
+        progress.peers()
+                .forEach(peer -> csv.row(
+                        peer.operation(),
+                        peer.peer(),
+                        peer.direction(),
+                        peer.doneFiles(),
+                        peer.files(),
+                        peer.doneBytes(),
+                        peer.bytes(),
+                        peer.remaining()
+                                .map(time -> Long.toString(time.toSeconds()))
+                                .orElse("")));
         return csv.toString();
     }
 
     private static String text(NetstatsProgress progress, Optional<Duration> remaining, long limit) {
         if (progress.peers().isEmpty()) {
-            return "No streams are running." + (progress.mode().isEmpty() ? "" : " The node is " + progress.mode() + ".")
-                    + (progress.mode().endsWith("ING") ? " If that persists, check nodetool compactionstats, and the log for a failed stream.\n" : "\n");
+            return "No streams are running."
+                    + (progress.mode().isEmpty() ? "" : " The node is " + progress.mode() + ".")
+                    + (progress.mode().endsWith("ING")
+                            ? " If that persists, check nodetool compactionstats, and the log for a failed stream.\n"
+                            : "\n");
         }
         var table = new TextTable("Peer", "Direction", ">Files", ">Done", ">Total", ">Progress", ">Rate", ">Remaining");
         for (var peer : progress.peers()) {
-            table.row(peer.peer(), peer.direction(), peer.doneFiles() + "/" + peer.files(), Amounts.bytes(peer.doneBytes()),
-                    Amounts.bytes(peer.bytes()), percentage(peer.doneBytes(), peer.bytes()),
-                    peer.remainingBytes() > 0 && peer.bytesPerSecond().isPresent() ? Amounts.bytes(Math.round(peer.bytesPerSecond().getAsDouble())) + "/s" : "-",
-                    peer.isStalled() ? "stalled" : peer.remainingBytes() == 0 ? "done" : peer.remaining().map(Amounts::duration).orElse("-"));
+            table.row(
+                    peer.peer(),
+                    peer.direction(),
+                    peer.doneFiles() + "/" + peer.files(),
+                    Amounts.bytes(peer.doneBytes()),
+                    Amounts.bytes(peer.bytes()),
+                    percentage(peer.doneBytes(), peer.bytes()),
+                    peer.remainingBytes() > 0 && peer.bytesPerSecond().isPresent()
+                            ? Amounts.bytes(Math.round(peer.bytesPerSecond().getAsDouble())) + "/s"
+                            : "-",
+                    peer.isStalled()
+                            ? "stalled"
+                            : peer.remainingBytes() == 0
+                                    ? "done"
+                                    : peer.remaining().map(Amounts::duration).orElse("-"));
         }
-        return progress.peers().stream().map(NetstatsProgress.Peer::operation).distinct().collect(Collectors.joining(", "))
-                + ": " + percentage(progress.doneBytes(), progress.bytes()) + " done, " + Amounts.bytes(progress.doneBytes()) + " of "
+        return progress.peers().stream()
+                        .map(NetstatsProgress.Peer::operation)
+                        .distinct()
+                        .collect(Collectors.joining(", "))
+                + ": " + percentage(progress.doneBytes(), progress.bytes()) + " done, "
+                + Amounts.bytes(progress.doneBytes()) + " of "
                 + Amounts.bytes(progress.bytes()) + ". " + outlook(progress, remaining, limit) + "\n\n" + table;
     }
 
@@ -107,13 +168,22 @@ public final class ProgressCommand implements Callable<Integer> {
             return "The receiver may still be building indexes: check nodetool compactionstats.";
         }
         if (progress.interval().isEmpty()) {
-            return remaining.map(time -> "At least " + Amounts.duration(time) + " remaining, assuming " + Amounts.bytes(limit) + "/s per sender.\n").orElse("")
+            return remaining
+                            .map(time -> "At least " + Amounts.duration(time) + " remaining, assuming "
+                                    + Amounts.bytes(limit) + "/s per sender.\n")
+                            .orElse("")
                     + "To measure the rate, provide two outputs, with the output of date before each or with --interval.";
         }
         String measured = Amounts.duration(progress.interval().get());
-        return remaining.map(time -> "About " + Amounts.duration(time) + " remaining, at the rate of the last " + measured + ".")
+        return remaining
+                .map(time ->
+                        "About " + Amounts.duration(time) + " remaining, at the rate of the last " + measured + ".")
                 .orElse("The time remaining is unknown: "
-                        + Amounts.count(progress.peers().stream().filter(NetstatsProgress.Peer::isStalled).count(), "session")
+                        + Amounts.count(
+                                progress.peers().stream()
+                                        .filter(NetstatsProgress.Peer::isStalled)
+                                        .count(),
+                                "session")
                         + " made no progress in " + measured + ".");
     }
 

@@ -41,13 +41,12 @@ public final class ReplicasCommand implements Callable<Integer> {
             names = "--ring",
             required = true,
             paramLabel = "FILE",
-            description = "Output of nodetool ring, describering or status, or a scenario file; - reads standard input.")
+            description =
+                    "Output of nodetool ring, describering or status, or a scenario file; - reads standard input.")
     private String file = "";
 
     @Mixin
     private RingOptions ring = new RingOptions();
-
-    
 
     @Mixin
     private KeyOptions keys = new KeyOptions();
@@ -80,10 +79,13 @@ public final class ReplicasCommand implements Callable<Integer> {
             rows.add(row(loaded, key, loaded.profile()));
         }
         loaded.printNotes(shell);
-if (!loaded.hasRealTokens() && rows.stream().anyMatch(row -> row.natural.size() < loaded.locations().size())) {
- shell.printErr("Warning: nodetool status does not show where the tokens lie, so the real cluster has other replicas for these keys. Provide the output of nodetool ring.");
-}
-print(rows);
+        if (!loaded.hasRealTokens()
+                && rows.stream()
+                        .anyMatch(row -> row.natural.size() < loaded.locations().size())) {
+            shell.printErr(
+                    "Warning: nodetool status does not show where the tokens lie, so the real cluster has other replicas for these keys. Provide the output of nodetool ring.");
+        }
+        print(rows);
         return ExitCode.OK;
     }
 
@@ -101,7 +103,8 @@ print(rows);
         return new Row(
                 key.text(),
                 token,
-                (version == Profile.V2_1 || version == Profile.V3_11) && strategy instanceof NetworkTopologyStrategy topology
+                (version == Profile.V2_1 || version == Profile.V3_11)
+                                && strategy instanceof NetworkTopologyStrategy topology
                         ? LegacyReplicaOrder.of(topology, loaded.view().ring(), token)
                         : strategy.replicas(loaded.view().ring(), token),
                 loaded.view().pendingRanges(strategy).pending(token));

@@ -1,12 +1,12 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.cli.terminal.Format;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TextTable;
@@ -46,7 +46,8 @@ import picocli.CommandLine.Parameters;
             "FILE is the output of nodetool status, ring or describering, or a scenario. With --keyspace and"
                     + " --replication, the command shows effective ownership: each node's share of that keyspace's data.",
             "",
-            "Examples:", "  ringsim ring examples/cluster/status.txt --with examples/cluster/schema.cql",
+            "Examples:",
+            "  ringsim ring examples/cluster/status.txt --with examples/cluster/schema.cql",
             "  ringsim ring ring.txt --status status.txt --keyspace shop --replication SimpleStrategy:3",
             "  nodetool ring | ringsim ring - --format json",
             "  ringsim ring --live 127.0.0.1:7180"
@@ -88,7 +89,8 @@ public final class RingCommand implements Callable<Integer> {
             @JsonSerialize(using = ToStringSerializer.class) NodetoolState state,
             OptionalLong load,
             int tokens,
-            OptionalDouble owns, OptionalDouble primary,
+            OptionalDouble owns,
+            OptionalDouble primary,
             String hostId) {
         String code() {
             return "" + liveness.letter() + state.letter();
@@ -99,7 +101,7 @@ public final class RingCommand implements Callable<Integer> {
     public Integer call() {
         if (!live.isEmpty()) {
             ring.requireNoSupplements("the option supplements a file, not --live");
-return trust.client(live).show("ring", output.format(), shell);
+            return trust.client(live).show("ring", output.format(), shell);
         }
         trust.checkAbsent();
         if (file.isEmpty()) {
@@ -108,14 +110,30 @@ return trust.client(live).show("ring", output.format(), shell);
         LoadedRing loaded = ring.read(file, shell);
         List<Row> rows = rows(loaded);
         List<Balance> balances = balances(loaded);
-        if (output.format() == Format.CSV || output.format() == Format.NDJSON) { loaded.printNotes(shell); }
-switch (output.format()) {
-            case TEXT -> { shell.out().print(RingSummary.of(loaded, ring.arguments(file)).text()); text(loaded, rows, balances); }
+        if (output.format() == Format.CSV || output.format() == Format.NDJSON) {
+            loaded.printNotes(shell);
+        }
+        switch (output.format()) {
+            case TEXT -> {
+                shell.out().print(RingSummary.of(loaded, ring.arguments(file)).text());
+                text(loaded, rows, balances);
+            }
             case JSON, NDJSON -> {
                 record Document(
-                        String schema, String partitioner, String keyspace, RingSummary summary, List<Row> nodes, List<Balance> balance) {}
+                        String schema,
+                        String partitioner,
+                        String keyspace,
+                        RingSummary summary,
+                        List<Row> nodes,
+                        List<Balance> balance) {}
                 String partitioner = loaded.view().ring().partitioner().name();
-                var document = new Document("ringsim/ring/1", partitioner, keyspace(loaded), RingSummary.of(loaded, ring.arguments(file)), rows, balances);
+                var document = new Document(
+                        "ringsim/ring/1",
+                        partitioner,
+                        keyspace(loaded),
+                        RingSummary.of(loaded, ring.arguments(file)),
+                        rows,
+                        balances);
                 shell.out().print(output.format().json(document, rows));
             }
             case CSV -> {
@@ -144,7 +162,9 @@ switch (output.format()) {
         RingView view = loaded.view();
         var balances = new ArrayList<Balance>();
         for (Keyspace keyspace : loaded.keyspaces()) {
-            if (loaded.knowsOwnership(keyspace)) { balances.addAll(Balance.of(keyspace, view.ring())); }
+            if (loaded.knowsOwnership(keyspace)) {
+                balances.addAll(Balance.of(keyspace, view.ring()));
+            }
         }
         return loaded.keyspaces().isEmpty() ? Balance.primary(view.ring()) : balances;
     }
@@ -152,15 +172,16 @@ switch (output.format()) {
     private static List<Row> rows(LoadedRing loaded) {
         RingView view = loaded.view();
         SortedMap<NodeId, Double> primary = view.ring().ownership();
-SortedMap<NodeId, Double> owns = loaded.keyspaces().isEmpty()
-                ? primary : view.ring().ownership(loaded.keyspaces().get(0).replication());
+        SortedMap<NodeId, Double> owns = loaded.keyspaces().isEmpty()
+                ? primary
+                : view.ring().ownership(loaded.keyspaces().get(0).replication());
         SortedMap<NodeId, Integer> tokens = new TreeMap<>();
         view.joining().forEach((node, own) -> tokens.put(node, own.size()));
         view.ring()
                 .members()
                 .forEach(member -> tokens.put(member.node(), member.tokens().size()));
         boolean isKnown = loaded.keyspaces().stream().limit(1).allMatch(loaded::knowsOwnership);
-var rows = new ArrayList<Row>();
+        var rows = new ArrayList<Row>();
         loaded.locations().forEach((node, location) -> {
             NodetoolState state = view.joining().containsKey(node)
                     ? NodetoolState.JOINING
@@ -175,7 +196,10 @@ var rows = new ArrayList<Row>();
                     state,
                     loaded.reported(node).map(ImportedNode::load).orElse(OptionalLong.empty()),
                     tokens.getOrDefault(node, 0),
-                    share == null ? OptionalDouble.empty() : OptionalDouble.of(share), loaded.hasRealTokens() && primary.containsKey(node) ? OptionalDouble.of(primary.get(node)) : OptionalDouble.empty(),
+                    share == null ? OptionalDouble.empty() : OptionalDouble.of(share),
+                    loaded.hasRealTokens() && primary.containsKey(node)
+                            ? OptionalDouble.of(primary.get(node))
+                            : OptionalDouble.empty(),
                     loaded.reported(node).map(ImportedNode::hostId).orElse("")));
         });
         rows.sort(Comparator.comparing((Row row) -> row.location().datacenter())
@@ -184,17 +208,37 @@ var rows = new ArrayList<Row>();
         return rows;
     }
 
-    private static String percentage(OptionalDouble share) { return share.isPresent() ? Amounts.percentage(share.getAsDouble()) : "?"; }
+    private static String percentage(OptionalDouble share) {
+        return share.isPresent() ? Amounts.percentage(share.getAsDouble()) : "?";
+    }
 
-private void text(LoadedRing loaded, List<Row> rows, List<Balance> balances) {
-        boolean effective = !loaded.keyspaces().isEmpty(); boolean showsPrimary = effective && loaded.hasRealTokens();
+    private void text(LoadedRing loaded, List<Row> rows, List<Balance> balances) {
+        boolean effective = !loaded.keyspaces().isEmpty();
+        boolean showsPrimary = effective && loaded.hasRealTokens();
         for (String datacenter : loaded.datacenters()) {
             String title = "Datacenter: " + datacenter;
             shell.out().print(title + "\n" + "=".repeat(title.length()) + "\n");
             shell.out().print("Status=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n");
-            var table = new TextTable("--", "Address", "Load", "Tokens", effective ? "Owns (effective)" : "Owns", "Host ID", "Rack", showsPrimary ? "Primary" : "");
-rows.stream().filter(row -> row.location().datacenter().equals(datacenter)).forEach(row -> table.row(row.code(), row.node().value(),
- row.load().isPresent() ? Amounts.bytes(row.load().getAsLong()) : "?", Integer.toString(row.tokens()), percentage(row.owns()), row.hostId(), row.location().rack(), showsPrimary ? percentage(row.primary()) : ""));
+            var table = new TextTable(
+                    "--",
+                    "Address",
+                    "Load",
+                    "Tokens",
+                    effective ? "Owns (effective)" : "Owns",
+                    "Host ID",
+                    "Rack",
+                    showsPrimary ? "Primary" : "");
+            rows.stream()
+                    .filter(row -> row.location().datacenter().equals(datacenter))
+                    .forEach(row -> table.row(
+                            row.code(),
+                            row.node().value(),
+                            row.load().isPresent() ? Amounts.bytes(row.load().getAsLong()) : "?",
+                            Integer.toString(row.tokens()),
+                            percentage(row.owns()),
+                            row.hostId(),
+                            row.location().rack(),
+                            showsPrimary ? percentage(row.primary()) : ""));
             shell.out().print(table + "\n");
         }
         var table = new TextTable("Datacenter", "Keyspace", ">Nodes", ">Min", ">Mean", ">Max", ">Max/Mean");
@@ -208,7 +252,9 @@ rows.stream().filter(row -> row.location().datacenter().equals(datacenter)).forE
                     Amounts.percentage(balance.max()),
                     String.format(Locale.ROOT, "%.2f", balance.skew()));
         }
-        if (!balances.isEmpty()) { shell.out().print("Balance\n" + table); }
+        if (!balances.isEmpty()) {
+            shell.out().print("Balance\n" + table);
+        }
         if (!effective) {
             shell.printErr("Note: Owns counts primary ranges only; use --replication to show effective ownership.");
         }

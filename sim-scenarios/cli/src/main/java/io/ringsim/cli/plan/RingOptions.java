@@ -1,19 +1,16 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.host.Profile;
-import java.util.function.BiConsumer;
-import io.ringsim.nodetool.ImportedCluster;
-import java.util.stream.Stream;
-import java.util.Collections;
-import io.ringsim.nodetool.ClusterFiles;
-import io.ringsim.nodetool.CassandraVersion;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
+import io.ringsim.nodetool.CassandraVersion;
+import io.ringsim.nodetool.ClusterFiles;
+import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.nodetool.InputFileType;
 import io.ringsim.nodetool.RingFiles;
@@ -28,20 +25,31 @@ import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.generate.ScenarioRing;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that describe a ring's partitioner and keyspaces, and the code that loads the ring with them. */
 final class RingOptions {
-    @Option(names = "--with", paramLabel = "FILE", description = "A cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, or nodetool tablestats, status or version."
- + " The type is detected. Can be repeated.")
-private List<String> with = new ArrayList<>();
+    @Option(
+            names = "--with",
+            paramLabel = "FILE",
+            description =
+                    "A cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, or nodetool tablestats, status or version."
+                            + " The type is detected. Can be repeated.")
+    private List<String> with = new ArrayList<>();
 
-@Option(names = "--profile", paramLabel = "VERSION", description = "The Cassandra version: 0.6, 2.1, 3.11, 4.0, 4.1 or 5.0, or ringsim (default: the version that the input shows, otherwise 5.0).")
-private String profile = "";
+    @Option(
+            names = "--profile",
+            paramLabel = "VERSION",
+            description =
+                    "The Cassandra version: 0.6, 2.1, 3.11, 4.0, 4.1 or 5.0, or ringsim (default: the version that the input shows, otherwise 5.0).")
+    private String profile = "";
 
     @Option(
             names = "--status",
@@ -67,7 +75,7 @@ private String profile = "";
             paramLabel = "CLASS:RF",
             description = "The replication of the keyspace: SimpleStrategy:3, NetworkTopologyStrategy:dc1=3,dc2=2,"
                     + " NetworkTopologyStrategy:3 (in each datacenter), OldNetworkTopologyStrategy:3, or the map that"
- + " DESCRIBE prints (default: inferred from Owns).")
+                    + " DESCRIBE prints (default: inferred from Owns).")
     private List<String> replications = new ArrayList<>();
 
     @Option(
@@ -82,26 +90,39 @@ private String profile = "";
     }
 
     /** Returns the profile that {@code --profile} selects. */
-Optional<Profile> profile() {
- return profile.isEmpty() ? Optional.empty() : Optional.of(Profile.of(profile).orElseThrow(() -> BadInput.in("--profile", "'" + profile + "' is not known", "use " + Profile.names())));
-}
+    Optional<Profile> profile() {
+        return profile.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Profile.of(profile)
+                        .orElseThrow(() ->
+                                BadInput.in("--profile", "'" + profile + "' is not known", "use " + Profile.names())));
+    }
 
-/** Rejects the options that supplement nodetool output, when the input is something else. */
-void requireNoSupplements(String reason) {
- if (!with.isEmpty() || !status.isEmpty()) { throw BadInput.in(with.isEmpty() ? "--status" : "--with", reason, "omit the option"); }
-}
+    /** Rejects the options that supplement nodetool output, when the input is something else. */
+    void requireNoSupplements(String reason) {
+        if (!with.isEmpty() || !status.isEmpty()) {
+            throw BadInput.in(with.isEmpty() ? "--status" : "--with", reason, "omit the option");
+        }
+    }
 
-/** Returns the shell arguments with which {@code plan} loads the same ring. */
-String arguments(String file) {
- var words = new ArrayList<String>();
- BiConsumer<String, List<String>> add = (option, values) -> values.stream().filter(value -> !value.isEmpty())
-   .forEach(value -> words.add(option + " " + (value.matches("[\\w./:=,-]+") ? value : '"' + value.replaceAll("[\"$`]", "\\\\$0") + '"')));
- add.accept("--ring", List.of(file)); add.accept("--status", List.of(status)); add.accept("--with", with);
- add.accept("--keyspace", keyspaces); add.accept("--replication", replications); add.accept("--profile", List.of(profile)); add.accept("--partitioner", List.of(partitioner));
- return String.join(" ", words);
-}
+    /** Returns the shell arguments with which {@code plan} loads the same ring. */
+    String arguments(String file) {
+        var words = new ArrayList<String>();
+        BiConsumer<String, List<String>> add = (option, values) -> values.stream()
+                .filter(value -> !value.isEmpty())
+                .forEach(value -> words.add(option + " "
+                        + (value.matches("[\\w./:=,-]+") ? value : '"' + value.replaceAll("[\"$`]", "\\\\$0") + '"')));
+        add.accept("--ring", List.of(file));
+        add.accept("--status", List.of(status));
+        add.accept("--with", with);
+        add.accept("--keyspace", keyspaces);
+        add.accept("--replication", replications);
+        add.accept("--profile", List.of(profile));
+        add.accept("--partitioner", List.of(partitioner));
+        return String.join(" ", words);
+    }
 
-/**
+    /**
      * Returns the keyspaces defined by the options alone, without reading a ring file.
      *
      * @param datacenters the datacenter of each member, with one entry per member
@@ -139,7 +160,16 @@ String arguments(String file) {
         RingView view = RingView.of(ring.design().ring());
         List<Keyspace> named =
                 replications.isEmpty() ? selectedKeyspaces(ring.design().keyspaces()) : keyspacesFromOptions(view);
-        return new LoadedRing(source.name(), view, named, Optional.empty(), Optional.empty(), profile().orElse(scenario.profile()), Optional.empty(), Optional.of(scenario), Optional.of(ring));
+        return new LoadedRing(
+                source.name(),
+                view,
+                named,
+                Optional.empty(),
+                Optional.empty(),
+                profile().orElse(scenario.profile()),
+                Optional.empty(),
+                Optional.of(scenario),
+                Optional.of(ring));
     }
 
     private List<Keyspace> selectedKeyspaces(List<Keyspace> all) {
@@ -161,43 +191,76 @@ String arguments(String file) {
     }
 
     private LoadedRing fromNodetool(Source source, String file, Shell shell) {
-        List<String> names = Stream.concat(Stream.of(status).filter(name -> !name.isEmpty()), with.stream()).toList();
-if (Collections.frequency(names, "-") + (file.equals("-") ? 1 : 0) > 1) {
- throw BadInput.in(status.equals("-") ? "--status" : "--with", "two files cannot both read standard input", "save one of them to a file");
-}
-var others = new ArrayList<>(names.stream().map(shell::read).toList());
-Optional<Source> second = others.stream().filter(other -> !status.isEmpty() || InputFileType.of(other).describesRing()).findFirst();
-second.ifPresent(others::remove);
-boolean secondHasTokens = InputFileType.of(source) == InputFileType.STATUS && second.filter(other -> InputFileType.of(other) != InputFileType.STATUS).isPresent();
-ImportedRing reported = secondHasTokens ? RingFiles.read(second.orElseThrow(), Optional.of(source), partitioner()) : RingFiles.read(source, second, partitioner());
-shell.warn(reported.warnings());
-var files = ClusterFiles.read(others, reported, keyspaces);
-var detected = CassandraVersion.of(reported, files);
-Profile chosen = profile().or(() -> Profile.of(detected.profile())).orElseThrow();
-try {
- var cluster = new ImportedCluster(source.name(), partitioner.isEmpty() ? files.withPartitioner(reported) : reported, files,
-   new ImportedCluster.Choices(keyspaces, explicitKeyspaces(reported, files), chosen.tokenAllocator().isPresent(), seed()));
- return new LoadedRing(source.name(), cluster.ring().view(), cluster.keyspaces(), Optional.of(cluster.ring()), Optional.of(cluster), chosen,
-   profile.isEmpty() ? Optional.of(detected.describe()) : Optional.empty(), Optional.empty(), Optional.empty());
-} catch (IllegalArgumentException invalid) {
- throw BadInput.in(source.name(), String.valueOf(invalid.getMessage()), "");
-}
-}
+        List<String> names = Stream.concat(Stream.of(status).filter(name -> !name.isEmpty()), with.stream())
+                .toList();
+        if (Collections.frequency(names, "-") + (file.equals("-") ? 1 : 0) > 1) {
+            throw BadInput.in(
+                    status.equals("-") ? "--status" : "--with",
+                    "two files cannot both read standard input",
+                    "save one of them to a file");
+        }
+        var others = new ArrayList<>(names.stream().map(shell::read).toList());
+        Optional<Source> second = others.stream()
+                .filter(other -> !status.isEmpty() || InputFileType.of(other).describesRing())
+                .findFirst();
+        second.ifPresent(others::remove);
+        boolean secondHasTokens = InputFileType.of(source) == InputFileType.STATUS
+                && second.filter(other -> InputFileType.of(other) != InputFileType.STATUS)
+                        .isPresent();
+        ImportedRing reported = secondHasTokens
+                ? RingFiles.read(second.orElseThrow(), Optional.of(source), partitioner())
+                : RingFiles.read(source, second, partitioner());
+        shell.warn(reported.warnings());
+        var files = ClusterFiles.read(others, reported, keyspaces);
+        var detected = CassandraVersion.of(reported, files);
+        Profile chosen = profile().or(() -> Profile.of(detected.profile())).orElseThrow();
+        try {
+            var cluster = new ImportedCluster(
+                    source.name(),
+                    partitioner.isEmpty() ? files.withPartitioner(reported) : reported,
+                    files,
+                    new ImportedCluster.Choices(
+                            keyspaces,
+                            explicitKeyspaces(reported, files),
+                            chosen.tokenAllocator().isPresent(),
+                            seed()));
+            return new LoadedRing(
+                    source.name(),
+                    cluster.ring().view(),
+                    cluster.keyspaces(),
+                    Optional.of(cluster.ring()),
+                    Optional.of(cluster),
+                    chosen,
+                    profile.isEmpty() ? Optional.of(detected.describe()) : Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        } catch (IllegalArgumentException invalid) {
+            throw BadInput.in(source.name(), String.valueOf(invalid.getMessage()), "");
+        }
+    }
 
-/** Returns the keyspaces of {@code --replication}. Without {@code --keyspace}, it applies to every keyspace in the files. */
-private List<Keyspace> explicitKeyspaces(ImportedRing ring, ClusterFiles files) {
- if (replications.isEmpty()) {
-  if (keyspaces.size() > 1 && files.keyspaceNames().isEmpty()) {
-   throw BadInput.in("--keyspace", "several keyspaces are given without --replication", "add one --replication per keyspace");
-  }
-  return List.of();
- }
- List<Keyspace> given = keyspacesOver(ring.members().stream().map(node -> node.location().datacenter()).toList());
- return keyspaces.isEmpty() && !files.keyspaceNames().isEmpty()
-   ? files.keyspaceNames().stream().map(name -> new Keyspace(name, given.get(0).replication())).toList() : given;
-}
+    /** Returns the keyspaces of {@code --replication}. Without {@code --keyspace}, it applies to every keyspace in the files. */
+    private List<Keyspace> explicitKeyspaces(ImportedRing ring, ClusterFiles files) {
+        if (replications.isEmpty()) {
+            if (keyspaces.size() > 1 && files.keyspaceNames().isEmpty()) {
+                throw BadInput.in(
+                        "--keyspace",
+                        "several keyspaces are given without --replication",
+                        "add one --replication per keyspace");
+            }
+            return List.of();
+        }
+        List<Keyspace> given = keyspacesOver(ring.members().stream()
+                .map(node -> node.location().datacenter())
+                .toList());
+        return keyspaces.isEmpty() && !files.keyspaceNames().isEmpty()
+                ? files.keyspaceNames().stream()
+                        .map(name -> new Keyspace(name, given.get(0).replication()))
+                        .toList()
+                : given;
+    }
 
-/** Pairs each {@code --keyspace} with the {@code --replication} at the same position. */
+    /** Pairs each {@code --keyspace} with the {@code --replication} at the same position. */
     private List<Keyspace> keyspacesFromOptions(RingView view) {
         return keyspacesOver(view.ring().nodes().stream()
                 .map(node -> view.location(node).datacenter())

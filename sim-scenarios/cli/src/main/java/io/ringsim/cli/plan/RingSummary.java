@@ -1,18 +1,19 @@
 package io.ringsim.cli.plan;
 
-import io.ringsim.plan.Availability;
-import io.ringsim.ring.RingView;
-import io.ringsim.ring.NodeId;
-import java.util.LinkedHashMap;
+import io.ringsim.data.Amounts;
+import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ReportedOwnership;
-import io.ringsim.ring.TokenRing;
-import java.util.ArrayList;
+import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;
 import io.ringsim.ring.Keyspace;
-import java.util.List;
-import io.ringsim.nodetool.ImportedCluster;
-import io.ringsim.data.Amounts;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.RingView;
+import io.ringsim.ring.TokenRing;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
 /**
  * The summary that {@code ring} prints above the node table.
  *
@@ -20,8 +21,16 @@ import io.ringsim.ring.ReplicationStrategy;
  * @param operations the joins and decommissions in progress
  * @param next a command to run next, or an empty string
  */
-record RingSummary(String headline, String profile, List<String> assumptions, List<String> taken, List<Availability> availability,
-        List<Operation> operations, List<String> warnings, List<String> unknowns, String next) {
+record RingSummary(
+        String headline,
+        String profile,
+        List<String> assumptions,
+        List<String> taken,
+        List<Availability> availability,
+        List<Operation> operations,
+        List<String> warnings,
+        List<String> unknowns,
+        String next) {
     private static final int LABEL_WIDTH = 14;
     private static final int WIDTH = 110;
 
@@ -45,28 +54,49 @@ record RingSummary(String headline, String profile, List<String> assumptions, Li
             assumptions.add(ReportedOwnership.describe(usual) + " (a guess, used only for availability)");
             analysed = List.of(new Keyspace(ImportedCluster.DEFAULT_KEYSPACE, usual));
         }
-        List<Keyspace> owned = keyspaces.stream().filter(keyspace -> keyspace.replication().replicationFactor(ring) > 0 && loaded.knowsOwnership(keyspace)).toList();
-        List<String> imbalances = owned.stream().flatMap(keyspace -> Balance.imbalances(keyspace, ring).stream()).toList();
+        List<Keyspace> owned = keyspaces.stream()
+                .filter(keyspace ->
+                        keyspace.replication().replicationFactor(ring) > 0 && loaded.knowsOwnership(keyspace))
+                .toList();
+        List<String> imbalances = owned.stream()
+                .flatMap(keyspace -> Balance.imbalances(keyspace, ring).stream())
+                .toList();
         var warnings = new ArrayList<>(loaded.warnings());
         warnings.addAll(imbalances);
         var facts = new ArrayList<String>();
         if (!loaded.loads().isEmpty()) {
             facts.add((loaded.loads().size() < ring.nodes().size() ? "At least " : "")
-                    + Amounts.bytes(loaded.loads().values().stream().mapToLong(load -> load).sum()));
+                    + Amounts.bytes(loaded.loads().values().stream()
+                            .mapToLong(load -> load)
+                            .sum()));
         }
         if (!keyspaces.isEmpty()) {
-            facts.add(keyspaces.size() == 1 ? ReportedOwnership.describe(keyspaces.get(0).replication()) : Amounts.count(loaded.keyspaces().size(), "keyspace"));
+            facts.add(
+                    keyspaces.size() == 1
+                            ? ReportedOwnership.describe(keyspaces.get(0).replication())
+                            : Amounts.count(loaded.keyspaces().size(), "keyspace"));
         }
         if (!owned.isEmpty()) {
-            boolean racksDiffer = owned.stream().flatMap(keyspace -> Balance.of(keyspace, ring).stream()).anyMatch(balance -> balance.skew() > Balance.MAX_SKEW);
-            facts.add(!imbalances.isEmpty() ? "unbalanced" : racksDiffer ? "balanced only within each rack" : "balanced");
+            boolean racksDiffer = owned.stream()
+                    .flatMap(keyspace -> Balance.of(keyspace, ring).stream())
+                    .anyMatch(balance -> balance.skew() > Balance.MAX_SKEW);
+            facts.add(
+                    !imbalances.isEmpty() ? "unbalanced" : racksDiffer ? "balanced only within each rack" : "balanced");
         }
         return new RingSummary(
-                nodes(loaded) + (facts.isEmpty() ? "" : " " + String.join(", ", facts) + ".")
+                nodes(loaded)
+                        + (facts.isEmpty() ? "" : " " + String.join(", ", facts) + ".")
                         + (warnings.isEmpty() ? "" : " " + Amounts.count(warnings.size(), "warning") + "."),
-                loaded.profile().toString(), assumptions, loaded.taken(),
-                analysed.stream().map(keyspace -> Availability.of(keyspace, ring, loaded::isDown)).toList(),
-                operations(loaded), warnings, loaded.unknowns(), next(loaded, arguments));
+                loaded.profile().toString(),
+                assumptions,
+                loaded.taken(),
+                analysed.stream()
+                        .map(keyspace -> Availability.of(keyspace, ring, loaded::isDown))
+                        .toList(),
+                operations(loaded),
+                warnings,
+                loaded.unknowns(),
+                next(loaded, arguments));
     }
 
     private static String nodes(LoadedRing loaded) {
@@ -82,24 +112,35 @@ record RingSummary(String headline, String profile, List<String> assumptions, Li
 
     private static String next(LoadedRing loaded, String arguments) {
         TokenRing ring = loaded.view().ring();
-        if (loaded.keyspaces().stream().allMatch(keyspace -> keyspace.replication().replicationFactor(ring) == 0)) {
+        if (loaded.keyspaces().stream()
+                .allMatch(keyspace -> keyspace.replication().replicationFactor(ring) == 0)) {
             return "";
         }
-        return ring.nodes().stream().filter(loaded::isDown).findFirst()
+        return ring.nodes().stream()
+                .filter(loaded::isDown)
+                .findFirst()
                 .map(dead -> "ringsim plan replace " + arguments + " --node new-node --replaced " + dead)
-                .orElse("ringsim plan add " + arguments + " --count 3" + (ring.datacenters().size() > 1 ? " --dc " + ring.datacenters().get(0) : ""));
+                .orElse("ringsim plan add " + arguments + " --count 3"
+                        + (ring.datacenters().size() > 1
+                                ? " --dc " + ring.datacenters().get(0)
+                                : ""));
     }
 
     private static List<Operation> operations(LoadedRing loaded) {
-        return List.of(); //OPS
+        return List.of(); // OPS
     }
 
     String text() {
         var text = new StringBuilder(headline).append("\n\n");
         section(text, "Assumed", List.of(String.join("; ", assumptions)));
         section(text, "Read", taken);
-        section(text, "Availability", availability.stream()
-                .flatMap(each -> each.describe().stream().map(line -> availability.size() > 1 ? each.keyspace() + ": " + line : line)).toList());
+        section(
+                text,
+                "Availability",
+                availability.stream()
+                        .flatMap(each -> each.describe().stream()
+                                .map(line -> availability.size() > 1 ? each.keyspace() + ": " + line : line))
+                        .toList());
         operations.forEach(operation -> section(text, operation.state, operation.description));
         warnings.forEach(warning -> section(text, "Warning", List.of(warning)));
         section(text, "Unknown", List.of(String.join(", ", unknowns)));
@@ -116,7 +157,9 @@ record RingSummary(String headline, String profile, List<String> assumptions, Li
             String rest = paragraph;
             while (!rest.isEmpty()) {
                 int space = rest.lastIndexOf(' ', WIDTH - LABEL_WIDTH);
-                int end = rest.length() <= WIDTH - LABEL_WIDTH || space < 0 || rest.startsWith(" ") ? rest.length() : space;
+                int end = rest.length() <= WIDTH - LABEL_WIDTH || space < 0 || rest.startsWith(" ")
+                        ? rest.length()
+                        : space;
                 text.append(margin).append(rest, 0, end).append('\n');
                 rest = rest.substring(end).strip();
                 margin = padded("");

@@ -9,6 +9,7 @@ import io.ringsim.operation.Decommission;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
@@ -91,7 +92,7 @@ class ImportCommandTest {
         assertThat(described.ring().nodes()).hasSize(4);
         assertThat(counted.ring().nodes())
                 .hasSize(4)
-                .allMatch(node -> node.tokens().isEmpty() && node.numTokens() == 16);
+                .allMatch(node -> node.tokens().size() == 16);
         assertThat(counted.timeline().get(0).action())
                 .isEqualTo(new OperatorAction.Requested(new Decommission(new NodeId("127.0.9.4"), false)));
     }
@@ -186,11 +187,11 @@ class ImportCommandTest {
     }
 
     @Test
-    void diskCapacityFitsTheImportedLoads() {
+    void diskCapacityStaysUnknown() {
         Scenario scenario =
                 imported("status", pasted("11-status-r-fqdn-joining-4.0.txt"), "--replication", "SimpleStrategy:3");
 
-        assertThat(scenario.model().disk().capacity()).isEqualTo(32L << 40);
+        assertThat(scenario.model().disk().capacity()).isEqualTo(Model.Disk.UNKNOWN);
         assertThat(scenario.bootstraps()).hasSize(1);
     }
 
@@ -247,7 +248,7 @@ class ImportCommandTest {
     @Test
     void printsTheScenarioWhenNoFileIsNamed() {
         CommandResult ran =
-                CommandResult.with("import", "ring", CommandResult.captured("ring-before.txt"), "--name", "mine");
+                CommandResult.with("import", "ring", pasted("05-two-dc-one-down-1.0.txt"), "--name", "mine");
 
         assertThat(ran.out()).startsWith("ringsim: 1\nname: mine\n");
         assertThat(ran.err()).contains("the scenario has no keyspace");
@@ -263,9 +264,7 @@ class ImportCommandTest {
                         "import", "rings", CommandResult.captured("ring-before.txt"), "-o", file.toString(), "--force"),
                 CommandResult.with(
                         "import",
-                        "ring",
-                        CommandResult.captured("status-before.txt"),
-                        "-o",
+                        "ring", CommandResult.captured("info.txt"), "-o",
                         file.toString(),
                         "--force"),
                 CommandResult.with(

@@ -1,14 +1,16 @@
 package io.ringsim.cli.plan;
 
-import org.assertj.core.data.Offset;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.ringsim.cli.CommandResult;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
+
+import io.ringsim.cli.CommandResult;
 import io.ringsim.fixtures.Golden;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.Stream;
+import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** The answers of {@code ring}, {@code import} and {@code progress} to text that operators pasted. */
 class PastedInputsTest {
     private static final String ELEVEN = "11-status-r-fqdn-joining-4.0";
@@ -23,7 +25,8 @@ class PastedInputsTest {
     }
 
     private static String status(String... rows) {
-        return "Datacenter: dc1\n--  Address  Load  Tokens  Owns (effective)  Host ID  Rack\n" + String.join("\n", rows);
+        return "Datacenter: dc1\n--  Address  Load  Tokens  Owns (effective)  Host ID  Rack\n"
+                + String.join("\n", rows);
     }
 
     private static String importedWith(String paste) {
@@ -63,7 +66,8 @@ class PastedInputsTest {
             progress | 35-effective-rf2-1.1 | 2 | is the output of nodetool ring
             """)
     void answersTheOperatorsQuestion(String command, String name, int exitCode, String phrases) {
-        var ran = CommandResult.with(Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(input(name))).toArray(String[]::new));
+        var ran = CommandResult.with(Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(input(name)))
+                .toArray(String[]::new));
 
         assertThat(text(ran)).contains(phrases.split(" & ", -1));
         assertThat(ran.exitCode()).isEqualTo(exitCode);
@@ -80,14 +84,17 @@ class PastedInputsTest {
                 keyspaces:
                   shop: { replication: { class: NetworkTopologyStrategy, east: 3, west: 2 }, tables: { t: { data_per_node: 1GiB } } }
                 """, "ring", "-").out();
-        String status = printed.substring(printed.indexOf("Datacenter:"), printed.indexOf("Balance\n")).replaceAll("(?m) +\\S+%$", "");
+        String status = printed.substring(printed.indexOf("Datacenter:"), printed.indexOf("Balance\n"))
+                .replaceAll("(?m) +\\S+%$", "");
 
-        assertThat(text(CommandResult.piped(status, "ring", "-"))).contains("RF 3 in east, 2 in west (from Owns)", "all 19 shares match");
+        assertThat(text(CommandResult.piped(status, "ring", "-")))
+                .contains("RF 3 in east, 2 in west (from Owns)", "all 19 shares match");
     }
 
     @Test
     void fitsTokensToSharesThatTheAllocatorDoesNotProduce() {
-        var ring = CommandResult.with("ring", CommandResult.captured("status-before.txt"), "-F", "json").json();
+        var ring = CommandResult.with("ring", CommandResult.captured("status-before.txt"), "-F", "json")
+                .json();
 
         assertThat(ring.at("/summary/assumptions").toString()).contains("fitted to Owns");
         assertThat(ring.at("/nodes/0/owns").asDouble()).isCloseTo(0.614, Offset.offset(0.001));
@@ -95,9 +102,14 @@ class PastedInputsTest {
 
     @Test
     void warnsOfAReplicationOrAMissingRowThatContradictsOwns() {
-        assertThat(text(CommandResult.with("ring", input(ELEVEN), "--replication", "{'class': 'SimpleStrategy', 'replication_factor': '2'}")))
+        assertThat(text(CommandResult.with(
+                        "ring",
+                        input(ELEVEN),
+                        "--replication",
+                        "{'class': 'SimpleStrategy', 'replication_factor': '2'}")))
                 .contains("contradicts Owns, which shows RF 3");
-        assertThat(text(CommandResult.piped(status("UN a 1 GiB 16 70.0% ? r", "UN b 1 GiB 16 65.0% ? r"), "ring", "-"))).contains("Owns adds up to 135.0%");
+        assertThat(text(CommandResult.piped(status("UN a 1 GiB 16 70.0% ? r", "UN b 1 GiB 16 65.0% ? r"), "ring", "-")))
+                .contains("Owns adds up to 135.0%");
     }
 
     @ParameterizedTest
@@ -110,16 +122,29 @@ class PastedInputsTest {
 
     @Test
     void rejectsTablets() {
-        assertThat(CommandResult.with("ring", input(ONE_DOWN), "--with", input("44-describe-keyspace-tablets-scylla")).err())
+        assertThat(CommandResult.with("ring", input(ONE_DOWN), "--with", input("44-describe-keyspace-tablets-scylla"))
+                        .err())
                 .contains(":3:1: keyspace shop uses ScyllaDB tablets");
     }
 
     @Test
     void importsTheSchemaAndTheSettings() {
-        assertThat(text(CommandResult.with("import", "status", input("37-new-dc-still-empty-4.0"),
-                        "--with", input("43-describe-keyspace-4.0"), "--with", input("46-cassandra-yaml-5.0"))))
-                .contains("k8s-1: 3", "compaction: UCS", " stream_throughput_outbound: 200MiB/s", "entire_sstable_stream_throughput_outbound: 24MiB/s", "run nodetool rebuild");
-        assertThat(importedWith("```yaml\n$ grep stream cassandra.yaml\nstream_throughput_outbound_megabits_per_sec: 400\n```"))
+        assertThat(text(CommandResult.with(
+                        "import",
+                        "status",
+                        input("37-new-dc-still-empty-4.0"),
+                        "--with",
+                        input("43-describe-keyspace-4.0"),
+                        "--with",
+                        input("46-cassandra-yaml-5.0"))))
+                .contains(
+                        "k8s-1: 3",
+                        "compaction: UCS",
+                        " stream_throughput_outbound: 200MiB/s",
+                        "entire_sstable_stream_throughput_outbound: 24MiB/s",
+                        "run nodetool rebuild");
+        assertThat(importedWith(
+                        "```yaml\n$ grep stream cassandra.yaml\nstream_throughput_outbound_megabits_per_sec: 400\n```"))
                 .contains("stream_throughput_outbound: 50MiB/s", "all 11 shares match");
     }
 
@@ -142,14 +167,20 @@ class PastedInputsTest {
                      17179869184 10737418240 6442450944 63% /srv/cassandra
                 ReleaseVersion: 4.1.3
                 """))
-                .contains("profile: \"4.1\"", "system_auth:", "compaction: LCS", "names datacenter 'Old'", "SSTable counts of 1 table",
+                .contains(
+                        "profile: \"4.1\"",
+                        "system_auth:",
+                        "compaction: LCS",
+                        "names datacenter 'Old'",
+                        "SSTable counts of 1 table",
                         "6 TiB free of 16 TiB on /srv/cassandra, also assumed for 11 unlisted nodes")
                 .doesNotContain("nothing was done");
     }
 
     @Test
     void aScenarioImportsStatusAlone() {
-        String scenario = "ringsim: 1\nname: real\nprofile: '5.0'\nimport: { nodetool_status: '" + input(ELEVEN) + "' }";
+        String scenario =
+                "ringsim: 1\nname: real\nprofile: '5.0'\nimport: { nodetool_status: '" + input(ELEVEN) + "' }";
 
         assertThat(text(CommandResult.piped(scenario, "ring", "-"))).contains("11 nodes.", "all 11 shares match");
     }
@@ -162,8 +193,13 @@ class PastedInputsTest {
             10:00:00 | 10:05:00 | 50 | put the older output first
             """)
     void measuresTheRateBetweenTwoOutputs(String first, String second, int done, String phrase) {
-        String output = "\nMode: JOINING\n /10.0.0.1:7000\n Receiving 4 files, 400 bytes total. Already received 1 files, ";
+        String output =
+                "\nMode: JOINING\n /10.0.0.1:7000\n Receiving 4 files, 400 bytes total. Already received 1 files, ";
 
-        assertThat(text(CommandResult.piped(first + output + "100 bytes total\n" + second + output + done + " bytes total", "progress", "-"))).contains(phrase);
+        assertThat(text(CommandResult.piped(
+                        first + output + "100 bytes total\n" + second + output + done + " bytes total",
+                        "progress",
+                        "-")))
+                .contains(phrase);
     }
 }

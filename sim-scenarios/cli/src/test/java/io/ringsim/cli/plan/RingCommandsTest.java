@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.fixtures.Golden;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class RingCommandsTest {
                 "SimpleStrategy:2");
 
         assertThat(ran.exitCode()).isZero();
-        Golden.check(CommandResult.golden("ring.txt"), ran.out());
+        Golden.check(CommandResult.golden("ring.txt"), ran.out().replace(CommandResult.captured("") + File.separator, ""));
         assertThat(ran.out()).contains("61.4%").contains("72.8%").contains("65.8%");
     }
 
@@ -119,7 +120,7 @@ class RingCommandsTest {
     @Test
     void rejectsInvalidReplication() {
         assertThat(List.of(
-                        CommandResult.with("replicas", "--ring", RING, "alice"),
+                        CommandResult.with("replicas", "--ring", Golden.resource("operators/05-two-dc-one-down-1.0.txt").toString(), "alice"),
                         CommandResult.with("replicas", "--ring", RING, "--replication", "SimpleStrategy:4", "alice"),
                         CommandResult.with("replicas", "--ring", RING, "--replication", "SimplyStrategy:2", "alice"),
                         CommandResult.with(
@@ -141,7 +142,7 @@ class RingCommandsTest {
                                 "SimpleStrategy:1"),
                         CommandResult.with("ring", RING, "--partitioner", "RandomPartitioner"),
                         CommandResult.with("ring", RING + ".none"),
-                        CommandResult.with("ring", CommandResult.captured("status-before.txt"))))
+                        CommandResult.with("ring", RING, "--with", CommandResult.captured("info.txt"))))
                 .allSatisfy(ran -> {
                     assertThat(ran.exitCode()).as(ran.err()).isEqualTo(2);
                     assertThat(ran.out()).isEmpty();

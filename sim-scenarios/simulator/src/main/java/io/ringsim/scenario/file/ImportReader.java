@@ -1,11 +1,10 @@
 package io.ringsim.scenario.file;
 
-import io.ringsim.nodetool.ClusterFiles;
 import io.ringsim.host.Profile;
-import io.ringsim.scenario.Scenario;
-import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Source;
+import io.ringsim.nodetool.ClusterFiles;
+import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ImportedNode;
 import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.nodetool.NodetoolState;
@@ -16,6 +15,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
@@ -44,7 +44,8 @@ public final class ImportReader {
         Optional<String> status = keys.text("nodetool_status");
         keys.finish();
         Optional<String> withTokens = ring.or(() -> described);
-if ((ring.isPresent() && described.isPresent()) || withTokens.or(() -> status).isEmpty()) {
+        if ((ring.isPresent() && described.isPresent())
+                || withTokens.or(() -> status).isEmpty()) {
             Keys.error(
                     known.problems(),
                     keys.place(),
@@ -55,14 +56,29 @@ if ((ring.isPresent() && described.isPresent()) || withTokens.or(() -> status).i
             return Optional.empty();
         }
         try {
-            Source source = Source.read(folder.resolve(withTokens.or(() -> status).orElseThrow()));
-ImportedRing imported = RingFiles.read(source, withTokens.flatMap(any -> status).map(file -> Source.read(folder.resolve(file))), partitioner);
-imported.warnings().forEach(known.problems()::add);
-if (imported.hasTokens()) { return Optional.of(imported); }
-var cluster = new ImportedCluster(source.name(), imported, ClusterFiles.read(List.of(), imported, List.of()),
-  new ImportedCluster.Choices(List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
-known.problems().warning(source, "lists no tokens, so the ring has " + cluster.tokenOrigin().orElseThrow(), "add nodetool_ring for the real tokens");
-return Optional.of(cluster.ring());
+            Source source =
+                    Source.read(folder.resolve(withTokens.or(() -> status).orElseThrow()));
+            ImportedRing imported = RingFiles.read(
+                    source,
+                    withTokens.flatMap(any -> status).map(file -> Source.read(folder.resolve(file))),
+                    partitioner);
+            imported.warnings().forEach(known.problems()::add);
+            if (imported.hasTokens()) {
+                return Optional.of(imported);
+            }
+            var cluster = new ImportedCluster(
+                    source.name(),
+                    imported,
+                    ClusterFiles.read(List.of(), imported, List.of()),
+                    new ImportedCluster.Choices(
+                            List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
+            known.problems()
+                    .warning(
+                            source,
+                            "lists no tokens, so the ring has "
+                                    + cluster.tokenOrigin().orElseThrow(),
+                            "add nodetool_ring for the real tokens");
+            return Optional.of(cluster.ring());
         } catch (BadInput bad) {
             bad.problems().forEach(known.problems()::add);
             return Optional.empty();
@@ -111,6 +127,4 @@ return Optional.of(cluster.ring());
         }
         return steps;
     }
-
-    
 }

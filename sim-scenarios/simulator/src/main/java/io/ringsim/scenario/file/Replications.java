@@ -1,7 +1,7 @@
 package io.ringsim.scenario.file;
 
-import io.ringsim.nodetool.DescribedSchema;
 import io.ringsim.input.MalformedText;
+import io.ringsim.nodetool.DescribedSchema;
 import io.ringsim.ring.DatacenterShardStrategy;
 import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.ReplicationStrategy;
@@ -69,10 +69,10 @@ public final class Replications {
      */
     public static KeyspaceSpec.Replication parse(String text, Collection<String> datacenters) {
         if (text.contains("{")) {
- SortedMap<String, String> map = DescribedSchema.map(text);
- return checked(String.valueOf(map.remove("class")), map, datacenters);
-}
-int colon = text.indexOf(':');
+            SortedMap<String, String> map = DescribedSchema.map(text);
+            return checked(String.valueOf(map.remove("class")), map, datacenters);
+        }
+        int colon = text.indexOf(':');
         String className = colon < 0 ? text : text.substring(0, colon);
         var options = new TreeMap<String, String>();
         if (colon >= 0) {

@@ -254,7 +254,8 @@ public final class ScenarioReader {
                     ways.isEmpty() ? "no ring is defined" : "ring and import cannot be used together",
                     "use either ring: or import:");
         }
-        Optional<ImportedRing> imported = keys.map("import").flatMap(map -> ImportReader.read(map, folder, known, profile));
+        Optional<ImportedRing> imported =
+                keys.map("import").flatMap(map -> ImportReader.read(map, folder, known, profile));
         imported.ifPresent(ring -> {
             ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("import")));
             known.ring(ImportReader.ring(ring));
