@@ -133,7 +133,9 @@ final class RingOptions {
         return keyspacesFromOptions(nodes);
     }
 
-    long seed() {
+    long seedOr(long fallback) { return seed.orElse(fallback); }
+
+long seed() {
         return seed.orElse(Scenario.DEFAULT_SEED);
     }
 

@@ -45,6 +45,15 @@ class ProfileListTest {
     }
 
     @Test
+    void everyProfileIsAcceptedWithoutQuotesAndSurvivesTheLockFile() {
+        for (var profile : List.of(Profile.V3_11, Profile.V4_0, Profile.V5_0)) {
+            var scenario = read(THREE.replaceFirst("profile: .*", "profile: " + profile));
+
+            assertThat(read(ScenarioLock.text(scenario, 1)).profile()).isEqualTo(profile);
+        }
+    }
+
+    @Test
     void anOverrideAppliesToEverySeed() {
         for (long seed = 0; seed < 3; seed++) {
             assertThat(read(THREE, "profile=4.1").withProfileFor(seed).profile())
