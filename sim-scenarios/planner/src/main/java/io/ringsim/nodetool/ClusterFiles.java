@@ -235,6 +235,15 @@ public final class ClusterFiles {
         return tables;
     }
 
+    /** Returns the bytes that tablestats lists for one node. */
+    long listedBytes() {
+        return Math.round(bytesOf(stats.keySet()));
+    }
+
+    boolean lacksSizeOf(TableId table) {
+        return hasTableSizes() && !stats.containsKey(table);
+    }
+
     private TableStats statsOf(TableId id) {
         return stats.getOrDefault(id, new TableStats(0, 0));
     }

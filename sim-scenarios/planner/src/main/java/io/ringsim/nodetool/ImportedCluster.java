@@ -2,6 +2,7 @@ package io.ringsim.nodetool;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
+import io.ringsim.data.TableId;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
 import io.ringsim.plan.LoadCheck;
@@ -188,6 +189,20 @@ public final class ImportedCluster {
         } else if (shown.isEmpty() && !isExplained && reported.hasOwns() && !ReportedOwnership.isPrimary(reported)) {
             warnings.add("Owns adds up to " + Amounts.percentage(ReportedOwnership.sum(reported.members()))
                     + " and fits no replication of these nodes. Check that no row is missing.");
+        }
+        List<TableId> unsized = tables().stream()
+                .map(ClusterTable::id)
+                .filter(files::lacksSizeOf)
+                .toList();
+        if (!unsized.isEmpty()) {
+            warnings.add("tablestats omits " + Amounts.count(unsized.size(), "table") + ", such as " + unsized.get(0)
+                    + ". Omitted tables are treated as empty.");
+        }
+        long leastLoad = reported.loads().values().stream().min(Long::compare).orElse(0L);
+        if (files.hasTableSizes() && files.listedBytes() < leastLoad / 2) {
+            warnings.add("tablestats lists " + Amounts.bytes(files.listedBytes()) + ", but every node holds at least "
+                    + Amounts.bytes(leastLoad)
+                    + ". The listed tables are scaled up to the load. Run nodetool tablestats without arguments.");
         }
         // With several keyspaces, the expected load depends on their sizes.
         boolean isExact =

@@ -42,7 +42,10 @@ public final class ReportedOwnership {
 
     /** Returns true if the column shows the shares of primary ranges, as it does without a keyspace before 2.1. */
     static boolean isPrimary(ImportedRing ring) {
-        return ring.hasOwns() && !ring.style().saysEffective() && addsUpTo(ring.members(), 1);
+        return ring.hasOwns()
+                && ring.style().hasOldUnits()
+                && !ring.style().saysEffective()
+                && addsUpTo(ring.members(), 1);
     }
 
     /** Returns the replication that explains the column, or empty if the column is missing, primary or incomplete. */

@@ -3,23 +3,23 @@ package io.ringsim.cli.plan;
 import io.ringsim.data.Amounts;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ReportedOwnership;
-import io.ringsim.plan.Availability;
-import io.ringsim.plan.Balance;
-import io.ringsim.plan.Plan;
-import io.ringsim.plan.Estimate;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.stream.Stream;
+import io.ringsim.plan.Availability;
+import io.ringsim.plan.Balance;
+import io.ringsim.plan.Estimate;
+import io.ringsim.plan.Plan;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The summary that {@code ring} prints above the node table.
@@ -128,44 +128,68 @@ record RingSummary(
                 .findFirst()
                 .map(dead -> "ringsim plan replace " + arguments + " --node new-node --replaced " + dead)
                 .orElse("ringsim plan add " + arguments + " --count 3"
-                        + (ring.datacenters().size() > 1
-                                ? " --dc " + ring.datacenters().get(0)
-                                : ""));
+                        + (ring.datacenters().size() > 1 ? " --dc " + replicated.get() : ""));
     }
 
     private static List<Operation> operations(LoadedRing loaded) {
         RingView view = loaded.view();
-if (loaded.keyspaces().isEmpty() || loaded.loads().isEmpty() || (view.joining().isEmpty() && view.leaving().isEmpty())) { return List.of(); }
-List<LoadedRing> samples = loaded.samples();
-return Stream.concat(view.joining().keySet().stream(), view.leaving().stream()).map(node -> operation(samples, node)).toList();
-}
+        if (loaded.keyspaces().isEmpty()
+                || loaded.loads().isEmpty()
+                || (view.joining().isEmpty() && view.leaving().isEmpty())) {
+            return List.of();
+        }
+        List<LoadedRing> samples = loaded.samples();
+        return Stream.concat(view.joining().keySet().stream(), view.leaving().stream())
+                .map(node -> operation(samples, node))
+                .toList();
+    }
 
-private static Operation operation(List<LoadedRing> samples, NodeId node) {
- LoadedRing loaded = samples.get(0);
- boolean joins = loaded.view().joining().containsKey(node);
- String state = joins ? "Joining" : "Leaving";
- if (loaded.isDown(node)) {
-  return new Operation(state, node, 0, List.of(node + " is down. " + (joins ? "Restart it to continue." : "Check nodetool removenode status.")));
- }
- List<Plan> plans = samples.stream().map(sample -> PlanOptions.planWithDefaults(sample,
-    joins ? new Bootstrap(node, sample.view().location(node), sample.view().joining().getOrDefault(node, List.of())) : new Decommission(node, true)))
-   .sorted(Comparator.comparingLong(Plan::totalBytes)).toList();
- Plan plan = plans.get(plans.size() / 2);
- if (!plan.verdict().works()) {
-  return new Operation(state, node, plan.totalBytes(), List.of("If it started now, this operation of " + node + " would not complete: " + plan.reason()));
- }
- String least = Amounts.bytes(plans.get(0).totalBytes());
- String most = Amounts.bytes(plans.get(plans.size() - 1).totalBytes());
- Estimate estimate = plan.estimate();
- Optional<String> raise = PlanPrinter.raise(plan, loaded.profile());
- var lines = new ArrayList<String>();
- lines.add(node + (joins ? " receives " : " sends ") + Amounts.bytes(plan.totalBytes()) + (least.equals(most) ? "" : " (" + least + " to " + most + ")")
-   + (joins ? " from " : " to ") + Amounts.count(plan.peers().size(), "peer") + " in about " + Amounts.duration(estimate.likely())
-   + " (" + Amounts.duration(estimate.low()) + " to " + Amounts.duration(estimate.high()) + ").");
- lines.add("Bottleneck: " + estimate.limitedBy() + "." + (raise.isEmpty() ? "" : " To raise it, on " + (joins ? "each peer:" : "that node:")));
- raise.ifPresent(command -> lines.add("  " + command));
- return new Operation(state, node, plan.totalBytes(), lines);
-}
+    private static Operation operation(List<LoadedRing> samples, NodeId node) {
+        LoadedRing loaded = samples.get(0);
+        boolean joins = loaded.view().joining().containsKey(node);
+        String state = joins ? "Joining" : "Leaving";
+        if (loaded.isDown(node)) {
+            return new Operation(
+                    state,
+                    node,
+                    0,
+                    List.of(node + " is down. "
+                            + (joins ? "Restart it to continue." : "Check nodetool removenode status.")));
+        }
+        List<Plan> plans = samples.stream()
+                .map(sample -> PlanOptions.planWithDefaults(
+                        sample,
+                        joins
+                                ? new Bootstrap(
+                                        node,
+                                        sample.view().location(node),
+                                        sample.view().joining().getOrDefault(node, List.of()))
+                                : new Decommission(node, true)))
+                .sorted(Comparator.comparingLong(Plan::totalBytes))
+                .toList();
+        Plan plan = plans.get(plans.size() / 2);
+        if (!plan.verdict().works()) {
+            return new Operation(
+                    state,
+                    node,
+                    plan.totalBytes(),
+                    List.of("If it started now, this operation of " + node + " would not complete: " + plan.reason()));
+        }
+        String least = Amounts.bytes(plans.get(0).totalBytes());
+        String most = Amounts.bytes(plans.get(plans.size() - 1).totalBytes());
+        Estimate estimate = plan.estimate();
+        Optional<String> raise = PlanPrinter.raise(plan, loaded.profile());
+        var lines = new ArrayList<String>();
+        lines.add(node + (joins ? " receives " : " sends ") + Amounts.bytes(plan.totalBytes())
+                + (least.equals(most) ? "" : " (" + least + " to " + most + ")")
+                + (joins ? " from " : " to ") + Amounts.count(plan.peers().size(), "peer") + " in about "
+                + Amounts.duration(estimate.likely())
+                + " (" + Amounts.duration(estimate.low()) + " to " + Amounts.duration(estimate.high()) + ").");
+        lines.add("Bottleneck: " + estimate.limitedBy() + "."
+                + (raise.isEmpty() ? "" : " To raise it, on " + (joins ? "each peer:" : "that node:")));
+        raise.ifPresent(command -> lines.add("  " + command));
+        return new Operation(state, node, plan.totalBytes(), lines);
+    }
 
     String text() {
         var text = new StringBuilder(headline).append("\n\n");

@@ -45,10 +45,11 @@ class PastedInputsTest {
             ring | 11-status-r-fqdn-joining-4.0 | 0 | 54 of 55 two-node failures break it for 0.6% to 10.5% & TiB from 11 peers
             ring | 14-scylla-decommission-900g-1.3 | 0 | Cassandra 2.1 & RF 3 (a guess & to 5 peers
             ring | 15-scylla-joining-unknown-load | 0 | 3 nodes up, 1 joining
+            ring | 17-ci-log-prefix-wrapped | 0 | nodes up
             ring | 19-dse-status-token-column-6.8 | 0 | 1 node up
             ring | 20-describering-partial-3.11 | 2 | complete output
             ring | 21-describering-whole-small | 0 | 1 node & 100.0%
-            ring | 22-scylla-describering-json-empty | 2 | JSON
+            ring | 22-scylla-describering-json-empty | 2 | the end token is empty & Scylla
             ring | 26-two-outputs-in-one-paste | 2 | a second output
             ring | 27-mixed-tokens-1-and-32 | 0 | MiB 1 100 & MiB 32 100
             ring | 30-scylla-negative-load | 0 | the load is treated as unknown
@@ -121,6 +122,22 @@ class PastedInputsTest {
     }
 
     @Test
+    void reportsThatRingAndStatusDisagreeOnLiveness() {
+        var ran = CommandResult.with(
+                "replicas",
+                "--ring",
+                input("08-three-vnodes-down-3.11"),
+                "--with",
+                input("08-three-vnodes-down-3.11.status"),
+                "-F",
+                "json",
+                "alice");
+
+        assertThat(ran.err()).contains("the former is used");
+        assertThat(ran.json().at("/0/natural")).hasSize(3);
+    }
+
+    @Test
     void rejectsTablets() {
         assertThat(CommandResult.with("ring", input(ONE_DOWN), "--with", input("44-describe-keyspace-tablets-scylla"))
                         .err())
@@ -178,9 +195,16 @@ class PastedInputsTest {
     }
 
     @Test
+    void warnsOfTablestatsThatCoverPartOfTheLoad() {
+        assertThat(importedWith(
+                        "CREATE TABLE a.u (k int PRIMARY KEY);\nKeyspace: a\nTable: t\nSpace used (live): 1024"))
+                .contains("omits 1 table, such as a.u", "tablestats lists 1 KiB");
+    }
+
+    @Test
     void aScenarioImportsStatusAlone() {
-        String scenario =
-                "ringsim: 1\nname: real\nprofile: '5.0'\nimport: { nodetool_status: '" + input(ELEVEN) + "' }";
+        String scenario = "ringsim: 1\nname: real\nprofile: '5.0'\nimport: { nodetool_status: '" + input(ELEVEN)
+                + "' }\nkeyspaces: {}";
 
         assertThat(text(CommandResult.piped(scenario, "ring", "-"))).contains("11 nodes.", "all 11 shares match");
     }
