@@ -62,9 +62,11 @@ public record CassandraVersion(String profile, String evidence) {
     }
 
     /** Returns true if the file is too short for the absence of a key to mean anything. */
-private static boolean isExcerpt(NodeConfig config) { return config.clusterName().isEmpty(); }
+    private static boolean isExcerpt(NodeConfig config) {
+        return config.clusterName().isEmpty();
+    }
 
-private static Optional<CassandraVersion> byKey(List<String> keys, String profile, String pattern) {
+    private static Optional<CassandraVersion> byKey(List<String> keys, String profile, String pattern) {
         return keys.stream()
                 .filter(key -> key.matches(pattern))
                 .findFirst()

@@ -251,7 +251,10 @@ class RingListingTest {
 
     @Test
     void identifiesTheOutputOfOtherNodetoolCommands() {
-        assertThat(errors(Captured.source("info.txt").text())).singleElement().asString().contains("is the output of nodetool info");
+        assertThat(errors(Captured.source("info.txt").text()))
+                .singleElement()
+                .asString()
+                .contains("is the output of nodetool info");
         assertThat(errors("\nError: The keyspace: shop, does not exist\n"))
                 .singleElement()
                 .asString()

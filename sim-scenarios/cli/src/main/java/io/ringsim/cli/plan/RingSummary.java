@@ -119,8 +119,11 @@ record RingSummary(
 
     private static String next(LoadedRing loaded, String arguments) {
         TokenRing ring = loaded.view().ring();
-        if (loaded.keyspaces().stream()
-                .allMatch(keyspace -> keyspace.replication().replicationFactor(ring) == 0)) {
+        Optional<String> replicated = loaded.keyspaces().stream()
+                .flatMap(keyspace -> Balance.of(keyspace, ring).stream())
+                .map(Balance::datacenter)
+                .findFirst();
+        if (replicated.isEmpty()) {
             return "";
         }
         return ring.nodes().stream()

@@ -8,8 +8,8 @@ import io.ringsim.host.Profile;
 import io.ringsim.operation.Decommission;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Model;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
@@ -263,10 +263,7 @@ class ImportCommandTest {
                 CommandResult.with(
                         "import", "rings", CommandResult.captured("ring-before.txt"), "-o", file.toString(), "--force"),
                 CommandResult.with(
-                        "import",
-                        "ring", CommandResult.captured("info.txt"), "-o",
-                        file.toString(),
-                        "--force"),
+                        "import", "ring", CommandResult.captured("info.txt"), "-o", file.toString(), "--force"),
                 CommandResult.with(
                         "import",
                         "ring",

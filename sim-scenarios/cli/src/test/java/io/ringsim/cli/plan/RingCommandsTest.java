@@ -27,7 +27,8 @@ class RingCommandsTest {
                 "SimpleStrategy:2");
 
         assertThat(ran.exitCode()).isZero();
-        Golden.check(CommandResult.golden("ring.txt"), ran.out().replace(CommandResult.captured("") + File.separator, ""));
+        Golden.check(
+                CommandResult.golden("ring.txt"), ran.out().replace(CommandResult.captured("") + File.separator, ""));
         assertThat(ran.out()).contains("61.4%").contains("72.8%").contains("65.8%");
     }
 
@@ -120,7 +121,12 @@ class RingCommandsTest {
     @Test
     void rejectsInvalidReplication() {
         assertThat(List.of(
-                        CommandResult.with("replicas", "--ring", Golden.resource("operators/05-two-dc-one-down-1.0.txt").toString(), "alice"),
+                        CommandResult.with(
+                                "replicas",
+                                "--ring",
+                                Golden.resource("operators/05-two-dc-one-down-1.0.txt")
+                                        .toString(),
+                                "alice"),
                         CommandResult.with("replicas", "--ring", RING, "--replication", "SimpleStrategy:4", "alice"),
                         CommandResult.with("replicas", "--ring", RING, "--replication", "SimplyStrategy:2", "alice"),
                         CommandResult.with(
