@@ -32,7 +32,7 @@ public record CassandraVersion(String profile, String evidence) {
             return new CassandraVersion("2.1", "sizes in KB, MB or GB mean 3.0 or older, or ScyllaDB");
         }
         // 4.0 kept the old key names, so an excerpt with only those does not rule it out.
-        boolean isExcerpt = files.config().filter(NodeConfig::hasRandomTokens).isEmpty();
+        boolean isExcerpt = files.config().filter(CassandraVersion::isExcerpt).isPresent();
         if (isExcerpt && ring.members().stream().allMatch(node -> node.tokenCount() < OLD_NUM_TOKENS)) {
             configured = configured.map(version ->
                     version.profile.equals("3.11") ? new CassandraVersion("4.0", version.evidence) : version);
@@ -49,7 +49,7 @@ public record CassandraVersion(String profile, String evidence) {
         return byKey(keys, "5.0", "storage_compatibility_mode|default_compaction|sstable|cidr_authorizer")
                 .or(() -> byKey(
                         keys,
-                        keys.contains("commitlog_sync") ? "4.1" : "5.0",
+                        isExcerpt(config) ? "5.0" : "4.1",
                         ".*_throughput(_outbound)?|commitlog_sync_period|read_request_timeout|max_hint_window"))
                 .or(() -> byKey(keys, "3.11", ".*_(in_ms|in_mb|per_sec)")
                         .map(old -> byKey(
@@ -59,6 +59,11 @@ public record CassandraVersion(String profile, String evidence) {
                                 .or(() -> byKey(keys, "2.1", "max_streaming_retries|streaming_socket_timeout_in_ms"))
                                 .orElse(old)))
                 .orElse(DEFAULT);
+    }
+
+    /** Returns true if the file is too short for the absence of a key to mean anything. */
+    private static boolean isExcerpt(NodeConfig config) {
+        return config.clusterName().isEmpty();
     }
 
     private static Optional<CassandraVersion> byKey(List<String> keys, String profile, String pattern) {
