@@ -426,9 +426,13 @@ public final class TokenRing {
 
     /** Returns the positions of the tokens of the node with the given index. */
     int[] positionsOf(int index) {
-        return IntStream.range(0, owners.length)
-                .filter(position -> owners[position] == index)
-                .toArray();
+        var positions = IntStream.builder();
+        for (int position = 0; position < owners.length; position++) {
+            if (owners[position] == index) {
+                positions.add(position);
+            }
+        }
+        return positions.build().toArray();
     }
 
     ReplicasByPosition replicas(ReplicationStrategy strategy) {

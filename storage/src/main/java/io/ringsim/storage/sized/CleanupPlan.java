@@ -34,9 +34,14 @@ public record CleanupPlan(List<Rewrite> rewrites, SizedStore after) {
             for (var table : store.tablesOf(keyspace.keyspace())) {
                 var rewrites = new ArrayList<Rewrite>();
                 var remaining = new ArrayList<SizedSSTable>();
-                for (var sstable : table.sstables()) {
-                    var inside = sstable.coverage().intersect(coverage);
-                    long kept = sstable.bytesIn(inside);
+                var inside = Coverage.NONE;
+                long kept = 0;
+                for (int i = 0; i < table.sstables().size(); i++) {
+                    var sstable = table.sstables().get(i);
+                    if (!table.repeats(i)) {
+                        inside = sstable.coverage().intersect(coverage);
+                        kept = sstable.bytesIn(inside);
+                    }
                     if (!inside.equals(sstable.coverage())) {
                         rewrites.add(new Rewrite(sstable, coverage, kept));
                     }

@@ -32,6 +32,11 @@ public record SizedSSTable(TableId table, String name, long bytes, Coverage cove
         return coverage.equals(requested) ? bytes : bytesOf(bytes, coverage.intersect(requested));
     }
 
+    /** Returns whether the other SSTable has the same size and coverage, and so the same bytes in any range. */
+    boolean isLike(SizedSSTable other) {
+        return bytes == other.bytes && coverage.equals(other.coverage);
+    }
+
     /** Returns the file that streams these sections of the SSTable, or empty if they contain no bytes. */
     Optional<StreamableFile> fileOf(Coverage sections, SizeModel model) {
         long stored = bytesOf(bytes, sections);

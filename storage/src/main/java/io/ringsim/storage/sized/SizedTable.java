@@ -8,6 +8,7 @@ import io.ringsim.storage.StreamableFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A table modelled by the sizes of its SSTables, oldest first. */
 public record SizedTable(TableId id, List<SizedSSTable> sstables) {
@@ -88,9 +89,18 @@ public record SizedTable(TableId id, List<SizedSSTable> sstables) {
     }
 
     public long bytesIn(Coverage requested) {
-        return sstables.stream()
-                .mapToLong(sstable -> sstable.bytesIn(requested))
-                .sum();
+        long sum = 0;
+        long bytes = 0;
+        for (int i = 0; i < sstables.size(); i++) {
+            bytes = repeats(i) ? bytes : sstables.get(i).bytesIn(requested);
+            sum += bytes;
+        }
+        return sum;
+    }
+
+    /** Returns whether an SSTable is like its predecessor. Most are, and reusing a result saves the exact arithmetic. */
+    boolean repeats(int index) {
+        return index > 0 && sstables.get(index).isLike(sstables.get(index - 1));
     }
 
     /**
@@ -120,12 +130,18 @@ public record SizedTable(TableId id, List<SizedSSTable> sstables) {
         var files = new ArrayList<StreamableFile>();
         var covered = Coverage.NONE;
         var sections = Coverage.NONE;
-        for (var sstable : sstables) {
+        var file = Optional.<StreamableFile>empty();
+        for (int i = 0; i < sstables.size(); i++) {
+            var sstable = sstables.get(i);
             if (!sstable.coverage().equals(covered)) {
                 covered = sstable.coverage();
                 sections = covered.intersect(requested);
             }
-            sstable.fileOf(sections, model).ifPresent(files::add);
+            file = repeats(i)
+                    ? file.map(same -> new StreamableFile(
+                            id, sstable.name(), same.sections(), same.bytes(), same.stored(), same.components()))
+                    : sstable.fileOf(sections, model);
+            file.ifPresent(files::add);
         }
         return List.copyOf(files);
     }
