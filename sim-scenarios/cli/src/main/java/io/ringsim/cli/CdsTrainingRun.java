@@ -112,6 +112,7 @@ final class CdsTrainingRun {
         new RunningCommand(
                         "plan",
                         "decommission",
+                        "--force",
                         "--ring",
                         ring.toString(),
                         "--replication",

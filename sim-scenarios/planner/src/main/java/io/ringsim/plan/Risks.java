@@ -11,13 +11,17 @@ import io.ringsim.ring.NetworkTopologyStrategy;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.RangeMovement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The warnings that an operator should read before starting a change. */
 public final class Risks {
     private static final double LARGE_SKEW = 1.3;
+    private static final double FAR_FROM_MEAN = 1.5;
 
     private Risks() {}
 
@@ -64,6 +68,7 @@ public final class Risks {
         if (after.rackSkew() > before.rackSkew() + 0.01) {
             after.userKeyspaces().forEach(keyspace -> warnings.addAll(Balance.imbalances(keyspace, after.ring())));
         }
+        warnings.addAll(smallJoiners(before, after));
         var earlier = before.balance();
         for (Balance balance : after.balance()) {
             earlier.stream()
@@ -84,6 +89,28 @@ public final class Risks {
                         + " replicas: at least one rack holds several replicas of a range");
             }
         }
+        return warnings;
+    }
+
+    /** Returns a warning for each new node that owns much less than the mean of its rack. A replacement has no choice. */
+    private static List<String> smallJoiners(Topology before, Topology after) {
+        var warnings = new ArrayList<String>();
+        var ring = after.ring();
+        var shares = after.ownership();
+        var means = shares.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        share -> ring.location(share.getKey()),
+                        LinkedHashMap::new,
+                        Collectors.averagingDouble(Map.Entry::getValue)));
+        shares.forEach((node, share) -> {
+            double mean = means.getOrDefault(ring.location(node), 0.0);
+            if (share * FAR_FROM_MEAN < mean
+                    && !before.ring().isMember(node)
+                    && before.ring().holder(ring.tokensOf(node).get(0)) == null) {
+                warnings.add(node + " will own " + Amounts.percentage(share) + ", but the mean of its rack is "
+                        + Amounts.percentage(mean) + ": choose other tokens");
+            }
+        });
         return warnings;
     }
 

@@ -99,7 +99,8 @@ public final class Topology {
                         keyspace.name(),
                         availability
                                 .computeIfAbsent(
-                                        keyspace.replication(), any -> Availability.of(keyspace, ring, down::contains))
+                                        keyspace.replication(),
+                                        any -> Availability.of(keyspace, ring, node -> !isUp(node)))
                                 .levels()))
                 .toList();
     }

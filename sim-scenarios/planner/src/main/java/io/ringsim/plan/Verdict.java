@@ -1,7 +1,5 @@
 package io.ringsim.plan;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-
 /** The predicted outcome of a change. */
 public enum Verdict {
     WILL_WORK("will work"),
@@ -21,7 +19,6 @@ public enum Verdict {
         return this == WILL_WORK || this == WITH_RISKS;
     }
 
-    @JsonValue
     @Override
     public String toString() {
         return text;

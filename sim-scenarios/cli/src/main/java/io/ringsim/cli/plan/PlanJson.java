@@ -1,5 +1,7 @@
 package io.ringsim.cli.plan;
 
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.ringsim.host.Profile;
 import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
  */
 record PlanJson(
         String schema,
-        Verdict verdict,
+        @JsonSerialize(using = ToStringSerializer.class) Verdict verdict,
         Optional<String> reason,
         Optional<String> refused,
         String operation,
@@ -51,7 +53,7 @@ record PlanJson(
     record StepJson(
             String operation,
             NodeId node,
-            Verdict verdict,
+            @JsonSerialize(using = ToStringSerializer.class) Verdict verdict,
             String reason,
             List<Token> tokens,
             List<Plan.PeerPlan> peers,

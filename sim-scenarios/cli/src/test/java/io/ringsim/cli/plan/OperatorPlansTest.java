@@ -59,7 +59,7 @@ class OperatorPlansTest {
                 "@troubles/t2-decommission-to-a-dead-node.yaml | will fail | 10.9.247.32 is down but must receive",
                 "@troubles/t3-no-space.yaml | will fail | the disk will fill up",
                 "@troubles/t6-remove-hangs.yaml | will fail | nodetool removenode force",
-                "@troubles/t11-second-replace.yaml | refused | replace n7: Other bootstrapping/leaving/moving nodes detected",
+                "@troubles/t11-second-replace.yaml | will fail | replace n7: Other bootstrapping/leaving/moving nodes detected",
                 "@troubles/t12-joiner-pauses.yaml | refused | only ringsim run shows the effect of these faults: hold",
                 "add --ring @troubles/t14-twelfth-node.yaml | will work | initial_token: ",
                 "add --rack r2" + TWO_RACKS
