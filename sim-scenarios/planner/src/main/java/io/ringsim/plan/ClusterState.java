@@ -142,7 +142,10 @@ public final class ClusterState {
             return this;
         }
         NodeId node = request.node();
-        Status status = request.statuses().get(0);
+        // A node that is being removed causes the same pending ranges as one that leaves.
+        Status status = request.isRunByAnotherNode()
+                ? Status.LEAVING
+                : request.statuses().get(0);
         TokenRing ring = plan.before().ring().isMember(node)
                 ? plan.before().ring()
                 : request.after(plan.before().ring());

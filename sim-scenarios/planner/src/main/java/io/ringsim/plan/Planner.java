@@ -1,12 +1,15 @@
 package io.ringsim.plan;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.metadata.Voter;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.OperationPreconditions;
+import io.ringsim.operation.OperationPreconditions.Role;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
@@ -22,6 +25,7 @@ import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.CleanupPlan;
 import io.ringsim.storage.sized.StorageSettings;
@@ -93,16 +97,37 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                 return Optional.of(other.getKey() + " is already replacing " + other.getValue());
             }
         }
-        int members = topology.ring().nodes().size();
-        long down = topology.down().stream().filter(topology.ring()::isMember).count();
         boolean needsMajority = joins
                 || request.dead().isPresent()
                 || request instanceof Decommission
                 || request instanceof Cleanup
                 || request instanceof Alter;
-        return operations.removalByMajority() && needsMajority && 2 * down > members
-                ? Optional.of(down + " of " + members
-                        + " members are down, and the operation needs a majority; start them first")
+        var own = joins || request.isRunByAnotherNode() ? Optional.<String>empty() : memberRejection(view, request);
+        return own.or(
+                () -> operations.removalByMajority() && needsMajority ? missingMajority(topology) : Optional.empty());
+    }
+
+    private static Optional<String> memberRejection(RingView view, Request request) {
+        NodeId node = request.node();
+        Role role = view.leaving().contains(node)
+                ? Role.LEAVING
+                : view.moving().containsKey(node) ? Role.MOVING : Role.MEMBER;
+        return new OperationPreconditions(node, view.location(node), role, NodeRecord.Stage.COMPLETED, Optional.empty())
+                .rejectionReason(request);
+    }
+
+    private static Optional<String> missingMajority(Topology topology) {
+        if (topology.down().isEmpty()) {
+            return Optional.empty();
+        }
+        var voters = Voter.choose(topology.ring().nodes().stream()
+                .map(member -> new Voter(member, 0, topology.ring().location(member), member.value()))
+                .toList());
+        long down =
+                voters.stream().filter(voter -> !topology.isUp(voter.node())).count();
+        return 2 * down >= voters.size()
+                ? Optional.of(down + " of " + voters.size()
+                        + " voters are down, and the operation needs a majority; start them first")
                 : Optional.empty();
     }
 

@@ -193,8 +193,9 @@ public record RingDesign(
         return rowTables.stream().anyMatch(any -> any.id().equals(table));
     }
 
-    /** Returns the seed nodes, as in cassandra.yaml: the first three members. */
-    List<NodeId> seeds() {
+    /** {@return the seed nodes, as in cassandra.yaml: the first three members} */
+    @API(status = API.Status.INTERNAL)
+    public List<NodeId> seeds() {
         return members.stream().map(Member::node).limit(SEEDS).toList();
     }
 

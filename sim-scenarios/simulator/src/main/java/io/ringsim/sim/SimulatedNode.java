@@ -599,9 +599,13 @@ public final class SimulatedNode {
     }
 
     /** Returns whether the node's attempt to join has ended, and no peer sees its tokens any more. */
-boolean hasAbandonedJoin() { return !hasJoined && operation().filter(RunningOperation::isDone).isPresent() && (mode != Mode.JOINING || !isRunning()); }
+    boolean hasAbandonedJoin() {
+        return !hasJoined
+                && operation().filter(RunningOperation::isDone).isPresent()
+                && (mode != Mode.JOINING || !isRunning());
+    }
 
-boolean isMember() {
+    boolean isMember() {
         return isMember && !isEvicted;
     }
 

@@ -329,7 +329,8 @@ public final class SimulatedRing implements AutoCloseable {
         var allocation = new TokenAllocation(allocator, design.partitioner(), design.keyspaces(), seed);
         allocation.reserve(reserved);
         nodes.values().stream()
-                .filter(node -> node.isPresent() && !node.hasAbandonedJoin()).forEach(node -> allocation.add(node.id(), node.location(), node.tokens()));
+                .filter(node -> node.isPresent() && !node.hasAbandonedJoin())
+                .forEach(node -> allocation.add(node.id(), node.location(), node.tokens()));
         return allocation.allocate(id, location, count);
     }
 

@@ -314,6 +314,14 @@ final class TimelinePlanner {
                             + busy.get().plan().operation().nodetoolName());
             return;
         }
+        if ((action instanceof OperatorAction.Bootstrap || action instanceof OperatorAction.Replace)
+                && !hasLiveSeed()) {
+            var reason = "Unable to contact any seeds! The first nodes, "
+                    + ring.design().seeds()
+                    + ", are assumed to be the seeds, and all are down or have left. Keep one seed up";
+            end(new Entry(index, now, Plan.stopped(request, cluster.topology(), Verdict.WILL_FAIL, reason)));
+            return;
+        }
         var transition = planner.plan(cluster, request, remainingStreams());
         var entry = new Entry(index, now, transition.plan());
         planned.put(index, entry);
@@ -327,6 +335,12 @@ final class TimelinePlanner {
                 end(entry);
             }
         });
+    }
+
+    private boolean hasLiveSeed() {
+        return ring.design().seeds().stream()
+                .filter(cluster.topology().ring()::isMember)
+                .anyMatch(cluster.topology()::isUp);
     }
 
     private Optional<Entry> runningOn(NodeId node) {
