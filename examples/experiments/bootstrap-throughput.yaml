@@ -13,6 +13,7 @@ keyspaces:
       orders: { data_per_node: 500GiB, reads: 20k/s, writes: 5k/s, row: 1KiB }
       probe: { rows: 500, row: 1KiB } # the workload's requests measure the latency
 model:
+  token_allocator: random
   disk: { read: 250MiB/s, write: 250MiB/s, iops: 16k } # a cloud volume
   network: { latency: "lognormal(p50=150us, p99=500us)" }
 workload: { rate: 2/s }

@@ -11,6 +11,7 @@ keyspaces:
     replication: { class: NetworkTopologyStrategy, dc1: 3, dc2: 3 }
     tables: { orders: { rows: 2k, row: 1KiB } }
 model:
+  token_allocator: random
   network: { inter_dc_latency: 40ms }
 workloads:
   local: { datacenter: dc1, consistency: LOCAL_QUORUM, rate: 10/s, for: 3m }

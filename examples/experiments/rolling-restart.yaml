@@ -11,6 +11,8 @@ keyspaces:
     tables:
       orders: { rows: 200, row: 200B }
       events: { data_per_node: 200GiB, reads: 20k/s, writes: 5k/s }
+model:
+  token_allocator: random
 workload:
   clients: 5
   rate: 5/s

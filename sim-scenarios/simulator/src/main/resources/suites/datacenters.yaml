@@ -14,6 +14,7 @@ keyspaces:
     tables:
       orders: { rows: 60, row: 100B }
 model:
+  token_allocator: random # Cassandra's allocator rejects two racks for three replicas
   ring_delay: 10s # with 5s, gossip sometimes reaches the last of eight nodes too late
   stream_throughput_outbound: 1KiB/s
   inter_dc_stream_throughput_outbound: 1KiB/s

@@ -61,6 +61,7 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
               shop:
                 replication: { class: NetworkTopologyStrategy, dc1: 3 }
                 tables: { users: { rows: 200, row: 1KiB } }
+            model: { token_allocator: random } # the default allocator rejects two racks for three replicas
             """;
 
     private final Shell shell;
