@@ -26,7 +26,7 @@ import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.Quarantines;
 import io.ringsim.scenario.check.StreamChecks;
 import io.ringsim.scenario.check.StrictSources;
-import io.ringsim.scenario.check.availability.Availability;
+import io.ringsim.scenario.check.availability.AvailabilityChecker;
 import io.ringsim.scenario.check.availability.RingHealth;
 import io.ringsim.scenario.check.membership.MembershipChecks;
 import io.ringsim.scenario.fault.VerbFault;
@@ -113,7 +113,7 @@ final class RingRun implements AutoCloseable {
     private final HangDetector hangs;
     private final RingHealth health;
     private final List<RunClients> clients = new ArrayList<>();
-    private Optional<Availability> availability = Optional.empty();
+    private Optional<AvailabilityChecker> availability = Optional.empty();
     private Optional<String> testFailure = Optional.empty();
     private boolean hasBegun;
     private boolean isOverdue;
@@ -243,8 +243,8 @@ final class RingRun implements AutoCloseable {
         clients.add(started);
         if (availability.isEmpty()) {
             invariants.clientsStarted();
-            availability = Optional.of(
-                    Availability.watch(started.clients().timelines(), ring, start.settings(), health, invariants));
+            availability = Optional.of(AvailabilityChecker.watch(
+                    started.clients().timelines(), ring, start.settings(), health, invariants));
         }
         started.clients().observe(availability.orElseThrow());
         hasFinishedClients = false;

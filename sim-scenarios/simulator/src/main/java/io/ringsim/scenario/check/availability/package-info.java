@@ -1,6 +1,6 @@
 /**
  * The checks that a healthy ring serves its clients. Start with
- * {@link io.ringsim.scenario.check.availability.Availability}.
+ * {@link io.ringsim.scenario.check.availability.AvailabilityChecker}.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

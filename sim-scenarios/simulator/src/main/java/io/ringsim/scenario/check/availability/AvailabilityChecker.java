@@ -35,7 +35,7 @@ import java.util.Optional;
  * <p>Some failures are tolerated although enough replicas were healthy, and each is reported: a modelled disk or link
  * was measurably too slow, Paxos requests competed, or the failure detector was wrong during a fault.
  */
-public final class Availability implements RequestObserver {
+public final class AvailabilityChecker implements RequestObserver {
     /** Whether a request had to succeed and, if not, why. */
     private enum Verdict {
         REQUIRED(""),
@@ -86,7 +86,7 @@ public final class Availability implements RequestObserver {
     private final Map<String, Failure> lastFailedReads = new HashMap<>();
     private final Map<RequestType, RequestCounts> counts = new EnumMap<>(RequestType.class);
 
-    private Availability(
+    private AvailabilityChecker(
             SimulatedRing ring,
             RingSettings settings,
             RingHealth health,
@@ -104,13 +104,14 @@ public final class Availability implements RequestObserver {
     }
 
     /** Creates the observer for the requests of all workloads. */
-    public static Availability watch(
+    public static AvailabilityChecker watch(
             NodeTimelines timelines,
             SimulatedRing ring,
             RingSettings settings,
             RingHealth health,
             InvariantChecks invariants) {
-        var availability = new Availability(ring, settings, health, new Assessor(ring, health, timelines), invariants);
+        var availability =
+                new AvailabilityChecker(ring, settings, health, new Assessor(ring, health, timelines), invariants);
         ring.network().observe(availability.delays);
 
         return availability;
