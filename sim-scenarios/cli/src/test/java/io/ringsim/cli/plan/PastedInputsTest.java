@@ -129,6 +129,8 @@ class PastedInputsTest {
                 input("08-three-vnodes-down-3.11"),
                 "--with",
                 input("08-three-vnodes-down-3.11.status"),
+                "--replication",
+                "SimpleStrategy:3",
                 "-F",
                 "json",
                 "alice");
