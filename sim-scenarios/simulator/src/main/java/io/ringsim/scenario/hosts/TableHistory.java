@@ -277,7 +277,7 @@ final class TableHistory {
      *
      * @param required the requests that had to succeed
      */
-    record AvailabilityChecker(List<Call> required, CheckResult result) {}
+    record Availability(List<Call> required, CheckResult result) {}
 
     /**
      * Checks that the requests within healthy periods succeeded. TRUNCATE needs all hosts, and a request may fail while
@@ -285,7 +285,7 @@ final class TableHistory {
      *
      * @param all the requests to all tables
      */
-    AvailabilityChecker checkAvailability(List<Fleet.Healthy> periods, List<Call> all) {
+    Availability checkAvailability(List<Fleet.Healthy> periods, List<Call> all) {
         var tally = new CheckTally();
         var allChanges = all.stream().filter(call -> call.kind().changesTable()).toList();
         var required = new ArrayList<Call>();
@@ -313,7 +313,7 @@ final class TableHistory {
                     "requests to " + name + " fail (" + Amounts.count(failed.size(), "request") + "; the first: "
                             + failed.get(0) + ": " + failed.get(0).response().error() + ")");
         }
-        return new AvailabilityChecker(required, tally.examined(required.size()).result());
+        return new Availability(required, tally.examined(required.size()).result());
     }
 
     private boolean certainlyExists(Call during) {
