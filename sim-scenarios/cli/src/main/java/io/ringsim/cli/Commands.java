@@ -109,7 +109,7 @@ public final class Commands {
 
     /** Runs a command line and returns its exit code. */
     public static int execute(Shell shell, String... args) {
-        CommandLine line = commandLine(shell, commandsFor(args));
+        CommandLine line = commandLine(shell, commandsFor(args), args);
         int exitCode = line.execute(args);
         line.getOut().flush();
         line.getErr().flush();
@@ -136,14 +136,14 @@ public final class Commands {
         return commandLine(shell, ALL);
     }
 
-    private static CommandLine commandLine(Shell shell, List<Class<?>> commands) {
+    private static CommandLine commandLine(Shell shell, List<Class<?>> commands, String... args) {
         var factory = new Factory(shell);
         var line = new CommandLine(new Commands(), factory);
         for (var type : commands) {
             line.addSubcommand(new CommandLine(type, factory));
         }
         if (commands.contains(PlanCommand.class)) {
-            PlanCommand.addForms(requireNonNull(line.getSubcommands().get("plan")), shell);
+            PlanCommand.addOperations(requireNonNull(line.getSubcommands().get("plan")), shell, args);
         }
         if (commands.contains(AdminCommand.class)) {
             AdminCommand.addFields(

@@ -44,12 +44,12 @@ record Forecast(
         List<String> warnings,
         List<String> notes) {
     private static final int MAX_SAMPLES = 51;
-    private static final int MIN_SAMPLES = 5;
+    private static final int MIN_SAMPLES = 3;
 
-    /** The tokens and streamed ranges that all samples together may process, which bounds the time for a large plan. */
-    private static final int SAMPLE_WORK = 200_000;
+/** Divided by the square root of a plan's size, this is its number of samples: about 20 for one join with 256 tokens. */
+private static final int SAMPLE_BUDGET = 2_000;
 
-    record Durations(Duration low, Duration likely, Duration high) {}
+record Durations(Duration low, Duration likely, Duration high) {}
 
     record Spread<T>(T lowest, T median, T highest) {
         static <T extends Comparable<T>> Spread<T> of(List<T> values) {
@@ -127,7 +127,7 @@ record Forecast(
                                         .sum())
                 .sum();
         int count = (int) Math.min(
-                change.hasRandomTokens() ? MAX_SAMPLES : rings.size(), Math.max(MIN_SAMPLES, SAMPLE_WORK / work));
+                change.hasRandomTokens() ? MAX_SAMPLES : rings.size(), Math.max(MIN_SAMPLES, SAMPLE_BUDGET / Math.sqrt((double) work)));
         var bytes = new ArrayList<Long>();
         var durations = new ArrayList<Duration>();
         var balances = new ArrayList<Double>();

@@ -1,5 +1,7 @@
 package io.ringsim.cli.plan;
 
+import java.util.LinkedHashMap;
+import java.util.function.Supplier;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
@@ -28,14 +30,6 @@ import picocli.CommandLine.Spec;
         description =
                 "Predicts whether a topology change will work, what it streams and how long it takes, and writes a runbook.",
         synopsisSubcommandLabel = "[OPERATION]",
-        subcommands = {
-            PlanSequenceCommands.Add.class,
-            PlanSequenceCommands.Shrink.class,
-            PlanSequenceCommands.AddDatacenter.class,
-            PlanSequenceCommands.RemoveDatacenter.class,
-            PlanBootstrapCommand.class,
-            PlanCommand.ReplaceCommand.class
-        },
         footer = {
             "",
             "The exit code is 1 if the change will fail or is refused. Durations are estimates: low if an operation has its bottleneck"
@@ -85,12 +79,21 @@ public final class PlanCommand implements Callable<Integer> {
                         0));
     }
 
-    /** Adds a subcommand for each {@link RequestForms request form}. */
-    public static void addForms(CommandLine plan, Shell shell) {
-        RequestForms.ALL.forEach(form -> plan.addSubcommand(form.name(), PlanFormCommand.of(form, shell)));
-    }
+    /** Adds the subcommand that the arguments name, or all if they name none. Building all takes longer than a small plan. */
+public static void addOperations(CommandLine plan, Shell shell, String... args) {
+var all = new LinkedHashMap<String, Supplier<Object>>();
+all.put("add", () -> new PlanSequenceCommands.Add(shell));
+all.put("shrink", () -> new PlanSequenceCommands.Shrink(shell));
+all.put("add-datacenter", () -> new PlanSequenceCommands.AddDatacenter(shell));
+all.put(PlanSequenceCommands.RemoveDatacenter.NAME, () -> new PlanSequenceCommands.RemoveDatacenter(shell));
+all.put("bootstrap", () -> new PlanBootstrapCommand(shell));
+all.put("replace", () -> new ReplaceCommand(shell));
+RequestForms.ALL.forEach(form -> all.put(form.name(), () -> PlanFormCommand.of(form, shell)));
+if (args.length > 1 && args[0].equals(plan.getCommandName()) && all.containsKey(args[1])) { all.keySet().retainAll(List.of(args[1])); }
+all.forEach((name, command) -> plan.addSubcommand(name, command.get()));
+}
 
-    /** The {@code plan replace} command. */
+/** The {@code plan replace} command. */
     @Command(
             name = "replace",
             description =

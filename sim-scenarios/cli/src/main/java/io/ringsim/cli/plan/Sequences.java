@@ -45,7 +45,7 @@ final class Sequences {
         while (steps.size() < count) {
             TokenRing current = ring;
             NodeId next = remaining.stream()
-                    .filter(topology.down()::contains)
+                    .filter(node -> !topology.isUp(node))
                     .findFirst()
                     .orElseGet(() ->
                             leaver(current, strategy, remaining, Math.max(1, SEARCH_LIMIT / current.size() / count)));
