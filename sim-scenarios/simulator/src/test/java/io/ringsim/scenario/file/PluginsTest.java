@@ -253,7 +253,7 @@ class PluginsTest {
             model: { failure_detector: { name: Timeout, a: 5 } }         | 48 | unknown option; expected one of bug,
             model: { failure_detector: { name: phi-accrual, a: 5 } }     | 49 | unknown key
             model: { failure_detector: Timeout, phi_convict_threshold: 9 } | 60 | has no effect
-            model: { token_allocator: x }                                | 27 | expected one of Steps, random
+            model: { token_allocator: x }                                | 27 | expected one of cassandra, Steps, random
             model: { stream_sources: x }                                 | 26 | one of Avoid, balanced, nearest
             invariants: [x]                                              | 14 | expected one of AllUp
             timeline: [{ at: 1s, fault: partitions }]                    | 29 | did you mean partition?
