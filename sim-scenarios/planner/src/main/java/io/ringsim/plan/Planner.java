@@ -97,6 +97,14 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                 return Optional.of(other.getKey() + " is already replacing " + other.getValue());
             }
         }
+        if (request instanceof Alter && !operations.removalByMajority()) {
+            return memberRejection(view, request)
+                    .or(
+                            () -> missingMajority(topology)
+                                    .map(
+                                            reason -> reason
+                                                    + ". This is RingSim's rule for schema changes: Cassandra 5.0 and older would accept the statement"));
+        }
         boolean needsMajority = joins
                 || request.dead().isPresent()
                 || request instanceof Decommission

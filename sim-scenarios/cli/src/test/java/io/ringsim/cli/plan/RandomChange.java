@@ -61,7 +61,7 @@ final class RandomChange {
       shop:
         replication: { class: %s }
         tables: { orders: { data_per_node: %sMiB, %s } }
-    model: { ring_delay: 10s, disk: { capacity: { n%s: %s, others: %s } } }
+    model: { disk: { capacity: { n%s: %s, others: %s } } }
     timeline:
     %s
     """.formatted(
