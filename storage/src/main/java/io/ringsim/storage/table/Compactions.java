@@ -24,7 +24,7 @@ final class Compactions {
     private final TableContext context;
     private final TreeSet<Long> compacting = new TreeSet<>();
     /** The compactions that are between two steps. During a step, only the step may end its compaction. */
-    private final List<Compaction> paused = new ArrayList<>();
+    private final List<CompactionTask> paused = new ArrayList<>();
 
     private volatile boolean closed;
 
@@ -139,7 +139,7 @@ final class Compactions {
     }
 
     private void start(List<SSTableReader> inputs, Optional<List<TokenRange>> owned, Io.Outcome<? super Long> then) {
-        Io.Outcome<Compaction> begun = Io.Outcome.of(compaction -> step(compaction, then), reason -> {
+        Io.Outcome<CompactionTask> begun = Io.Outcome.of(compaction -> step(compaction, then), reason -> {
             unclaim(inputs);
             then.failed(reason);
         });
@@ -147,20 +147,20 @@ final class Compactions {
                 .run(Io.TaskQueue.COMPACTION, () -> store.availability().guarded(() -> begin(inputs, owned)), begun);
     }
 
-    private Compaction begin(List<SSTableReader> inputs, Optional<List<TokenRange>> owned) throws IOException {
-        var compaction = new Compaction(store, inputs, owned);
+    private CompactionTask begin(List<SSTableReader> inputs, Optional<List<TokenRange>> owned) throws IOException {
+        var compaction = new CompactionTask(store, inputs, owned);
         synchronized (this) {
             paused.add(compaction);
         }
         return compaction;
     }
 
-    private void step(Compaction compaction, Io.Outcome<? super Long> then) {
+    private void step(CompactionTask compaction, Io.Outcome<? super Long> then) {
         Io.Outcome<Long> advanced = Io.Outcome.of(freed -> onAdvanced(compaction, freed, then), then::failed);
         context.io().runAfter(pause(), Io.TaskQueue.COMPACTION, () -> advance(compaction), advanced);
     }
 
-    private void onAdvanced(Compaction compaction, long freed, Io.Outcome<? super Long> then) {
+    private void onAdvanced(CompactionTask compaction, long freed, Io.Outcome<? super Long> then) {
         if (freed == UNFINISHED) {
             step(compaction, then);
         } else {
@@ -181,7 +181,7 @@ final class Compactions {
      * Runs one step. After the last step, replaces the inputs and returns the number of bytes saved; otherwise returns
      * {@link #UNFINISHED}.
      */
-    private long advance(Compaction compaction) throws IOException {
+    private long advance(CompactionTask compaction) throws IOException {
         synchronized (this) {
             if (!paused.remove(compaction)) {
                 throw new IOException(
@@ -214,7 +214,7 @@ final class Compactions {
         }
     }
 
-    private void suspend(Compaction compaction) {
+    private void suspend(CompactionTask compaction) {
         synchronized (this) {
             paused.add(compaction);
         }
@@ -223,7 +223,7 @@ final class Compactions {
         }
     }
 
-    private long complete(Compaction compaction) throws IOException {
+    private long complete(CompactionTask compaction) throws IOException {
         var inputs = compaction.inputs();
         var output = compaction.finish();
         store.replace(inputs, output.stream().toList(), null);
@@ -236,7 +236,7 @@ final class Compactions {
     /** Aborts all compactions. A compaction that is in the middle of a step ends after that step. */
     void close() {
         closed = true;
-        List<Compaction> left;
+        List<CompactionTask> left;
         synchronized (this) {
             left = List.copyOf(paused);
             paused.clear();

@@ -131,7 +131,7 @@ class ResourceLimitsTest extends TableWorld {
         flush();
         write(2, 5, 1);
         flush();
-        var logger = (Logger) LoggerFactory.getLogger("io.ringsim.storage.table.Compaction");
+        var logger = (Logger) LoggerFactory.getLogger("io.ringsim.storage.table.CompactionTask");
         var log = new ListAppender<ILoggingEvent>();
         log.start();
         logger.addAppender(log);

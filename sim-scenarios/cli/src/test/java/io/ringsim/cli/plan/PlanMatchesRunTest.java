@@ -88,8 +88,8 @@ class PlanMatchesRunTest {
     private static boolean agree(JsonNode step, OperationRun operation) {
         long difference = Math.abs(step.path("totalBytes").asLong() - bytes(operation));
         return verdictsFor(operation).stream()
-                        .anyMatch(verdict -> verdict.name()
-                                .equalsIgnoreCase(step.path("verdict").asText()))
+                        .anyMatch(verdict ->
+                                verdict.toString().equals(step.path("verdict").asText()))
                 && (hasFailedSession(operation) || difference <= TOLERANCE * bytes(operation));
     }
 

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * are older than {@code gc_grace_seconds} and cannot shadow data elsewhere. A cleanup also drops the partitions that
  * the node does not own. The task runs in steps, so that other work can use the disk in between.
  */
-final class Compaction implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
+final class CompactionTask implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(CompactionTask.class);
 
     private final TableStore store;
     private final List<SSTableReader> inputs;
@@ -41,7 +41,7 @@ final class Compaction implements Closeable {
      * @param owned for a cleanup, the normalised ranges whose partitions are kept; an empty {@code Optional} keeps all
      *     partitions
      */
-    Compaction(TableStore store, List<SSTableReader> inputs, Optional<List<TokenRange>> owned) throws IOException {
+    CompactionTask(TableStore store, List<SSTableReader> inputs, Optional<List<TokenRange>> owned) throws IOException {
         this.store = store;
         this.inputs = List.copyOf(inputs);
         this.isCleanup = owned.isPresent();
