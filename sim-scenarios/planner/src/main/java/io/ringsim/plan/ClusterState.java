@@ -138,7 +138,7 @@ public final class ClusterState {
     /** Returns the state while an operation runs, and after it has failed. */
     public ClusterState during(Plan plan) {
         Request request = plan.operation();
-        if (request.statuses().size() < 2 || plan.verdict() == Verdict.REFUSED) {
+        if (request.statuses().size() < 2 || plan.verdict() == PlanVerdict.REFUSED) {
             return this;
         }
         NodeId node = request.node();

@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 public record Plan(
         Request operation,
-        Verdict verdict,
+        PlanVerdict verdict,
         String reason,
         Topology before,
         Topology after,
@@ -102,7 +102,7 @@ public record Plan(
     }
 
     /** Returns the plan of an operation that ends before it streams. */
-    public static Plan stopped(Request operation, Topology topology, Verdict verdict, String reason) {
+    public static Plan stopped(Request operation, Topology topology, PlanVerdict verdict, String reason) {
         var tokens = operation instanceof Bootstrap joining
                 ? joining.tokens()
                 : operation instanceof Move move
@@ -129,7 +129,7 @@ public record Plan(
     public Plan failing(String cause) {
         return new Plan(
                 operation,
-                Verdict.WILL_FAIL,
+                PlanVerdict.WILL_FAIL,
                 cause,
                 before,
                 after,

@@ -60,7 +60,7 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         RingView view = cluster.view();
         var rejection = precondition(before, view, request);
         if (rejection.isPresent()) {
-            return stopped(request, before, Verdict.REFUSED, rejection.get());
+            return stopped(request, before, PlanVerdict.REFUSED, rejection.get());
         }
         MovementPlan movement = movement(view, before, request, before::isUp);
         if (movement instanceof Refusal refusal) {
@@ -72,15 +72,15 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                     ? movement(view, before, request, node -> !node.equals(subject) || before.isUp(node))
                     : refusal;
             return first instanceof Refusal early
-                    ? stopped(request, before, Verdict.REFUSED, early.forCassandra())
-                    : stopped(request, before, Verdict.WILL_FAIL, refusal.forCassandra());
+                    ? stopped(request, before, PlanVerdict.REFUSED, early.forCassandra())
+                    : stopped(request, before, PlanVerdict.WILL_FAIL, refusal.forCassandra());
         }
         return request instanceof Cleanup
                 ? cleanup(cluster, request)
                 : stream(cluster, request, (RangeMovement) movement, competing);
     }
 
-    private static Transition stopped(Request request, Topology topology, Verdict verdict, String reason) {
+    private static Transition stopped(Request request, Topology topology, PlanVerdict verdict, String reason) {
         return new Transition(Plan.stopped(request, topology, verdict, reason), UnaryOperator.identity());
     }
 
@@ -173,7 +173,7 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                 .forEach(receiver -> disks.headroomWarning(receiver).ifPresent(warnings::add));
         var plan = new Plan(
                 request,
-                warnings.isEmpty() ? Verdict.WILL_WORK : Verdict.WITH_RISKS,
+                warnings.isEmpty() ? PlanVerdict.WILL_WORK : PlanVerdict.WITH_RISKS,
                 "",
                 before,
                 after,
@@ -297,7 +297,7 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         ClusterState next = cluster.with(node, cleanup.after());
         var plan = new Plan(
                 request,
-                Verdict.WILL_WORK,
+                PlanVerdict.WILL_WORK,
                 "",
                 topology,
                 topology,

@@ -7,7 +7,7 @@ import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Risks;
 import io.ringsim.plan.Topology;
-import io.ringsim.plan.Verdict;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.OperatorAction;
@@ -166,8 +166,8 @@ record Durations(Duration low, Duration likely, Duration high) {}
         return change.kind() == Change.Kind.SEQUENCE ? cleanup : List.of();
     }
 
-    Verdict verdict() {
-        return failure().map(Plan::verdict).orElse(warnings.isEmpty() ? Verdict.WILL_WORK : Verdict.WITH_RISKS);
+    PlanVerdict verdict() {
+        return failure().map(Plan::verdict).orElse(warnings.isEmpty() ? PlanVerdict.WILL_WORK : PlanVerdict.WITH_RISKS);
     }
 
     Plan slowest() {

@@ -6,7 +6,7 @@ import io.ringsim.host.Profile;
 import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;
 import io.ringsim.plan.Plan;
-import io.ringsim.plan.Verdict;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record PlanJson(
         String schema,
-        @JsonSerialize(using = ToStringSerializer.class) Verdict verdict,
+        @JsonSerialize(using = ToStringSerializer.class) PlanVerdict verdict,
         Optional<String> reason,
         Optional<String> refused,
         String operation,
@@ -53,7 +53,7 @@ record PlanJson(
     record StepJson(
             String operation,
             NodeId node,
-            @JsonSerialize(using = ToStringSerializer.class) Verdict verdict,
+            @JsonSerialize(using = ToStringSerializer.class) PlanVerdict verdict,
             String reason,
             List<Token> tokens,
             List<Plan.PeerPlan> peers,
@@ -91,7 +91,7 @@ record PlanJson(
                 forecast.verdict(),
                 forecast.failure().map(Plan::reason),
                 forecast.failure()
-                        .filter(plan -> plan.verdict() == Verdict.REFUSED)
+                        .filter(plan -> plan.verdict() == PlanVerdict.REFUSED)
                         .map(Plan::reason),
                 forecast.change().name(),
                 first.operation().node(),

@@ -6,7 +6,7 @@ import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
-import io.ringsim.plan.Verdict;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.report.Csv;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
@@ -39,11 +39,11 @@ final class DryRun {
     /** A timeline step as written in the scenario file, with its plan if the step is an operation. */
     private record PlannedStep(String step, Optional<Plan> result) {
         Optional<Plan> plan() {
-            return result.filter(plan -> plan.verdict() != Verdict.REFUSED);
+            return result.filter(plan -> plan.verdict() != PlanVerdict.REFUSED);
         }
 
         Optional<String> refusal() {
-            return result.filter(plan -> plan.verdict() == Verdict.REFUSED).map(Plan::reason);
+            return result.filter(plan -> plan.verdict() == PlanVerdict.REFUSED).map(Plan::reason);
         }
 
         String bytes() {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.plan.Verdict;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.runtime.SeedRange;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunListener;
@@ -40,7 +40,7 @@ class PlanMatchesRunTest {
         System.out.println(seeds.count() + " scenarios; steps by verdict: " + verdicts);
         assertThat(disagreements).isEmpty();
         if (seeds.count() >= BUILD_CASES) {
-            assertThat(verdicts).hasSize(Verdict.values().length);
+            assertThat(verdicts).hasSize(PlanVerdict.values().length);
         }
     }
 
@@ -78,7 +78,7 @@ class PlanMatchesRunTest {
             }
         }
         boolean works = run.operations().stream()
-                .allMatch(operation -> verdictsFor(operation).contains(Verdict.WITH_RISKS));
+                .allMatch(operation -> verdictsFor(operation).contains(PlanVerdict.WITH_RISKS));
         return works == (command.exitCode() == 0)
                 ? Optional.empty()
                 : Optional.of("plan exits with " + command.exitCode() + ": "
@@ -94,12 +94,12 @@ class PlanMatchesRunTest {
     }
 
     /** A removal takes effect even if its streams fail, which a plan must still report as a failure. */
-    private static List<Verdict> verdictsFor(OperationRun operation) {
+    private static List<PlanVerdict> verdictsFor(OperationRun operation) {
         return switch (operation.outcome()) {
-            case COMPLETED -> List.of(Verdict.WILL_WORK, Verdict.WITH_RISKS);
-            case INCOMPLETE -> List.of(hasFailedSession(operation) ? Verdict.WILL_FAIL : Verdict.WITH_RISKS);
-            case FAILED, UNFINISHED -> List.of(Verdict.WILL_FAIL);
-            case REFUSED -> List.of(Verdict.REFUSED);
+            case COMPLETED -> List.of(PlanVerdict.WILL_WORK, PlanVerdict.WITH_RISKS);
+            case INCOMPLETE -> List.of(hasFailedSession(operation) ? PlanVerdict.WILL_FAIL : PlanVerdict.WITH_RISKS);
+            case FAILED, UNFINISHED -> List.of(PlanVerdict.WILL_FAIL);
+            case REFUSED -> List.of(PlanVerdict.REFUSED);
         };
     }
 

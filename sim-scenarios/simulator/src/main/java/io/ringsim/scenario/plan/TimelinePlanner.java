@@ -10,7 +10,7 @@ import io.ringsim.plan.Plan;
 import io.ringsim.plan.Planner;
 import io.ringsim.plan.Speeds;
 import io.ringsim.plan.TableSize;
-import io.ringsim.plan.Verdict;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -319,7 +319,7 @@ final class TimelinePlanner {
             var reason = "Unable to contact any seeds! The first nodes, "
                     + ring.design().seeds()
                     + ", are assumed to be the seeds, and all are down or have left. Keep one seed up";
-            end(new Entry(index, now, Plan.stopped(request, cluster.topology(), Verdict.WILL_FAIL, reason)));
+            end(new Entry(index, now, Plan.stopped(request, cluster.topology(), PlanVerdict.WILL_FAIL, reason)));
             return;
         }
         var transition = planner.plan(cluster, request, remainingStreams());
@@ -350,7 +350,7 @@ final class TimelinePlanner {
     }
 
     private void refuse(int index, Request request, String reason) {
-        end(new Entry(index, now, Plan.stopped(request, cluster.topology(), Verdict.REFUSED, reason)));
+        end(new Entry(index, now, Plan.stopped(request, cluster.topology(), PlanVerdict.REFUSED, reason)));
     }
 
     private List<Plan.PeerPlan> remainingStreams() {

@@ -1,7 +1,7 @@
 package io.ringsim.plan;
 
 /** The predicted outcome of a change. */
-public enum Verdict {
+public enum PlanVerdict {
     WILL_WORK("will work"),
     WITH_RISKS("will work, with risks"),
     /** The operation starts, but does not complete. */
@@ -11,7 +11,7 @@ public enum Verdict {
 
     private final String text;
 
-    Verdict(String text) {
+    PlanVerdict(String text) {
         this.text = text;
     }
 
