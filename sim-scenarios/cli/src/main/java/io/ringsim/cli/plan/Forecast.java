@@ -5,9 +5,9 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Risks;
 import io.ringsim.plan.Topology;
-import io.ringsim.plan.PlanVerdict;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.OperatorAction;
@@ -46,10 +46,10 @@ record Forecast(
     private static final int MAX_SAMPLES = 51;
     private static final int MIN_SAMPLES = 3;
 
-/** Divided by the square root of a plan's size, this is its number of samples: about 20 for one join with 256 tokens. */
-private static final int SAMPLE_BUDGET = 2_000;
+    /** Divided by the square root of a plan's size, this is its number of samples: about 20 for one join with 256 tokens. */
+    private static final int SAMPLE_BUDGET = 2_000;
 
-record Durations(Duration low, Duration likely, Duration high) {}
+    record Durations(Duration low, Duration likely, Duration high) {}
 
     record Spread<T>(T lowest, T median, T highest) {
         static <T extends Comparable<T>> Spread<T> of(List<T> values) {
@@ -127,7 +127,8 @@ record Durations(Duration low, Duration likely, Duration high) {}
                                         .sum())
                 .sum();
         int count = (int) Math.min(
-                change.hasRandomTokens() ? MAX_SAMPLES : rings.size(), Math.max(MIN_SAMPLES, SAMPLE_BUDGET / Math.sqrt((double) work)));
+                change.hasRandomTokens() ? MAX_SAMPLES : rings.size(),
+                Math.max(MIN_SAMPLES, SAMPLE_BUDGET / Math.sqrt((double) work)));
         var bytes = new ArrayList<Long>();
         var durations = new ArrayList<Duration>();
         var balances = new ArrayList<Double>();

@@ -1,7 +1,5 @@
 package io.ringsim.cli.plan;
 
-import java.util.LinkedHashMap;
-import java.util.function.Supplier;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
@@ -13,9 +11,11 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,20 +80,22 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     /** Adds the subcommand that the arguments name, or all if they name none. Building all takes longer than a small plan. */
-public static void addOperations(CommandLine plan, Shell shell, String... args) {
-var all = new LinkedHashMap<String, Supplier<Object>>();
-all.put("add", () -> new PlanSequenceCommands.Add(shell));
-all.put("shrink", () -> new PlanSequenceCommands.Shrink(shell));
-all.put("add-datacenter", () -> new PlanSequenceCommands.AddDatacenter(shell));
-all.put(PlanSequenceCommands.RemoveDatacenter.NAME, () -> new PlanSequenceCommands.RemoveDatacenter(shell));
-all.put("bootstrap", () -> new PlanBootstrapCommand(shell));
-all.put("replace", () -> new ReplaceCommand(shell));
-RequestForms.ALL.forEach(form -> all.put(form.name(), () -> PlanFormCommand.of(form, shell)));
-if (args.length > 1 && args[0].equals(plan.getCommandName()) && all.containsKey(args[1])) { all.keySet().retainAll(List.of(args[1])); }
-all.forEach((name, command) -> plan.addSubcommand(name, command.get()));
-}
+    public static void addOperations(CommandLine plan, Shell shell, String... args) {
+        var all = new LinkedHashMap<String, Supplier<Object>>();
+        all.put("add", () -> new PlanSequenceCommands.Add(shell));
+        all.put("shrink", () -> new PlanSequenceCommands.Shrink(shell));
+        all.put("add-datacenter", () -> new PlanSequenceCommands.AddDatacenter(shell));
+        all.put(PlanSequenceCommands.RemoveDatacenter.NAME, () -> new PlanSequenceCommands.RemoveDatacenter(shell));
+        all.put("bootstrap", () -> new PlanBootstrapCommand(shell));
+        all.put("replace", () -> new ReplaceCommand(shell));
+        RequestForms.ALL.forEach(form -> all.put(form.name(), () -> PlanFormCommand.of(form, shell)));
+        if (args.length > 1 && args[0].equals(plan.getCommandName()) && all.containsKey(args[1])) {
+            all.keySet().retainAll(List.of(args[1]));
+        }
+        all.forEach((name, command) -> plan.addSubcommand(name, command.get()));
+    }
 
-/** The {@code plan replace} command. */
+    /** The {@code plan replace} command. */
     @Command(
             name = "replace",
             description =

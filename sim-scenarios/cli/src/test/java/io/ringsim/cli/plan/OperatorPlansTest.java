@@ -35,7 +35,8 @@ class OperatorPlansTest {
     private static CommandResult plan(String line, String... more) {
         var words = Stream.of(("plan " + line).split(" ", -1))
                 .map(word -> word.startsWith("@")
-                        ? Golden.resource((word.contains("/") ? "" : "operators/") + word.substring(1)).toString()
+                        ? Golden.resource((word.contains("/") ? "" : "operators/") + word.substring(1))
+                                .toString()
                         : word);
         return CommandResult.with(Stream.concat(words, Stream.of(more)).toArray(String[]::new));
     }
