@@ -7,7 +7,7 @@ import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Risks;
 import io.ringsim.plan.Topology;
-import io.ringsim.plan.Verdict;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.OperatorAction;
@@ -44,12 +44,12 @@ record Forecast(
         List<String> warnings,
         List<String> notes) {
     private static final int MAX_SAMPLES = 51;
-    private static final int MIN_SAMPLES = 5;
+    private static final int MIN_SAMPLES = 3;
 
-    /** The tokens and streamed ranges that all samples together may process, which bounds the time for a large plan. */
-    private static final int SAMPLE_WORK = 200_000;
+/** Divided by the square root of a plan's size, this is its number of samples: about 20 for one join with 256 tokens. */
+private static final int SAMPLE_BUDGET = 2_000;
 
-    record Durations(Duration low, Duration likely, Duration high) {}
+record Durations(Duration low, Duration likely, Duration high) {}
 
     record Spread<T>(T lowest, T median, T highest) {
         static <T extends Comparable<T>> Spread<T> of(List<T> values) {
@@ -127,7 +127,7 @@ record Forecast(
                                         .sum())
                 .sum();
         int count = (int) Math.min(
-                change.hasRandomTokens() ? MAX_SAMPLES : rings.size(), Math.max(MIN_SAMPLES, SAMPLE_WORK / work));
+                change.hasRandomTokens() ? MAX_SAMPLES : rings.size(), Math.max(MIN_SAMPLES, SAMPLE_BUDGET / Math.sqrt((double) work)));
         var bytes = new ArrayList<Long>();
         var durations = new ArrayList<Duration>();
         var balances = new ArrayList<Double>();
@@ -166,8 +166,8 @@ record Forecast(
         return change.kind() == Change.Kind.SEQUENCE ? cleanup : List.of();
     }
 
-    Verdict verdict() {
-        return failure().map(Plan::verdict).orElse(warnings.isEmpty() ? Verdict.WILL_WORK : Verdict.WITH_RISKS);
+    PlanVerdict verdict() {
+        return failure().map(Plan::verdict).orElse(warnings.isEmpty() ? PlanVerdict.WILL_WORK : PlanVerdict.WITH_RISKS);
     }
 
     Plan slowest() {
