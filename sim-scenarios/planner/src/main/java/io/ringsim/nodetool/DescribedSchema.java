@@ -74,7 +74,7 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
     static DescribedSchema read(
             Source source, List<String> datacenters, Predicate<String> isSelected, List<String> warnings) {
         String text = COMMENT.matcher(String.join("\n", source.lines()))
-                .replaceAll(found -> found.group().replaceAll(".", " "));
+                .replaceAll(found -> found.group().replaceAll("[^\\n]", " "));
         List<MatchResult> statements = STATEMENT.matcher(text).results().toList();
         var keyspaces = new LinkedHashMap<String, Keyspace>();
         var compactions = new TreeMap<TableId, String>();
