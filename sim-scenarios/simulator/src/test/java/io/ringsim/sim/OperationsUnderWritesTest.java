@@ -80,6 +80,7 @@ class OperationsUnderWritesTest {
                 .with(OPERATIONS);
         try (var ring = SimulatedRing.of(5)
                 .tokens(1)
+                .randomTokens()
                 .rows(60, 100)
                 .seed(seed)
                 .settings(settings)
