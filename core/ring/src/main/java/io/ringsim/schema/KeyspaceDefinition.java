@@ -28,7 +28,11 @@ public record KeyspaceDefinition(Keyspace keyspace, boolean durableWrites, Sorte
         replication = Collections.unmodifiableSortedMap(new TreeMap<>(replication));
     }
 
-    /** Returns the definition of a keyspace from the node configuration. */
+    /**
+     * {@return the definition of a keyspace with durable writes}
+     *
+     * @param keyspace the name and the replication
+     */
     public static KeyspaceDefinition of(Keyspace keyspace) {
         var replication = new TreeMap<>(keyspace.replication().options());
         replication.put(

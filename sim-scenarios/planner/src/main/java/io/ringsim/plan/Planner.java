@@ -97,14 +97,6 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                 return Optional.of(other.getKey() + " is already replacing " + other.getValue());
             }
         }
-        if (request instanceof Alter && !operations.removalByMajority()) {
-            return memberRejection(view, request)
-                    .or(
-                            () -> missingMajority(topology)
-                                    .map(
-                                            reason -> reason
-                                                    + ". This is RingSim's rule for schema changes: Cassandra 5.0 and older would accept the statement"));
-        }
         boolean needsMajority = joins
                 || request.dead().isPresent()
                 || request instanceof Decommission
@@ -124,7 +116,8 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                 .rejectionReason(request);
     }
 
-    private static Optional<String> missingMajority(Topology topology) {
+    /** Returns the reason why RingSim's metadata log would accept no change, or empty if a majority of its voters is up. */
+    public static Optional<String> missingMajority(Topology topology) {
         if (topology.down().isEmpty()) {
             return Optional.empty();
         }

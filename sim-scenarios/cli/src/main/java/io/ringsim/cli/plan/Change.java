@@ -129,11 +129,13 @@ record Change(String name, Kind kind, Scenario scenario, int first) {
     }
 
     TimelinePlan plan(long seed) {
-        return TimelinePlan.until(scenario, seed, step -> switch (kind) {
-            case OPERATION -> step.index() == first;
-            case SEQUENCE -> !step.plan().verdict().works();
-            case TIMELINE -> false;
-        });
+        return switch (kind) {
+            case OPERATION -> TimelinePlan.until(scenario, seed, step -> step.index() == first);
+            case SEQUENCE ->
+                TimelinePlan.until(
+                        scenario, seed, step -> !step.plan().verdict().works());
+            case TIMELINE -> TimelinePlan.of(scenario, seed);
+        };
     }
 
     /** Returns the planned steps that the command reports. A step that never starts is explained by the steps before it. */

@@ -40,12 +40,12 @@ public record TimelinePlan(
 
     /** Plans a scenario whose random steps and profile have been chosen. Each step starts from the result of earlier ones. */
     public static TimelinePlan of(Scenario scenario, long seed) {
-        return new TimelinePlanner(scenario, seed).plan(any -> false);
+        return new TimelinePlanner(scenario, seed, true).plan(any -> false);
     }
 
-    /** Plans a scenario up to the end of the first step that matches. */
+    /** Plans the change of a real cluster, up to the end of the first step that matches. */
     public static TimelinePlan until(Scenario scenario, long seed, Predicate<Entry> isLast) {
-        return new TimelinePlanner(scenario, seed).plan(isLast);
+        return new TimelinePlanner(scenario, seed, false).plan(isLast);
     }
 
     /** Plans one cleanup of each live member that has lost ranges since its last cleanup. */

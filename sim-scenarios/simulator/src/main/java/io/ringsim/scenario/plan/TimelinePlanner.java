@@ -1,6 +1,7 @@
 package io.ringsim.scenario.plan;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Drain;
 import io.ringsim.operation.RemoveNode;
@@ -58,6 +59,9 @@ final class TimelinePlanner {
 
     private final Scenario scenario;
     private final long seed;
+    /** Simulated nodes of every profile need a majority for a schema change. Real Cassandra nodes do not. */
+    private final boolean predictsSimulation;
+
     private final ScenarioRing ring;
     private final StepOrder order;
     private final Planner planner;
@@ -76,7 +80,8 @@ final class TimelinePlanner {
     private ClusterState cluster;
     private Duration now = Duration.ZERO;
 
-    TimelinePlanner(Scenario scenario, long seed) {
+    TimelinePlanner(Scenario scenario, long seed, boolean predictsSimulation) {
+        this.predictsSimulation = predictsSimulation;
         this.scenario = scenario;
         this.seed = seed;
         // Cassandra's allocator runs at each step, so the ring need not predict its tokens.
@@ -321,6 +326,17 @@ final class TimelinePlanner {
                     + ", are assumed to be the seeds, and all are down or have left. Keep one seed up";
             end(new Entry(index, now, Plan.stopped(request, cluster.topology(), PlanVerdict.WILL_FAIL, reason)));
             return;
+        }
+        if (predictsSimulation && request instanceof Alter) {
+            var minority = Planner.missingMajority(cluster.topology());
+            if (minority.isPresent()) {
+                refuse(
+                        index,
+                        request,
+                        minority.get()
+                                + ". This rule applies to simulations: Cassandra 5.0 would accept the statement");
+                return;
+            }
         }
         var transition = planner.plan(cluster, request, remainingStreams());
         var entry = new Entry(index, now, transition.plan());
