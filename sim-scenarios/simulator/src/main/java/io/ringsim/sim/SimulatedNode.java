@@ -514,10 +514,6 @@ public final class SimulatedNode {
         ring.onProcessChanged(this);
     }
 
-    void setTokens(List<Token> own) {
-        tokens = own;
-    }
-
     void become(Mode next) {
         if (mode == Mode.STARTING && next != Mode.STARTING && !isSettled) {
             pollGossip(SETTLE_WAIT, SETTLE_POLLS + 1);
@@ -598,8 +594,19 @@ public final class SimulatedNode {
         return hasJoined && isPresent();
     }
 
-    /** Returns whether the node's attempt to join has ended, and no peer sees its tokens any more. */
-    boolean hasAbandonedJoin() {
+    /**
+     * Records the tokens that the node owns or will bootstrap with.
+     *
+     * @param own the tokens
+     */
+    @API(status = API.Status.INTERNAL)
+    public void setTokens(List<Token> own) {
+        tokens = List.copyOf(own);
+    }
+
+    /** {@return whether the node's attempt to join has ended, and no peer sees its tokens any more} */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasAbandonedJoin() {
         return !hasJoined
                 && operation().filter(RunningOperation::isDone).isPresent()
                 && (mode != Mode.JOINING || !isRunning());

@@ -307,7 +307,7 @@ public final class SimulatedRing implements AutoCloseable {
                         : Launch.TokenOrigin.ALLOCATED);
         return route(
                 run -> run.add(id, location),
-                () -> add(id, place, newTokens(tokenAllocator, id, place, count, List.of())));
+                () -> add(id, place, newTokens(tokenAllocator, id, place, count, List.of(), any -> false)));
     }
 
     void allocateTokensWith(TokenAllocator allocator) {
@@ -322,14 +322,20 @@ public final class SimulatedRing implements AutoCloseable {
      * @param location the datacenter and rack of the node
      * @param count the number of tokens
      * @param reserved the tokens of nodes that will be added later
+     * @param isIgnored selects the nodes whose tokens are free again
      */
     @API(status = API.Status.INTERNAL)
     public List<Token> newTokens(
-            TokenAllocator allocator, NodeId id, Location location, int count, List<Token> reserved) {
+            TokenAllocator allocator,
+            NodeId id,
+            Location location,
+            int count,
+            List<Token> reserved,
+            Predicate<SimulatedNode> isIgnored) {
         var allocation = new TokenAllocation(allocator, design.partitioner(), design.keyspaces(), seed);
         allocation.reserve(reserved);
         nodes.values().stream()
-                .filter(node -> node.isPresent() && !node.hasAbandonedJoin())
+                .filter(node -> node.isPresent() && !isIgnored.test(node))
                 .forEach(node -> allocation.add(node.id(), node.location(), node.tokens()));
         return allocation.allocate(id, location, count);
     }

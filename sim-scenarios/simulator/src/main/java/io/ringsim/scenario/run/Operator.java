@@ -2,6 +2,7 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.NodeId;
@@ -16,13 +17,16 @@ import io.ringsim.sim.SimulatedRing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** The simulated operator, which sends the timeline's operation requests to the nodes. */
 final class Operator {
     private final SimulatedRing ring;
     private final Map<NodeId, List<Token>> joiners;
+    private final Set<NodeId> allocated = new TreeSet<>();
     private final Supplier<TokenAllocator> allocator;
 
     /**
@@ -55,12 +59,18 @@ final class Operator {
         if (known.isEmpty() && !(operation instanceof OperatorAction.Bootstrap)) {
             return refused(operation, "node " + operation.node() + " does not exist yet");
         }
-        if (operation instanceof OperatorAction.Bootstrap bootstrap && known.isEmpty()) {
+        if (operation instanceof OperatorAction.Bootstrap bootstrap) {
             try {
-                ring.add(
-                        bootstrap.node(),
-                        bootstrap.location(),
-                        joiners.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
+                if (known.isEmpty()) {
+                    ring.add(
+                            bootstrap.node(),
+                            bootstrap.location(),
+                            joiners.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
+                } else if (allocated.contains(bootstrap.node()) && wasRefused(known.get())) {
+                    // A refused node has saved no tokens, and another node may have taken them since.
+                    known.get().setTokens(allocate(bootstrap));
+                    joiners.put(bootstrap.node(), known.get().tokens());
+                }
             } catch (CassandraTokenAllocator.Rejected rejected) {
                 return refused(operation, String.valueOf(rejected.getMessage()));
             }
@@ -137,15 +147,30 @@ final class Operator {
                 .orElseGet(() -> refused(force, "No nodes to force removal on, call 'removenode' first"));
     }
 
+    private static boolean wasRefused(SimulatedNode node) {
+        return node.hasAbandonedJoin()
+                && node.operation()
+                        .flatMap(RunningOperation::outcome)
+                        .filter(Operation.Refused.class::isInstance)
+                        .isPresent();
+    }
+
     private List<Token> allocate(OperatorAction.Bootstrap join) {
         if (!join.tokens().isEmpty()) {
             return join.tokens();
         }
+        allocated.add(join.node());
         var reserved = joiners.entrySet().stream()
                 .filter(later -> find(later.getKey()).isEmpty())
                 .flatMap(later -> later.getValue().stream())
                 .toList();
-        return ring.newTokens(allocator.get(), join.node(), join.location(), join.numTokens(), reserved);
+        return ring.newTokens(
+                allocator.get(),
+                join.node(),
+                join.location(),
+                join.numTokens(),
+                reserved,
+                SimulatedNode::hasAbandonedJoin);
     }
 
     private Optional<SimulatedNode> anyMemberBut(NodeId dead) {

@@ -186,7 +186,13 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
                 join.location(),
                 asksForToken
                         ? List.of()
-                        : ring.newTokens(run.tokenAllocator(), node, join.location(), join.numTokens(), List.of()));
+                        : ring.newTokens(
+                                run.tokenAllocator(),
+                                node,
+                                join.location(),
+                                join.numTokens(),
+                                List.of(),
+                                any -> false));
     }
 
     @Override

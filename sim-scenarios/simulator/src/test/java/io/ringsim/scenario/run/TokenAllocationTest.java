@@ -67,6 +67,22 @@ class TokenAllocationTest {
     }
 
     @Test
+    void refusedJoinersAllocateAgainWhenTheyRetry() {
+        var result = run(read(RING + """
+            timeline:
+              - { at: 1s, do: bootstrap, node: n6 }
+              - { at: 10s, do: bootstrap, node: n7, retry: 1m }
+              - { at: 20s, do: bootstrap, node: n8, retry: 1m }
+            limits: { virtual: 20m }
+            """, "profile=ringsim"));
+
+        assertThat(result.reason()).isEmpty();
+        assertThat(result.nodes().stream().flatMap(node -> node.tokens().stream()))
+                .hasSize(8 * 16)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void onlyTheCassandraProfilesRejectTooFewRacks() {
         assertThat(run(read(RING + JOIN, TWO_RACKS)).reason())
                 .contains(
