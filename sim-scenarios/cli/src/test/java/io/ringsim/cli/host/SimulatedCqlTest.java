@@ -30,7 +30,7 @@ class SimulatedCqlTest {
             """, "cql", "--simulated", "bootstrap");
 
         assertThat(ran.err()).isEqualTo("Cannot achieve consistency level ALL\n");
-        assertThat(ran.out()).startsWith("n3 n4 n6, token 5699955792253506986\nn4 is down\nVirtual time is 2m");
+        assertThat(ran.out()).startsWith("n4 n2 n6, token 5699955792253506986\nn4 is down\nVirtual time is 2m");
         assertThat(ran.out().split("alice \\| tea", -1)).hasSize(3);
         assertThat(ran.exitCode()).isEqualTo(ExitCode.FAILED);
     }
@@ -45,10 +45,10 @@ class SimulatedCqlTest {
                 CONSISTENCY ALL
                 INSERT INTO orders (who, what) VALUES ('alice', 'tea');
                 CONSISTENCY QUORUM
-                ASK n3
+                ASK n2
                 PARTITION n4
                 INSERT INTO orders (who, what) VALUES ('alice', 'milk');
-                CRASH n3
+                CRASH n2
                 HEAL
                 ASK n4
                 ADVANCE 1m
@@ -114,7 +114,7 @@ class SimulatedCqlTest {
             CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};
             USE shop;
             CREATE TABLE orders (who text PRIMARY KEY, what text);
-            ASK n3
+            ASK n2
                 CONSISTENCY ALL
             TRACING ON
             INSERT INTO orders (who, what) VALUES ('alice', 'tea');
@@ -122,7 +122,7 @@ class SimulatedCqlTest {
 
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out()).containsPattern("activity +\\| timestamp +\\| source +\\| source_elapsed \\| client");
-        assertThat(stepsOn("n3", ran.out()))
+        assertThat(stepsOn("n2", ran.out()))
                 .containsExactly(
                         "Execute CQL3 query",
                         "Parsing INSERT INTO orders (who, what) VALUES ('alice', 'tea') [Native-Transport-Requests-1]",
@@ -136,11 +136,11 @@ class SimulatedCqlTest {
                         "Request complete");
         assertThat(stepsOn("n4", ran.out()))
                 .containsExactly(
-                        "MUTATION message received from n3 [MessagingService-Incoming-n3]",
+                        "MUTATION message received from n2 [MessagingService-Incoming-n2]",
                         "Appending to commitlog [MutationStage-1]",
                         "Adding to orders memtable [MutationStage-1]",
-                        "Enqueuing response to n3 [MutationStage-1]",
-                        "Sending REQUEST_RESPONSE message to n3 [MessagingService-Outgoing-n3]");
+                        "Enqueuing response to n2 [MutationStage-1]",
+                        "Sending REQUEST_RESPONSE message to n2 [MessagingService-Outgoing-n2]");
     }
 
     @Test
