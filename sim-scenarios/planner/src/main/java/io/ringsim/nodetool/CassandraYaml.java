@@ -40,6 +40,16 @@ public final class CassandraYaml {
         return config;
     }
 
+    /** Returns the absolute paths in {@code data_file_directories}. */
+    static List<String> dataDirectories(Source source) {
+        var problems = new Problems();
+        return Yaml.read(source, problems).flatMap(root -> Keys.of(root, "", problems)).stream()
+                .flatMap(keys -> keys.list("data_file_directories").stream())
+                .map(item -> item instanceof Yaml.Scalar scalar ? scalar.text() : "")
+                .filter(path -> path.startsWith("/"))
+                .toList();
+    }
+
     private static NodeConfig config(Keys keys, Problems problems) {
         List<String> names = keys.unread();
         return new NodeConfig(

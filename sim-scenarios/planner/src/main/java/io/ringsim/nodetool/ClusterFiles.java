@@ -33,6 +33,7 @@ public final class ClusterFiles {
     private final List<String> names = new ArrayList<>();
     private final List<String> taken = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private List<String> dataDirectories = List.of();
     private Optional<NodeConfig> config = Optional.empty();
     private Optional<String> release = Optional.empty();
 
@@ -59,7 +60,7 @@ public final class ClusterFiles {
         List<Source> df = plain.stream().filter(InputFileType.DF::isIn).toList();
         if (!df.isEmpty()) {
             var free = DiskFree.read(
-                    df, ring.nodes().stream().map(ImportedNode::node).toList());
+                    df, ring.nodes().stream().map(ImportedNode::node).toList(), files.dataDirectories);
             files.disks.putAll(free.disks());
             files.taken.add(df.stream().map(Source::name).collect(Collectors.joining(", ")) + ": " + free.summary());
         }
@@ -74,6 +75,7 @@ public final class ClusterFiles {
                 throw BadInput.in(source.name(), "is a second cassandra.yaml", "provide one; it applies to every node");
             }
             config = Optional.of(CassandraYaml.read(PastedOutput.withoutCommands(source)));
+            dataDirectories = CassandraYaml.dataDirectories(PastedOutput.withoutCommands(source));
             facts.add(config.get().summary());
         } else if (InputFileType.SCHEMA.isIn(source)) {
             var schema = DescribedSchema.read(

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,14 +41,46 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
         }
     }
 
-    private record Output(Optional<NodeId> node, List<Mount> mounts) {
-        Mount data() {
-            return Collections.max(
+    private record Output(String file, Optional<NodeId> node, List<Mount> mounts) {
+        Mount data(List<String> directories) {
+            List<Mount> used = directories.isEmpty()
+                    ? likelyData()
+                    : directories.stream().map(this::holding).distinct().toList();
+            return new Mount(
+                    used.stream().map(Mount::path).collect(Collectors.joining(" and "))
+                            + (used.size() > 1 ? " together" : ""),
+                    new DiskSpace(
+                            used.stream()
+                                    .mapToLong(mount -> mount.space.capacity())
+                                    .sum(),
+                            used.stream().mapToLong(mount -> mount.space.free()).sum()));
+        }
+
+        private Mount holding(String directory) {
+            return mounts.stream()
+                    .filter(mount -> mount.path.equals("/") || (directory + "/").startsWith(mount.path + "/"))
+                    .max(Comparator.comparingInt(mount -> mount.path.length()))
+                    .orElseThrow(() -> BadInput.in(
+                            file,
+                            "df lists no mount that holds " + directory,
+                            "add its mount, or resolve symbolic links in data_file_directories"));
+        }
+
+        /** Returns the most likely data mount and its numbered siblings. */
+        private List<Mount> likelyData() {
+            Mount best = Collections.max(
                     mounts, Comparator.comparingInt(Mount::rank).thenComparingLong(mount -> mount.space.capacity()));
+            String family = best.path.replaceAll("\\d+", "0");
+            return mounts.stream()
+                    .filter(mount -> mount.equals(best)
+                            || (!mount.path.equals(best.path)
+                                    && mount.path.replaceAll("\\d+", "0").equals(family)))
+                    .distinct()
+                    .toList();
         }
     }
 
-    static DiskFree read(List<Source> sources, List<NodeId> nodes) {
+    static DiskFree read(List<Source> sources, List<NodeId> nodes, List<String> directories) {
         var names = new TreeMap<String, NodeId>();
         for (NodeId node : nodes) {
             names.put(node.value(), node);
@@ -62,11 +95,11 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
                 .flatMap(source -> outputs(source, names).stream())
                 .toList();
         Mount fullest = outputs.stream()
-                .map(Output::data)
+                .map(output -> output.data(directories))
                 .min(Comparator.comparingLong(mount -> mount.space.free()))
                 .orElseThrow();
         var disks = new TreeMap<NodeId, DiskSpace>();
-        outputs.forEach(output -> output.node.ifPresent(node -> disks.put(node, output.data().space)));
+        outputs.forEach(output -> output.node.ifPresent(node -> disks.put(node, output.data(directories).space)));
         int named = disks.size();
         nodes.forEach(node -> disks.putIfAbsent(node, fullest.space));
         return new DiskFree(
@@ -84,7 +117,7 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
 
     private static List<Output> outputs(Source source, Map<String, NodeId> names) {
         var outputs = new ArrayList<Output>();
-        var current = new Output(Optional.empty(), new ArrayList<>());
+        var current = new Output(source.name(), Optional.empty(), new ArrayList<>());
         long block = 1024;
         for (int number = 1; number <= source.lines().size(); number++) {
             String line = source.line(number);
@@ -107,7 +140,7 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
                 current = outputs.stream()
                         .filter(output -> named.isPresent() && output.node.equals(named))
                         .findFirst()
-                        .orElse(new Output(named, new ArrayList<>()));
+                        .orElse(new Output(source.name(), named, new ArrayList<>()));
             }
             if (isRow && !VIRTUAL.matcher(line).find()) {
                 if (current.mounts.isEmpty()) {

@@ -5,6 +5,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Rebuild;
+import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NetworkTopologyStrategy;
@@ -32,6 +33,15 @@ public final class Risks {
             warnings.add(
                     "without consistent range movement, the new replica may miss writes that only the node losing the range has;"
                             + " run repair afterwards");
+        }
+        if (request instanceof Replace replace) {
+            var place = after.ring().location(replace.node());
+            if (!place.equals(before.ring().location(replace.replaced()))
+                    && rackAwareFactor(after, place.datacenter()) > 1) {
+                warnings.add(
+                        "the replacement is in another rack, so other nodes can gain ranges without a stream; repair all of "
+                                + place.datacenter() + " afterwards");
+            }
         }
         if (request instanceof Rebuild
                 && movement.transfers().isEmpty()

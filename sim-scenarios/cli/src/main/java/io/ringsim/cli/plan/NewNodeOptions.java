@@ -65,6 +65,17 @@ final class NewNodeOptions {
         PlanCommand.requireRange("--num-tokens", count, 4_096);
         var sizes = new LinkedHashMap<String, Integer>();
         var existing = ring.locations().values();
+        var known = existing.stream()
+                .filter(place -> place.datacenter().equals(datacenter))
+                .map(Location::rack)
+                .toList();
+        for (String rack : racks) {
+            var similar = known.stream().filter(rack::equalsIgnoreCase).findFirst();
+            if (similar.isPresent() && !known.contains(rack)) {
+                throw BadInput.in(
+                        "--rack", "'" + rack + "' differs from an existing rack only in case", "use " + similar.get());
+            }
+        }
         (racks.isEmpty()
                         ? existing.stream()
                                 .filter(place -> place.datacenter().equals(template))

@@ -87,6 +87,16 @@ final class Runbook {
                                 "nodetool status"));
             }
         }
+        if (forecast.before().down().stream()
+                .anyMatch(node -> forecast.before().ring().isMember(node)
+                        && after.nodesIn(forecast.before().ring().location(node).datacenter())
+                                .isEmpty())) {
+            add(
+                    liveNode(after),
+                    "every role can log in",
+                    List.of(
+                            "# if system_auth had ranges only on the dead nodes, recreate the lost roles and permissions"));
+        }
         if (!forecast.cleanup().isEmpty()) {
             instructions.add(new Instruction(
                     forecast.cleanup().stream()
@@ -122,13 +132,14 @@ final class Runbook {
                                 "# saves the writes that reached only " + datacenter + "; needs all replicas up",
                                 fullRepair()),
                         RETURNS));
-                if (forecast.plans().stream().noneMatch(plan -> plan.label().equals("alter system_auth"))) {
-                    add(
-                            liveNode(forecast.after()),
-                            "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
-                            List.of(
-                                    "cqlsh -e \"DESCRIBE FULL SCHEMA\" > schema.cql; grep 'CREATE KEYSPACE system_' schema.cql"));
-                }
+            }
+            if (!remaining.contains(datacenter)
+                    && forecast.plans().stream().noneMatch(plan -> plan.label().equals("alter system_auth"))) {
+                add(
+                        liveNode(forecast.after()),
+                        "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
+                        List.of(
+                                "cqlsh -e \"DESCRIBE FULL SCHEMA\" > schema.cql; grep 'CREATE KEYSPACE system_' schema.cql"));
             }
         }
     }
@@ -144,6 +155,9 @@ final class Runbook {
         boolean isRunning = request instanceof Bootstrap
                 ? ring.view().joining().containsKey(node)
                 : request instanceof Decommission && ring.view().leaving().contains(node);
+        String unseed = request.dead()
+                .map(dead -> "; then take " + dead + " out of all seed lists")
+                .orElse("");
         if (isRunning) {
             add(
                     node,
@@ -169,9 +183,9 @@ final class Runbook {
                                     ? "nodetool bootstrap resume"
                                     : "# empty the data directory, and restart Cassandra"));
         } else if (request instanceof Bootstrap || request instanceof Join || request instanceof Replace) {
-            add(node, normal, start(plan));
+            add(node, normal + unseed, start(plan));
         } else if (request.isRunByAnotherNode()) {
-            add(liveNode(plan.after()), gone, List.of(removal(plan, action)));
+            add(liveNode(plan.after()), gone + unseed, List.of(removal(plan, action)));
         } else if (request instanceof Alter alter) {
             alter(plan, alter);
         } else {
@@ -187,6 +201,14 @@ final class Runbook {
                             .distinct()
                             .sorted()
                             .toList();
+            if (request instanceof Replace replace) {
+                Location place = plan.after().ring().location(node);
+                if (!place.equals(plan.before().ring().location(replace.replaced()))) {
+                    gaining = plan.after().nodesIn(place.datacenter()).stream()
+                            .filter(plan.after()::isUp)
+                            .toList();
+                }
+            }
             if (!gaining.isEmpty()) {
                 instructions.add(new Instruction(gaining, List.of(fullRepair()), RETURNS));
             }
@@ -212,6 +234,12 @@ final class Runbook {
                 "rack=" + location.rack(),
                 "# cassandra.yaml: cluster_name, snitch and seeds as on the other nodes; this node is not a seed",
                 "num_tokens: " + plan.tokens().size()));
+        if (streams
+                && ring.config()
+                        .filter(yaml -> yaml.topology().keys().contains("auto_bootstrap"))
+                        .isPresent()) {
+            lines.add("auto_bootstrap: true");
+        }
         if (request instanceof Replace replace) {
             lines.addAll(List.of(
                     "# cassandra-env.sh",

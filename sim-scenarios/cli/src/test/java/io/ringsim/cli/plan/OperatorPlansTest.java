@@ -10,6 +10,8 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.run.RingRunner;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -105,6 +107,50 @@ class OperatorPlansTest {
         if (hours != null) {
             assertThat(hours).isBetween(hours(plan, "low"), hours(plan, "high"));
         }
+    }
+
+    @Test
+    void theYamlSelectsTheMountsAndCannotDisableStreaming(@TempDir Path folder) throws IOException {
+        String df = Files.writeString(
+                        folder.resolve("df.txt"), "a 7G 1G 6G 15% /srv\nb 9G 1G 8G 11% /data1\nc 9G 1G 8G 11% /data2\n")
+                .toString();
+        String yaml = Files.writeString(
+                        folder.resolve("c.yaml"),
+                        "num_tokens: 16\nauto_bootstrap: false\ndata_file_directories: [/srv/db]\n")
+                .toString();
+
+        assertThat(plan("add" + ZONES, "--with", df).out()).contains("/data1 and /data2 together");
+        assertThat(plan("add" + ZONES, "--with", df, "--with", yaml).out()).contains("on /srv", "auto_bootstrap: true");
+    }
+
+    @Test
+    void aReplacementInAnotherRackIsARisk() {
+        assertThat(plan("replace --node n --replaced 10.0.0.2 --down 10.0.0.2 --rack other" + SIX)
+                        .out())
+                .contains("without a stream", "take 10.0.0.2 out of all seed lists");
+    }
+
+    @Test
+    void aRackThatDiffersOnlyInCaseIsRejected() {
+        assertThat(plan("add --rack EU-central-1a" + ZONES).err()).contains("use eu-central-1a");
+    }
+
+    @Test
+    void aDeadDatacenterWithHalfOfTheNodesCanBeRemoved(@TempDir Path folder) throws IOException {
+        var status = new StringBuilder();
+        for (int i = 0; i < 6; i++) {
+            status.append(
+                            i % 3 == 0
+                                    ? "Datacenter: dc" + i + "\n--  Address Load Tokens Owns (effective) Host ID Rack\n"
+                                    : "")
+                    .append((i < 3 ? "UN" : "DN") + "  10.0.0.1" + i
+                            + "  1 GiB  16  100.0%  440985c9-e1b2-407f-8e0a-6eb41fec02f" + i + "  r1\n");
+        }
+        Path file = Files.writeString(folder.resolve("status.txt"), status);
+
+        assertThat(plan("remove-datacenter --dc dc3 --ring", file.toString()).out())
+                .startsWith("Verdict: will work")
+                .contains("DESCRIBE FULL SCHEMA", "out of all seed lists", "recreate the lost roles");
     }
 
     @Test
