@@ -280,10 +280,10 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     private static boolean isApplicationMessage(String from, String to, Object message) {
         var type = message.getClass().getName();
-        if (type.startsWith("akka.stream.") || type.contains("GuardianStartup")) {
+        if (type.startsWith(AkkaNames.PACKAGE + "stream.") || type.contains("GuardianStartup")) {
             return false;
         }
-        return to.contains("/user") || from.contains("/user") || !type.startsWith("akka.");
+        return to.contains("/user") || from.contains("/user") || !type.startsWith(AkkaNames.PACKAGE);
     }
 
     private static boolean isTimeout(Object message) {

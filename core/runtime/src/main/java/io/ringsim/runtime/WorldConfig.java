@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Builds the configuration of a simulated actor system: the user's configuration, with Akka's scheduler, dispatchers
@@ -87,7 +88,8 @@ final class WorldConfig {
         var checkers = JOIN_CHECK + "checkers";
         return !user.hasPath(checkers)
                 || user.getObject(checkers).values().stream()
-                        .allMatch(checker -> String.valueOf(checker.unwrapped()).matches("|akka\\.cluster\\..*"));
+                        .allMatch(checker -> String.valueOf(checker.unwrapped())
+                                .matches("|" + Pattern.quote(AkkaNames.PACKAGE + "cluster.") + ".*"));
     }
 
     /**
