@@ -68,7 +68,10 @@ final class Jitter {
             return 0;
         }
         boolean isPause = !turn.isAkkaInternal() && random.withProbability(Math.min(0.25, pauses / ++turns));
-        return Math.min(isPause ? pause() : shortDelay(), maxDelay());
+        long delay = Math.min(isPause ? pause() : shortDelay(), maxDelay());
+        var kind = isPause ? Injection.Kind.PAUSE : Injection.Kind.SHORT_DELAYS;
+        var target = turn instanceof VirtualMailbox actor ? actor.name() : "a task";
+        return delay > 0 && world.injections.admit(kind, target, isPause ? turns : 0, delay) ? delay : 0;
     }
 
     /**

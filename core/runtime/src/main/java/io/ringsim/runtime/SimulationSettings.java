@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -18,6 +19,7 @@ import java.util.function.ToLongFunction;
  * @param checkpointInterval the number of trace events between checkpoints, which show where two runs diverge
  * @param digest the function whose result for each message is added to the trace hash, along with the message's class
  * @param recorder the consumer of all trace events; {@link #NO_RECORDER} for none, which is much faster
+ * @param injections the filter that selects which of the seed's delays and faults are injected
  */
 public record SimulationSettings(
         long seed,
@@ -28,7 +30,8 @@ public record SimulationSettings(
         Duration turnTimeout,
         int checkpointInterval,
         ToLongFunction<Object> digest,
-        Consumer<Trace.Event> recorder) {
+        Consumer<Trace.Event> recorder,
+        Predicate<Injection> injections) {
     /** The recorder that disables recording. */
     public static final Consumer<Trace.Event> NO_RECORDER = event -> {};
 
@@ -47,6 +50,7 @@ public record SimulationSettings(
      * @param checkpointInterval the number of trace events between checkpoints; at least 1
      * @param digest the hash function for message content
      * @param recorder the consumer of trace events
+     * @param injections the filter of delays and faults
      * @throws IllegalArgumentException if a value is out of range
      */
     public SimulationSettings {
@@ -71,7 +75,8 @@ public record SimulationSettings(
                 Duration.ofSeconds(30),
                 1_000,
                 CLASS_ONLY,
-                NO_RECORDER);
+                NO_RECORDER,
+                injection -> true);
     }
 
     /**
@@ -81,7 +86,7 @@ public record SimulationSettings(
      */
     public SimulationSettings seed(long seed) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder);
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
     }
 
     /**
@@ -91,7 +96,7 @@ public record SimulationSettings(
      */
     public SimulationSettings policy(SchedulingPolicy policy) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder);
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
     }
 
     /**
@@ -101,7 +106,7 @@ public record SimulationSettings(
      */
     public SimulationSettings delays(Delays delays) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder);
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
     }
 
     /**
@@ -111,7 +116,7 @@ public record SimulationSettings(
      */
     public SimulationSettings strict(boolean strict) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder);
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
     }
 
     /**
@@ -121,7 +126,7 @@ public record SimulationSettings(
      */
     public SimulationSettings stepLimit(long stepLimit) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder);
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
     }
 
     /**
@@ -132,7 +137,7 @@ public record SimulationSettings(
      */
     public SimulationSettings turnTimeout(Duration turnTimeout) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder);
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
     }
 
     /**
@@ -141,7 +146,8 @@ public record SimulationSettings(
      * @param events the number of trace events between checkpoints; at least 1, and 1,000 by default
      */
     public SimulationSettings checkpointInterval(int events) {
-        return new SimulationSettings(seed, policy, delays, strict, stepLimit, turnTimeout, events, digest, recorder);
+        return new SimulationSettings(
+                seed, policy, delays, strict, stepLimit, turnTimeout, events, digest, recorder, injections);
     }
 
     /**
@@ -151,7 +157,18 @@ public record SimulationSettings(
      */
     public SimulationSettings digest(ToLongFunction<Object> digest) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder);
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+    }
+
+    /**
+     * {@return a copy that injects only some of the seed's delays and faults} Use it to find out which of
+     * {@link Simulation#injections} a failure needs.
+     *
+     * @param injections accepts the injections to keep, usually by {@link Injection#id}; all by default
+     */
+    public SimulationSettings injections(Predicate<Injection> injections) {
+        return new SimulationSettings(
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
     }
 
     /**
@@ -161,6 +178,6 @@ public record SimulationSettings(
      */
     public SimulationSettings recorder(Consumer<Trace.Event> recorder) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder);
+                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
     }
 }

@@ -1,0 +1,44 @@
+package io.ringsim.runtime;
+
+import java.time.Duration;
+
+/**
+ * A delay or fault that the seed injected into a run. {@link Simulation#injections} lists them, and
+ * {@link SimulationSettings#injections(java.util.function.Predicate)} reruns a seed with some of them. Immutable.
+ *
+ * @param kind the type of delay or fault
+ * @param target the name of the affected actor, task, host or journal
+ * @param number distinguishes the injections of one kind and target; for a pause, the number of the target's turn
+ * @param at the virtual time at which the injection began
+ * @param duration the length in virtual time, or zero if the injection has none
+ */
+public record Injection(Kind kind, String target, long number, Duration at, Duration duration) {
+    /** The type of an injection. */
+    public enum Kind {
+        /** An actor or task was ready, but did not run for some time. */
+        PAUSE,
+
+        /** All short delays of one target's turns and timers. The time and duration are those of the first delay. */
+        SHORT_DELAYS,
+
+        /** A task started before the next statement of the target, which submitted it. */
+        IMMEDIATE_START,
+
+        /** A host crashed. */
+        CRASH,
+
+        /** The network was partitioned. */
+        PARTITION,
+
+        /** An operation of the journal or the snapshot store failed. */
+        JOURNAL_FAILURE
+    }
+
+    /**
+     * {@return the identity of this injection among the runs of one seed} It excludes the time and the duration, which
+     * may change when other injections are left out.
+     */
+    public String id() {
+        return kind + " " + target + " " + number;
+    }
+}

@@ -1,0 +1,36 @@
+package io.ringsim.runtime;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The filter and the log through which every delay and fault from the seed passes. */
+final class Injections {
+    private final VirtualClock clock;
+    private final Predicate<Injection> filter;
+    private final Map<String, Injection> admitted = new LinkedHashMap<>();
+
+    Injections(VirtualClock clock, Predicate<Injection> filter) {
+        this.clock = clock;
+        this.filter = filter;
+    }
+
+    /**
+     * Returns whether the caller may inject this now, and logs it if so. The caller generates all its random numbers
+     * first, so that a refusal does not change later injections.
+     */
+    boolean admit(Injection.Kind kind, String target, long number, long nanos) {
+        var injection = new Injection(kind, target, number, clock.now(), Duration.ofNanos(nanos));
+        if (!filter.test(injection)) {
+            return false;
+        }
+        admitted.putIfAbsent(injection.id(), injection);
+        return true;
+    }
+
+    List<Injection> list() {
+        return List.copyOf(admitted.values());
+    }
+}
