@@ -27,6 +27,9 @@ public record Injection(Kind kind, String target, long number, Duration at, Dura
         /** A host crashed. */
         CRASH,
 
+        /** A whole process was paused. */
+        PROCESS_PAUSE,
+
         /** The network was partitioned. */
         PARTITION,
 

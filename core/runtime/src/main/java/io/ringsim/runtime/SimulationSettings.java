@@ -1,6 +1,7 @@
 package io.ringsim.runtime;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -20,6 +21,7 @@ import java.util.function.ToLongFunction;
  * @param digest the function whose result for each message is added to the trace hash, along with the message's class
  * @param recorder the consumer of all trace events; {@link #NO_RECORDER} for none, which is much faster
  * @param injections the filter that selects which of the seed's delays and faults are injected
+ * @param faults the kinds of random faults, without duplicates; unmodifiable, and empty for none
  */
 public record SimulationSettings(
         long seed,
@@ -31,7 +33,8 @@ public record SimulationSettings(
         int checkpointInterval,
         ToLongFunction<Object> digest,
         Consumer<Trace.Event> recorder,
-        Predicate<Injection> injections) {
+        Predicate<Injection> injections,
+        List<RandomFault> faults) {
     /** The recorder that disables recording. */
     public static final Consumer<Trace.Event> NO_RECORDER = event -> {};
 
@@ -51,9 +54,11 @@ public record SimulationSettings(
      * @param digest the hash function for message content
      * @param recorder the consumer of trace events
      * @param injections the filter of delays and faults
+     * @param faults the kinds of random faults, in any order
      * @throws IllegalArgumentException if a value is out of range
      */
     public SimulationSettings {
+        faults = faults.stream().distinct().sorted().toList();
         if (stepLimit < 1 || checkpointInterval < 1 || turnTimeout.isNegative()) {
             throw new IllegalArgumentException(
                     "stepLimit and checkpointInterval must be positive, and turnTimeout must not be negative");
@@ -76,7 +81,8 @@ public record SimulationSettings(
                 1_000,
                 CLASS_ONLY,
                 NO_RECORDER,
-                injection -> true);
+                injection -> true,
+                List.of());
     }
 
     /**
@@ -86,7 +92,17 @@ public record SimulationSettings(
      */
     public SimulationSettings seed(long seed) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
     }
 
     /**
@@ -96,7 +112,17 @@ public record SimulationSettings(
      */
     public SimulationSettings policy(SchedulingPolicy policy) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
     }
 
     /**
@@ -106,7 +132,37 @@ public record SimulationSettings(
      */
     public SimulationSettings delays(Delays delays) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
+    }
+
+    /**
+     * {@return a copy with the given kinds of random faults}
+     *
+     * @param faults the kinds of faults to generate from the seed; none by default
+     */
+    public SimulationSettings faults(RandomFault... faults) {
+        return new SimulationSettings(
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                List.of(faults));
     }
 
     /**
@@ -116,7 +172,17 @@ public record SimulationSettings(
      */
     public SimulationSettings strict(boolean strict) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
     }
 
     /**
@@ -126,7 +192,17 @@ public record SimulationSettings(
      */
     public SimulationSettings stepLimit(long stepLimit) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
     }
 
     /**
@@ -137,7 +213,17 @@ public record SimulationSettings(
      */
     public SimulationSettings turnTimeout(Duration turnTimeout) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
     }
 
     /**
@@ -147,7 +233,7 @@ public record SimulationSettings(
      */
     public SimulationSettings checkpointInterval(int events) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, events, digest, recorder, injections);
+                seed, policy, delays, strict, stepLimit, turnTimeout, events, digest, recorder, injections, faults);
     }
 
     /**
@@ -157,7 +243,17 @@ public record SimulationSettings(
      */
     public SimulationSettings digest(ToLongFunction<Object> digest) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
     }
 
     /**
@@ -168,7 +264,17 @@ public record SimulationSettings(
      */
     public SimulationSettings injections(Predicate<Injection> injections) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
     }
 
     /**
@@ -178,6 +284,16 @@ public record SimulationSettings(
      */
     public SimulationSettings recorder(Consumer<Trace.Event> recorder) {
         return new SimulationSettings(
-                seed, policy, delays, strict, stepLimit, turnTimeout, checkpointInterval, digest, recorder, injections);
+                seed,
+                policy,
+                delays,
+                strict,
+                stepLimit,
+                turnTimeout,
+                checkpointInterval,
+                digest,
+                recorder,
+                injections,
+                faults);
     }
 }

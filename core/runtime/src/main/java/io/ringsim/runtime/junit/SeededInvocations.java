@@ -47,6 +47,7 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
         var settings = SimulationSettings.defaults()
                 .policy(test.policy())
                 .delays(test.delays())
+                .faults(test.faults())
                 .strict(test.strict());
         var seeds = Seeds.of(test.seeds(), context::getConfigurationParameter);
         var name = SeedFailureReport.name(context.getRequiredTestClass(), method.getName());

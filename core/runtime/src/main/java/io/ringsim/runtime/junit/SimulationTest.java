@@ -1,6 +1,7 @@
 package io.ringsim.runtime.junit;
 
 import io.ringsim.runtime.Delays;
+import io.ringsim.runtime.RandomFault;
 import io.ringsim.runtime.SchedulingPolicy;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -40,6 +41,9 @@ public @interface SimulationTest {
 
     /** {@return the random delays of messages, futures and timers} */
     Delays delays() default Delays.MILD;
+
+    /** {@return the kinds of faults to generate from the seed} The test fails if no seed can inject one of them. */
+    RandomFault[] faults() default {};
 
     /** {@return whether the test fails if RingSim's Java agent is not loaded} */
     boolean strict() default false;
