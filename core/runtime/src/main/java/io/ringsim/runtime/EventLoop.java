@@ -18,6 +18,7 @@ final class EventLoop {
     private final PendingErrors pendingErrors;
     private @Nullable Turn turn;
     private boolean hasBlockedThreads;
+    private @Nullable Runnable afterTurn;
     private boolean inTurn;
     private long mark;
     private long steps;
@@ -33,6 +34,11 @@ final class EventLoop {
 
     void ready(Turn turn) {
         ready.add(turn);
+    }
+
+    /** Runs an action between the current turn or event and the next. Replaces an action that has not run yet. */
+    void afterTurn(Runnable action) {
+        afterTurn = action;
     }
 
     /** Notes that a thread is blocked in mid-turn, so its wait condition must be checked before every step. */
@@ -106,6 +112,11 @@ final class EventLoop {
                 events.runNext();
             } else {
                 next.take();
+            }
+            if (afterTurn != null) {
+                var action = afterTurn;
+                afterTurn = null;
+                action.run();
             }
         } catch (Throwable thrown) {
             pendingErrors.throwIfTimedOut(thrown);

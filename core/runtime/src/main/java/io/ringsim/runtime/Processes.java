@@ -6,6 +6,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -44,9 +45,18 @@ final class Processes {
     }
 
     <T> ActorSystem<T> start(String name, Behavior<T> guardian, Config config) {
+        return start(name, guardian, config, ConfigFactory.empty());
+    }
+
+    /** Starts a system with overrides that apply to this incarnation only. */
+    private <T> ActorSystem<T> start(String name, Behavior<T> guardian, Config config, Config overrides) {
         var placement = placementFor(name, config);
-        var system = world.starting(placement.process, () -> ActorSystem.create(guardian, name, placement.setup));
+        var setup = overrides.isEmpty()
+                ? placement.setup
+                : placement.setup.withConfig(overrides.withFallback(placement.config));
+        var system = world.starting(placement.process, () -> ActorSystem.create(guardian, name, setup));
         all.add(new Started<>(system, placement.process, name, guardian, placement.config));
+        world.faults.onStarted(system);
         return system;
     }
 
@@ -75,6 +85,7 @@ final class Processes {
         ActorSystemImpl start(ActorSystemImpl system, Supplier<ActorSystemImpl> start) {
             world.starting(process, start);
             all.add(new Started<>(Adapter.toTyped(system), process, system.name(), null, config));
+            world.faults.onStarted(Adapter.toTyped(system));
             return system;
         }
     }
@@ -104,7 +115,7 @@ final class Processes {
         return known.get(number);
     }
 
-    <T> ActorSystem<T> restart(ActorSystem<T> system) {
+    <T> ActorSystem<T> restart(ActorSystem<T> system, Config overrides) {
         var started = find(system);
         if (started.isRunning()) {
             throw new IllegalStateException(
@@ -116,8 +127,30 @@ final class Processes {
                     + " can be restarted");
         }
         clearThreadLocals(started);
+        var restarted = start(started.name, started.guardian, started.config, overrides);
+        started.process.restartedAs(process(restarted));
         all.remove(started);
-        return start(started.name, started.guardian, started.config);
+        return restarted;
+    }
+
+    <T> ActorSystem<T> current(ActorSystem<T> system) {
+        return find(system).system;
+    }
+
+    VirtualProcess process(ActorSystem<?> system) {
+        return find(system).process;
+    }
+
+    ActorSystem<?> system(VirtualProcess process) {
+        return all.stream()
+                .filter(started -> started.process == process)
+                .findFirst()
+                .orElseThrow()
+                .system;
+    }
+
+    boolean isRestartable(VirtualProcess process) {
+        return all.stream().anyMatch(started -> started.process == process && started.guardian != null);
     }
 
     VirtualDevice open(VirtualProcess process, String name, Supplier<? extends VirtualDevice> factory) {
@@ -145,6 +178,7 @@ final class Processes {
 
     private boolean end(VirtualProcess process, boolean isPowerLoss) {
         process.crash();
+        world.supervisor.cancelRestart(process);
         world.events.cancelAllOf(process, never -> {});
         world.network.closePortsOf(process);
         process.devices().forEach(device -> device.processDied(isPowerLoss));
@@ -193,10 +227,12 @@ final class Processes {
         return running;
     }
 
-    @SuppressWarnings({"unchecked", "ReferenceEquality"})
+    /** Finds the latest incarnation of a system. */
+    @SuppressWarnings("unchecked")
     private <T> Started<T> find(ActorSystem<T> system) {
+        var scheduler = VirtualScheduler.of(system);
         for (var started : all) {
-            if (started.system == system) {
+            if (scheduler != null && started.process == scheduler.process().current()) {
                 return (Started<T>) started;
             }
         }

@@ -1,6 +1,6 @@
 package io.ringsim.runtime;
 
-/** A kind of fault that a simulation injects at times generated from its seed. */
+/** A kind of fault that a simulation injects at times generated from its seed. See {@link RandomFaults}. */
 public enum RandomFault {
     /** A power loss or a killed process. The actor system is restarted after at most 30 seconds. */
     CRASH,

@@ -40,12 +40,14 @@ public final class Trace {
     private final boolean recording;
     private final boolean recordsMessages; // false for a Recorder, which gets messages through its own callbacks
     private final List<Checkpoint> checkpoints = new ArrayList<>();
+    private final @Nullable FaultSchedule faults;
     private long hash;
     private long count;
     private long nextCheckpoint;
     private @Nullable BiConsumer<ActorPath, Object> observer;
 
-    Trace(VirtualClock clock, SimulationSettings settings) {
+    Trace(VirtualClock clock, SimulationSettings settings, @Nullable FaultSchedule faults) {
+        this.faults = faults;
         this.clock = clock;
         this.settings = settings;
         this.digest = settings.digest();
@@ -105,6 +107,9 @@ public final class Trace {
     /** Adds a message sent to an actor, with a precomputed hash of the message's class. */
     void sent(long name, Cell receiver, Object message, long type) {
         add(name, type, digest.applyAsLong(message));
+        if (faults != null) {
+            faults.onMessage(receiver, message);
+        }
         if (observer != null) {
             observer.accept(receiver.self().path(), message);
         }

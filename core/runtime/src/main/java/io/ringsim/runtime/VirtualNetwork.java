@@ -70,6 +70,7 @@ public final class VirtualNetwork {
     private final Map<String, Integer> ports = new LinkedHashMap<>();
     private final Set<String> down = new LinkedHashSet<>();
     private final Map<InetSocketAddress, Long> bytesBeforeCorruption = new LinkedHashMap<>();
+    private final List<Link> randomCuts = new ArrayList<>(); // with duplicates, because partitions can overlap
     private final List<Pipe> held = new ArrayList<>();
     private long minimum = DEFAULT_MINIMUM.toNanos();
     private long meanExtra = DEFAULT_MEAN_EXTRA.toNanos();
@@ -193,6 +194,21 @@ public final class VirtualNetwork {
         bytesBeforeCorruption.put(address(host, port), offset);
     }
 
+    /** Adds a random partition, which is independent of the test's partitions. Returns the action that heals it. */
+    Runnable split(FaultChoices.Split<String> split) {
+        var cuts = new ArrayList<Link>();
+        for (var one : split.some()) {
+            for (var other : split.others()) {
+                cuts.add(new Link(one, other));
+                if (!split.isOneWay()) {
+                    cuts.add(new Link(other, one));
+                }
+            }
+        }
+        randomCuts.addAll(cuts);
+        return () -> cuts.forEach(randomCuts::remove);
+    }
+
     private void resumeHeld() {
         var waiting = List.copyOf(held);
         held.clear();
@@ -233,6 +249,7 @@ public final class VirtualNetwork {
                 || down.contains(to)
                 || (!from.equals(to)
                         && (linkStates.get(new Link(from, to)) == State.CUT
+                                || (!randomCuts.isEmpty() && randomCuts.contains(new Link(from, to)))
                                 || (links != null && links.isCut(from, to))));
     }
 

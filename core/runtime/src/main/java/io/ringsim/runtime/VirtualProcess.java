@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The simulated operating system process of one actor system. While it is paused, its turns and timers are deferred;
@@ -23,6 +24,7 @@ final class VirtualProcess {
     private final Map<Object, Runnable> defer = new LinkedHashMap<>();
     private final Set<VirtualSocketChannel> sockets = new LinkedHashSet<>();
     private final Set<VirtualDevice> devices = new LinkedHashSet<>();
+    private @Nullable VirtualProcess successor;
     private State state = State.RUNNING;
 
     /**
@@ -48,6 +50,19 @@ final class VirtualProcess {
 
     int generation() {
         return generation;
+    }
+
+    /** Returns the latest incarnation of this process. */
+    VirtualProcess current() {
+        var latest = this;
+        while (latest.successor != null) {
+            latest = latest.successor;
+        }
+        return latest;
+    }
+
+    void restartedAs(VirtualProcess next) {
+        successor = next;
     }
 
     boolean isRunning() {

@@ -125,8 +125,8 @@ final class WorldConfig {
         overrides.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", false);
         overrides.put("akka.coordinated-shutdown.exit-jvm", false);
         overrides.put("akka.log-dead-letters", "off"); // the dead letter listener measures real time
-        var whole = user.withFallback(ConfigFactory.defaultReference());
-        replaceDispatchers("", whole.root(), overrides);
+        var whole = PersistenceConfig.withPlugins(user.withFallback(ConfigFactory.defaultReference()), overrides);
+        replaceComponents("", whole.root(), overrides);
         return inFixedOrder(ConfigFactory.parseMap(overrides, "the simulated world")
                 .withFallback(whole)
                 .resolve());
@@ -149,16 +149,18 @@ final class WorldConfig {
 
     /**
      * Replaces every {@code Dispatcher} and {@code PinnedDispatcher}, anywhere in the configuration, with a virtual
-     * dispatcher.
+     * dispatcher, and every in-memory journal and local snapshot store with the simulated one.
      */
-    private static void replaceDispatchers(String path, ConfigObject section, Map<String, Object> overrides) {
+    private static void replaceComponents(String path, ConfigObject section, Map<String, Object> overrides) {
         for (var key : section.keySet()) { // not entrySet(), which hashes every nested value
             var value = section.get(key);
             var inner = path.isEmpty() ? ConfigUtil.quoteString(key) : path + "." + ConfigUtil.quoteString(key);
             if (value instanceof ConfigObject deeper) {
-                replaceDispatchers(inner, deeper, overrides);
+                replaceComponents(inner, deeper, overrides);
             } else if (key.equals("type") && STOCK_TYPES.contains(String.valueOf(value.unwrapped()))) {
                 overrides.put(inner, VirtualDispatcherConfigurator.class.getName());
+            } else if (key.equals("class")) {
+                PersistenceConfig.replace(path, value.unwrapped(), overrides);
             }
         }
     }

@@ -2,6 +2,7 @@ package io.ringsim.scenario.fault;
 
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
@@ -127,10 +128,8 @@ public final class FaultDraw {
 
     /** Picks the links between two random groups of nodes, sometimes in one direction only. */
     Links links() {
-        var shuffled = shuffled();
-        int cut = random.withProbability(0.5) ? 1 : 1 + random.nextInt(shuffled.size() - 1);
-        int end = random.withProbability(0.3) ? cut + 1 : shuffled.size();
-        return new Links(List.of(shuffled.subList(0, cut), shuffled.subList(cut, end)), random.withProbability(0.3));
+        var split = FaultChoices.split(shuffled(), random);
+        return new Links(List.of(split.some(), split.others()), split.isOneWay());
     }
 
     /** Picks a type of message that the scenario sends. Returns empty if none is suitable. */
@@ -160,7 +159,7 @@ public final class FaultDraw {
 
     /** Picks a value from a log-uniform distribution, rounded to two significant digits. */
     double between(double min, double max) {
-        double value = min * StrictMath.pow(max / min, random.nextDouble());
+        double value = FaultChoices.logUniform(min, max, random);
         return new BigDecimal(value).round(new MathContext(2)).doubleValue();
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.generate;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RandomSteps;
@@ -48,13 +49,15 @@ final class FaultGenerator {
         if (settings.pace().isEmpty() && random.withProbability(NO_FAULT_PROBABILITY)) {
             return List.of();
         }
-        var kinds = RandomChoices.subset(settings.kinds(), random);
+        var kinds = FaultChoices.subset(settings.kinds(), random);
         var span = settings.until().minus(settings.from());
         double gap = settings.pace()
                 .map(pace -> (double) pace.every().toMillis())
                 .orElseGet(() -> (double) span.toMillis() / (1 + random.nextInt(MAX_MEAN_FAULTS)));
         var shortest = settings.pace().map(RandomSteps.Pace::shortest).orElse(SHORTEST);
-        var longest = settings.pace().map(RandomSteps.Pace::longest).orElseGet(() -> pickDuration(SHORTEST, span));
+        var longest = settings.pace()
+                .map(RandomSteps.Pace::longest)
+                .orElseGet(() -> FaultChoices.duration(SHORTEST, span, random));
         var steps = new ArrayList<Step>();
         var at = settings.from();
         while (true) {
@@ -70,7 +73,7 @@ final class FaultGenerator {
             var faultDraw = new FaultDraw(
                     scenario,
                     begin,
-                    pickDuration(shortest.compareTo(max) < 0 ? shortest : max, max),
+                    FaultChoices.duration(shortest.compareTo(max) < 0 ? shortest : max, max, random),
                     left,
                     during.map(During::node),
                     random);
@@ -94,11 +97,5 @@ final class FaultGenerator {
         return Optional.of(new During(moment, ((OperatorAction) operation.action()).node()))
                 .filter(any -> any.moment().compareTo(settings.from()) >= 0)
                 .filter(any -> settings.until().minus(any.moment()).compareTo(SHORTEST) > 0);
-    }
-
-    /** Picks a duration from a log-uniform distribution, so that every order of magnitude is equally likely. */
-    private Duration pickDuration(Duration min, Duration max) {
-        double shortest = min.toMillis();
-        return Duration.ofMillis(Math.round(shortest * StrictMath.pow(max.toMillis() / shortest, random.nextDouble())));
     }
 }

@@ -9,6 +9,7 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RandomSteps;
@@ -63,7 +64,7 @@ public final class OperationGenerator {
 
     /** Generates the operation steps. */
     List<Step> generate(RandomSteps settings) {
-        var kinds = RandomChoices.subset(settings.kinds(), random);
+        var kinds = FaultChoices.subset(settings.kinds(), random);
         var changes = kinds.stream().filter(kind -> !MAINTENANCE.contains(kind)).toList();
         var times = new ArrayList<Duration>();
         for (int i = 0; i <= random.nextInt(MAX_TOPOLOGY_CHANGES) && !changes.isEmpty(); i++) {

@@ -1,0 +1,46 @@
+package io.ringsim.runtime;
+
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Cluster;
+import akka.cluster.MemberStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+
+/** Reads and restores cluster membership. Loaded only for cluster nodes, because Akka Cluster is optional. */
+final class ClusterNodes {
+    private ClusterNodes() {}
+
+    /** Returns whether the node has joined a cluster, and has not been downed or removed. */
+    static boolean isMember(ActorSystem<?> node) {
+        var cluster = Cluster.get(node);
+        var status = cluster.selfMember().status();
+        return !cluster.isTerminated() && !status.equals(MemberStatus.removed()) && !status.equals(MemberStatus.down());
+    }
+
+    /** Asks a member to let the node join. As with Cluster Bootstrap, forms a new cluster only if there is no member. */
+    static void join(ActorSystem<?> node, List<ActorSystem<?>> nodes, int attempt) {
+        var members = nodes.stream().filter(ClusterNodes::isMember).toList();
+        var contact = members.isEmpty() ? node : members.get(attempt % members.size());
+        Cluster.get(node).join(contact.address());
+    }
+
+    /** Describes the node's view, unless it consists of exactly the given nodes, all up and reachable. */
+    static Optional<String> problem(ActorSystem<?> node, List<ActorSystem<?>> nodes) {
+        var state = Cluster.get(node).state();
+        var members =
+                StreamSupport.stream(state.getMembers().spliterator(), false).toList();
+        var running = nodes.stream()
+                .map(other -> Cluster.get(other).selfUniqueAddress())
+                .toList();
+        boolean hasConverged = isMember(node)
+                && state.getUnreachable().isEmpty()
+                && members.size() == running.size()
+                && members.stream()
+                        .allMatch(member ->
+                                member.status().equals(MemberStatus.up()) && running.contains(member.uniqueAddress()));
+        return hasConverged
+                ? Optional.empty()
+                : Optional.of(node.address() + " sees " + members + ", unreachable " + state.getUnreachable());
+    }
+}

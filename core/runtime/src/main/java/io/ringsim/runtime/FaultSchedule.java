@@ -1,0 +1,355 @@
+package io.ringsim.runtime;
+
+import akka.actor.Cell;
+import akka.actor.typed.ActorSystem;
+import akka.dispatch.sysmsg.SystemMessage;
+import akka.pattern.CircuitBreakerOpenException;
+import io.ringsim.runtime.SimulatedJournal.Failure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Generates and injects the {@link RandomFaults} of one run.
+ *
+ * <p>A fault follows an <em>activity</em>: an application message, a journal request or a clock tick. The length of the
+ * run is unknown, so each type of activity is counted separately, and its nth occurrence has the weight 1/n. A rare
+ * message late in a run is thus as likely to be hit as the first message, and long runs get only a few more faults.
+ */
+final class FaultSchedule {
+    private static final Duration SHORTEST = Duration.ofMillis(100);
+    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration LONGEST_CRASH = Duration.ofSeconds(30);
+    private static final Duration MAX_RECOVERY = Duration.ofMinutes(3);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final double MIN_INTENSITY = 0.1;
+    private static final double MAX_INTENSITY = 0.7;
+    private static final double OVERLAP_PROBABILITY = 0.25;
+    private static final double BYSTANDER_PROBABILITY = 0.25;
+    private static final List<RandomFault> HOST_FAULTS =
+            List.of(RandomFault.CRASH, RandomFault.PARTITION, RandomFault.PAUSE);
+    private static final String JOURNAL_FAILURE = "akka.persistence.typed.internal.JournalFailureException";
+
+    private enum Mode {
+        WITHIN_CALLS,
+        CONTINUOUS,
+        OFF
+    }
+
+    /** One type of activity. It has its own random numbers, so that other activities do not change its faults. */
+    private static final class Activity {
+        final Randomness random;
+        long count;
+        long lastNanos;
+
+        Activity(Randomness random) {
+            this.random = random;
+        }
+
+        /** Counts an occurrence and returns its weight, which is also high after a long silence. */
+        double occur(long now) {
+            double silence = (now - lastNanos) / (now + 1.0);
+            lastNanos = now;
+            return Math.max(1.0 / ++count, silence);
+        }
+    }
+
+    private final World world;
+    private final Randomness random;
+    private final List<RandomFault> requested;
+    private final List<RandomFault> enabled;
+    private final double intensity;
+    private final Set<RandomFault> possible = EnumSet.noneOf(RandomFault.class);
+    private final Map<String, Activity> activities = new LinkedHashMap<>();
+    private final List<VirtualProcess> excluded = new ArrayList<>();
+    private final List<Runnable> repairs = new ArrayList<>();
+    private Mode mode = Mode.WITHIN_CALLS;
+    private boolean isTicking;
+    private boolean hasInjected;
+    private long callEndNanos;
+    private long quietFromNanos;
+
+    FaultSchedule(World world) {
+        this.world = world;
+        this.random = world.randomness.fork("random faults");
+        this.requested = world.settings.faults();
+        this.enabled = requested.isEmpty() ? requested : FaultChoices.subset(requested, random);
+        this.intensity = FaultChoices.logUniform(MIN_INTENSITY, MAX_INTENSITY, random);
+    }
+
+    // ---- called by the test
+
+    void exclude(VirtualProcess process) {
+        excluded.add(process);
+    }
+
+    void start() {
+        mode = Mode.CONTINUOUS;
+    }
+
+    /** Repairs all current faults, and injects no more. */
+    void endAll() {
+        mode = Mode.OFF;
+        List.copyOf(repairs).forEach(this::repair);
+    }
+
+    boolean hasInjected() {
+        return hasInjected;
+    }
+
+    /** Returns the requested kinds for which this run had no opportunity, each with what it needs. */
+    Map<RandomFault, String> missing() {
+        var missing = new EnumMap<RandomFault, String>(RandomFault.class);
+        requested.stream()
+                .filter(kind -> !possible.contains(kind))
+                .forEach(kind -> missing.put(kind, requirement(kind)));
+        return missing;
+    }
+
+    private static String requirement(RandomFault kind) {
+        var target = switch (kind) {
+            case CRASH, PAUSE ->
+                "a system from Simulation.start that is not excluded and has joined its cluster, if any";
+            case PARTITION -> "systems on two hosts that are not excluded and have joined their cluster, if any";
+            case JOURNAL_FAILURE -> "an actor that uses the simulated journal";
+            case JOURNAL_REJECTION -> "an actor that writes to the simulated journal";
+        };
+        return "it needs " + target
+                + "; after faults().heal(), or in calls shorter than a second, it also needs faults().start()";
+    }
+
+    // ---- called by the simulation
+
+    void onStarted(ActorSystem<?> system) {
+        if (requested.isEmpty()) {
+            return;
+        }
+        if (world.processes.isRestartable(world.processes.process(system))) {
+            world.supervisor.watch(system);
+        }
+        if (!isTicking) {
+            isTicking = true;
+            scheduleTick();
+        }
+    }
+
+    /** Ticks slow down as the run gets longer, so that idle time stays cheap. */
+    private void scheduleTick() {
+        long nanos = random.nextLong(Math.max(TICK.toNanos(), world.clock.nanos() / 50));
+        Runnable tick = () -> {
+            onActivity("tick", null);
+            scheduleTick();
+        };
+        world.events.schedule(nanos, 0, tick, null, null, true);
+    }
+
+    void onMessage(Cell receiver, Object message) {
+        if (mode == Mode.OFF || message instanceof SystemMessage) {
+            return;
+        }
+        var type = message.getClass().getName();
+        boolean isInternal = type.startsWith(AkkaNames.PACKAGE)
+                || type.startsWith("scala.")
+                || message.getClass().getPackageName().equals(World.class.getPackageName());
+        if (!isInternal || receiver.self().path().elements().head().equals("user")) {
+            onActivity(StableNames.of(message.getClass()), world.process());
+        }
+    }
+
+    /** May inject a crash, partition or pause after the current turn, usually into the given process. */
+    void onActivity(String type, @Nullable VirtualProcess process) {
+        if (!isOn()) {
+            return;
+        }
+        for (var kind : HOST_FAULTS) {
+            if (requested.contains(kind)
+                    && !possible.contains(kind)
+                    && !targets(kind).isEmpty()) {
+                possible.add(kind);
+            }
+        }
+        var choices = hit(type);
+        if (choices != null) {
+            world.loop.afterTurn(() -> inject(process, choices));
+        }
+    }
+
+    /** Returns whether to inject the failure into the current journal operation. */
+    boolean failsJournal(VirtualProcess client, Failure failure, String operation) {
+        var kind = failure == Failure.REJECTION ? RandomFault.JOURNAL_REJECTION : RandomFault.JOURNAL_FAILURE;
+        if (!requested.contains(kind) || !isOn() || client.hasCrashed() || isExcluded(client)) {
+            return false;
+        }
+        possible.add(kind);
+        var choices = enabled.contains(kind) ? hit("failed " + failure) : null;
+        return choices != null && admit(Injection.Kind.JOURNAL_FAILURE, operation, choices, Duration.ZERO);
+    }
+
+    /**
+     * Returns whether an actor's failure is Akka's documented reaction to an injected fault: a persistent actor stops
+     * when its journal fails. After a random fault, that includes timeouts and the conflict with a second writer.
+     */
+    boolean excuses(Throwable thrown, VirtualProcess process, boolean isGuardian) {
+        var failure = PendingErrors.cause(thrown);
+        var cause = failure.getCause();
+        boolean isExpected = (cause instanceof JournalException journal && journal.isInjected())
+                || (hasInjected
+                        && failure.getClass().getName().equals(JOURNAL_FAILURE)
+                        && (cause instanceof JournalException || isTimeout(cause)));
+        if (isExpected && isGuardian && hasInjected && world.processes.isRestartable(process)) {
+            world.supervisor.expectRestart(process);
+        }
+        return isExpected;
+    }
+
+    private static boolean isTimeout(@Nullable Throwable cause) {
+        return cause instanceof TimeoutException
+                || cause instanceof CircuitBreakerOpenException
+                || (cause != null && cause.getClass().getName().equals("akka.persistence.RecoveryTimedOut"));
+    }
+
+    // ---- choosing faults
+
+    private boolean isOn() {
+        return !requested.isEmpty()
+                && mode != Mode.OFF
+                && world.loop.isInTurn()
+                && !world.isStartingSystem()
+                && timeLeft().compareTo(SHORTEST) >= 0;
+    }
+
+    /** Returns the maximum duration of a fault that begins now. */
+    private Duration timeLeft() {
+        if (mode == Mode.CONTINUOUS) {
+            return LONGEST;
+        }
+        long now = world.clock.nanos();
+        if (callEndNanos != world.until()) {
+            callEndNanos = world.until();
+            quietFromNanos = callEndNanos - Math.min(MAX_RECOVERY.toNanos(), (callEndNanos - now) / 3);
+        }
+        return Duration.ofNanos(Math.min(LONGEST.toNanos(), quietFromNanos - now));
+    }
+
+    /** Counts an activity. Returns the random numbers for the fault that follows it, or null for no fault. */
+    private @Nullable Randomness hit(String type) {
+        var activity = activities.computeIfAbsent(type, name -> new Activity(random.fork(name)));
+        double probability = intensity * activity.occur(world.clock.nanos()) / Math.sqrt(activities.size());
+        return activity.random.withProbability(probability) ? activity.random.fork("fault " + activity.count) : null;
+    }
+
+    private boolean isExcluded(VirtualProcess process) {
+        return excluded.stream().anyMatch(other -> other.current() == process);
+    }
+
+    /** Returns the processes into which a crash, partition or pause can be injected now. */
+    private List<VirtualProcess> targets(RandomFault kind) {
+        var candidates = world.processes.running().stream()
+                .filter(ProcessSupervisor::isInService)
+                .map(world.processes::process);
+        if (kind != RandomFault.PARTITION) {
+            return candidates
+                    .filter(process ->
+                            process.isRunning() && !isExcluded(process) && world.processes.isRestartable(process))
+                    .toList();
+        }
+        var spared = hosts(excluded);
+        var targets =
+                candidates.filter(process -> !spared.contains(process.host())).toList();
+        return hosts(targets).size() < 2 ? List.of() : targets;
+    }
+
+    private static List<String> hosts(List<VirtualProcess> processes) {
+        return processes.stream().map(VirtualProcess::host).distinct().toList();
+    }
+
+    private void inject(@Nullable VirtualProcess busy, Randomness choices) {
+        var kinds = enabled.stream().filter(HOST_FAULTS::contains).toList();
+        if (kinds.isEmpty()
+                || !isOn()
+                || !choices.withProbability(StrictMath.pow(OVERLAP_PROBABILITY, repairs.size()))) {
+            return;
+        }
+        var kind = choices.pick(kinds);
+        var duration = duration(kind, choices);
+        var targets = new ArrayList<>(targets(kind));
+        if (targets.isEmpty()) {
+            return;
+        }
+        choices.fork("targets").shuffle(targets);
+        if (!choices.withProbability(BYSTANDER_PROBABILITY) && busy != null && targets.remove(busy)) {
+            targets.add(0, busy);
+        }
+        switch (kind) {
+            case CRASH -> crash(targets.get(0), duration, choices);
+            case PAUSE -> pause(targets.get(0), duration, choices);
+            default -> partition(hosts(targets), duration, choices);
+        }
+    }
+
+    /** A third of the faults last at least half as long as they may, so that failure detectors and downing react. */
+    private Duration duration(RandomFault kind, Randomness choices) {
+        var left = timeLeft();
+        var longest = kind == RandomFault.CRASH && left.compareTo(LONGEST_CRASH) > 0 ? LONGEST_CRASH : left;
+        return FaultChoices.duration(choices.nextInt(3) == 0 ? longest.dividedBy(2) : SHORTEST, longest, choices);
+    }
+
+    // ---- injecting faults
+
+    private void crash(VirtualProcess process, Duration duration, Randomness choices) {
+        if (!admit(Injection.Kind.CRASH, process.name(), choices, duration)) {
+            return;
+        }
+        var system = world.processes.system(process);
+        if (choices.withProbability(0.5)) {
+            world.processes.crash(system);
+        } else {
+            world.processes.kill(system);
+        }
+        world.supervisor.expectRestart(process);
+        repairAfter(duration, () -> world.supervisor.restart(process));
+    }
+
+    private void pause(VirtualProcess process, Duration duration, Randomness choices) {
+        if (admit(Injection.Kind.PROCESS_PAUSE, process.name(), choices, duration)) {
+            process.pause();
+            repairAfter(duration, process::resume);
+        }
+    }
+
+    private void partition(List<String> hosts, Duration duration, Randomness choices) {
+        var split = FaultChoices.split(hosts, choices);
+        var name = split.some()
+                + (split.isOneWay() ? " to " : " from ")
+                + split.others()
+                + (split.isOneWay() ? " (one way)" : "");
+        if (admit(Injection.Kind.PARTITION, name, choices, duration)) {
+            repairAfter(duration, world.network.split(split));
+        }
+    }
+
+    private boolean admit(Injection.Kind kind, String target, Randomness choices, Duration duration) {
+        long number = choices.fork("number").nextInt(Integer.MAX_VALUE); // the same when earlier faults are left out
+        boolean isAdmitted = world.injections.admit(kind, target, number, duration.toNanos());
+        hasInjected |= isAdmitted;
+        return isAdmitted;
+    }
+
+    private void repairAfter(Duration duration, Runnable repair) {
+        repairs.add(repair);
+        world.events.schedule(duration.toNanos(), () -> repair(repair));
+    }
+
+    private void repair(Runnable repair) {
+        if (repairs.remove(repair)) {
+            repair.run();
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.ringsim.runtime;
+
+import io.ringsim.runtime.SimulatedJournal.Failure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import scala.concurrent.Future;
+import scala.concurrent.Promise;
+import scala.util.Try;
+
+/**
+ * The database behind {@link SimulatedJournal}, with the latency and the failures of its requests. It uses no class of
+ * Akka Persistence, which may be missing from the class path.
+ */
+final class JournalDatabase {
+    private static final long DEFAULT_MINIMUM_NANOS = 100_000;
+    private static final long DEFAULT_MEAN_EXTRA_NANOS = 200_000;
+    private static final long SHORTEST_NANOS = 1_000;
+
+    record Event(
+            String persistenceId,
+            long sequenceNr,
+            long timestamp,
+            String writer,
+            String manifest,
+            List<String> tags,
+            StoredValue payload,
+            @Nullable StoredValue metadata) {}
+
+    record Snapshot(
+            long sequenceNr,
+            long timestamp,
+            StoredValue state,
+            @Nullable StoredValue metadata) {}
+
+    /** The state of one persistence ID. */
+    private static final class Partition {
+        final NavigableMap<Long, Event> events = new TreeMap<>();
+        final NavigableMap<Long, Snapshot> snapshots = new TreeMap<>();
+        final List<Failure> plannedFailures = new ArrayList<>();
+        final Randomness random;
+        long highestSequenceNr;
+        long lastArrivalNanos;
+
+        Partition(Randomness random) {
+            this.random = random;
+        }
+    }
+
+    private final World world;
+    private final Map<String, Partition> partitions = new LinkedHashMap<>();
+    private final List<String> persistenceIds = new ArrayList<>();
+    private final NavigableMap<Long, Event> byOffset = new TreeMap<>();
+    private long lastOffset;
+    private Promise<Long> nextWrite = Promise.apply();
+    private ToLongFunction<Randomness> latency = this::defaultLatency;
+
+    JournalDatabase(World world) {
+        this.world = world;
+    }
+
+    private Partition partition(String persistenceId) {
+        return partitions.computeIfAbsent(persistenceId, id -> new Partition(world.randomness.fork("journal " + id)));
+    }
+
+    // ---- requests
+
+    void latency(Duration minimum, Duration meanExtra) {
+        latency = random -> minimum.toNanos() + (long) (meanExtra.toNanos() * random.nextExponential());
+    }
+
+    /** Shrinks near the end of the test's wait, so that a long series of writes does not make the test time out. */
+    private long defaultLatency(Randomness random) {
+        long nanos = DEFAULT_MINIMUM_NANOS + (long) (DEFAULT_MEAN_EXTRA_NANOS * random.nextExponential());
+        return Math.max(SHORTEST_NANOS, Math.min(nanos, (world.until() - world.clock.nanos()) / 1_000));
+    }
+
+    void failNext(String persistenceId, Failure failure) {
+        partition(persistenceId).plannedFailures.add(failure);
+    }
+
+    /** Returns the exception to inject now, if the test or the seed asks for this failure. */
+    Optional<JournalException> injected(VirtualProcess client, String persistenceId, Failure failure) {
+        var operation = failure.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " of " + persistenceId;
+        if (partition(persistenceId).plannedFailures.remove(failure)) {
+            world.trace.add("journal", "injected failure: " + operation);
+        } else if (!world.faults.failsJournal(client, failure, operation)) {
+            return Optional.empty();
+        }
+        return Optional.of(new JournalException("injected journal failure: " + operation, true));
+    }
+
+    /**
+     * Sends a request. Requests for one persistence ID arrive in order, so that a recovery sees all earlier writes, as
+     * Akka requires (AsyncWriteJournal#asyncWriteMessages).
+     *
+     * @param failure the failure that can be injected in place of the operation
+     */
+    <T> Future<T> request(VirtualProcess client, String persistenceId, Failure failure, Supplier<T> operation) {
+        var partition = partition(persistenceId);
+        var reply = Promise.<T>apply();
+        long now = world.clock.nanos();
+        partition.lastArrivalNanos = Math.max(partition.lastArrivalNanos, now + latency.applyAsLong(partition.random));
+        long returnNanos = latency.applyAsLong(partition.random);
+        boolean isLostInCrash = partition.random.withProbability(0.5);
+        world.events.schedule(partition.lastArrivalNanos - now, () -> {
+            if (client.hasCrashed() && isLostInCrash) {
+                return;
+            }
+            Try<T> result = Try.apply(() -> {
+                throwIfInjected(client, persistenceId, failure);
+                return operation.get();
+            });
+            world.events.schedule(returnNanos, 0, () -> reply.complete(result), null, client, false);
+        });
+        world.faults.onActivity("journal " + failure, client);
+        return reply.future();
+    }
+
+    void throwIfInjected(VirtualProcess client, String persistenceId, Failure failure) {
+        injected(client, persistenceId, failure).ifPresent(injected -> {
+            throw injected;
+        });
+    }
+
+    // ---- tables
+
+    /** Stores all events, which have one persistence ID and ascending sequence numbers, or none. */
+    void append(List<Event> events) {
+        var first = events.get(0);
+        var partition = partition(first.persistenceId);
+        if (first.sequenceNr <= partition.highestSequenceNr) {
+            throw new JournalException(
+                    "duplicate key: another writer has used sequence number " + first.sequenceNr + " of "
+                            + first.persistenceId + "; only one actor at a time may use a persistence ID",
+                    false);
+        }
+        if (partition.highestSequenceNr == 0) {
+            persistenceIds.add(first.persistenceId);
+        }
+        for (var event : events) {
+            partition.events.put(event.sequenceNr, event);
+            partition.highestSequenceNr = event.sequenceNr;
+            byOffset.put(++lastOffset, event);
+        }
+        var written = nextWrite;
+        nextWrite = Promise.apply();
+        written.success(lastOffset);
+    }
+
+    /** Deletes events up to and including a sequence number. The highest sequence number is kept. */
+    void delete(String persistenceId, long to) {
+        partition(persistenceId).events.headMap(to, true).clear();
+    }
+
+    long highestSequenceNr(String persistenceId) {
+        return partition(persistenceId).highestSequenceNr;
+    }
+
+    /** Returns the events in an inclusive range of sequence numbers. */
+    List<Event> events(String persistenceId, long from, long to) {
+        return from > to
+                ? List.of()
+                : List.copyOf(partition(persistenceId)
+                        .events
+                        .subMap(from, true, to, true)
+                        .values());
+    }
+
+    /** Returns the events of all persistence IDs by offset, starting after the given one. Offsets start at 1. */
+    NavigableMap<Long, Event> eventsAfter(long offset) {
+        var events = new TreeMap<>(byOffset.tailMap(offset, false));
+        events.values().removeIf(event -> !partition(event.persistenceId).events.containsKey(event.sequenceNr));
+        return events;
+    }
+
+    Future<Long> nextWrite() {
+        return nextWrite.future();
+    }
+
+    List<String> persistenceIds() {
+        return List.copyOf(persistenceIds);
+    }
+
+    /** Returns the modifiable snapshots by sequence number. */
+    NavigableMap<Long, Snapshot> snapshots(String persistenceId) {
+        return partition(persistenceId).snapshots;
+    }
+}

@@ -1,0 +1,69 @@
+package io.ringsim.runtime;
+
+import akka.actor.typed.ActorSystem;
+import java.time.Duration;
+
+/**
+ * The test's control over the {@linkplain RandomFault random faults} of a simulation. Not thread-safe.
+ *
+ * <p>By default, faults begin and end within each call that runs the simulation. The last third of the call's duration
+ * or timeout, up to three minutes, is left for recovery. A test that runs in many short calls, or has a cluster, should
+ * enclose its workload in {@link #start} and {@link #heal} instead.
+ *
+ * <p>Only systems from {@link Simulation#start} are crashed or paused, and cluster nodes only after they have joined.
+ * A system is restarted after a random crash, after its cluster has downed it, and after a journal failure has stopped
+ * its guardian. It then joins the running cluster of the same name. {@link Simulation#current} returns the new system.
+ */
+public final class RandomFaults {
+    private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration HEAL_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private final World world;
+
+    RandomFaults(World world) {
+        this.world = world;
+    }
+
+    /**
+     * Keeps a system, such as the test's client, out of all random faults. It is not crashed or paused, its host reaches
+     * both sides of a partition, and its journal operations succeed. If it is a cluster member, the split brain
+     * resolver may still down it.
+     *
+     * @param system any incarnation of an actor system of this simulation
+     * @throws IllegalArgumentException if the system does not belong to this simulation
+     */
+    public void exclude(ActorSystem<?> system) {
+        world.faults.exclude(world.processes.process(system));
+    }
+
+    /**
+     * Injects faults from now until {@link #heal}, regardless of where the calls that run the simulation begin and end.
+     * Returns immediately. Only the kinds in {@link SimulationSettings#faults()} are injected.
+     */
+    public void start() {
+        world.faults.start();
+    }
+
+    /**
+     * Ends all random faults, and injects no more until {@link #start}. Runs the simulation until the systems have
+     * restarted, and all cluster nodes see each other as up and reachable. Call it after starting a cluster, too, to let
+     * the cluster form without faults. Faults that the test injected itself remain.
+     *
+     * @throws LimitReached if a cluster has not converged after ten minutes of virtual time
+     */
+    public void heal() {
+        world.inside(() -> {
+            world.faults.endAll();
+            return null;
+        });
+        long deadline = world.deadlineAfter(HEAL_TIMEOUT.toNanos());
+        for (var waiting = world.supervisor.problems(); !waiting.isEmpty(); waiting = world.supervisor.problems()) {
+            if (world.clock.nanos() >= deadline) {
+                throw new LimitReached("the cluster did not converge within " + DurationText.of(HEAL_TIMEOUT) + ": "
+                        + String.join("; ", waiting)
+                        + ". Check its seed nodes and its downing provider, and end the faults that the test injected");
+            }
+            world.runUntil(() -> false, world.deadlineAfter(HEAL_CHECK_INTERVAL.toNanos()));
+        }
+    }
+}
