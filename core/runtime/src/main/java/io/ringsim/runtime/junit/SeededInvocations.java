@@ -49,7 +49,7 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
                 .delays(test.delays())
                 .strict(test.strict());
         var seeds = Seeds.of(test.seeds(), context::getConfigurationParameter);
-        var name = SeedFailureReport.name(context.getRequiredTestClass(), method.getName());
+        var name = SeededTests.name(context.getRequiredTestClass()) + "." + method.getName();
         if (seeds.first() == seeds.last() || context.getExecutionMode() == ExecutionMode.CONCURRENT) {
             return seeds.stream().mapToObj(seed -> Sweep.standalone(name, settings.seed(seed)));
         }

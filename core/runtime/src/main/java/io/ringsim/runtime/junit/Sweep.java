@@ -2,6 +2,7 @@ package io.ringsim.runtime.junit;
 
 import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.Recorder.Message;
+import io.ringsim.runtime.SeedFailureReport;
 import io.ringsim.runtime.SimulationSettings;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -155,8 +156,10 @@ final class Sweep {
 
                     @Override
                     public Throwable failed(Throwable thrown) {
-                        return new SeedFailureReport(test, failing.seed, counts + ".", failing.passing, failing.other)
-                                .of(thrown, recorder);
+                        return SeededTests.withDetails(
+                                thrown,
+                                new SeedFailureReport(test, failing.seed, counts + ".", failing.passing, failing.other)
+                                        .text(recorder, false, SeededTests.reports()));
                     }
                 });
     }
@@ -171,8 +174,10 @@ final class Sweep {
 
                     @Override
                     public Throwable failed(Throwable thrown) {
-                        return SeedFailureReport.forSingleSeed(test, settings.seed())
-                                .of(thrown, recorder);
+                        return SeededTests.withDetails(
+                                thrown,
+                                SeedFailureReport.forSingleSeed(test, settings.seed())
+                                        .text(recorder, false, SeededTests.reports()));
                     }
                 });
     }

@@ -1,4 +1,4 @@
-package io.ringsim.runtime.junit;
+package io.ringsim.runtime;
 
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;

@@ -1,15 +1,13 @@
-package io.ringsim.runtime.junit;
+package io.ringsim.runtime;
 
-import io.ringsim.runtime.RealWorld;
-import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.Recorder.Message;
 import io.ringsim.runtime.diagram.SequenceDiagram;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.opentest4j.AssertionFailedError;
+import org.apiguardian.api.API;
 
 /**
  * Builds the report of a failed run: its last messages, and where it diverges from a passing run. The report is added
@@ -19,9 +17,10 @@ import org.opentest4j.AssertionFailedError;
  * @param passing the seed of the most similar passing run
  * @param other the messages of that run; empty if there is none
  */
-record SeedFailureReport(String test, long seed, String counts, long passing, List<Message> other) {
-    /** Returns the failure with the report appended to its message. */
-    AssertionFailedError of(Throwable thrown, Recorder recorder) {
+@API(status = API.Status.INTERNAL)
+public record SeedFailureReport(String test, long seed, String counts, long passing, List<Message> other) {
+    /** Returns the report of the recorded run, and writes its diagram to the directory. */
+    public String text(Recorder recorder, boolean isShrunk, Path directory) {
         var messages = recorder.messages();
         var divergence = other.isEmpty()
                 ? null
@@ -35,9 +34,9 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Li
             if (divergence != null) {
                 text.append("\n> ").append(divergence.describe(passing)).append('\n');
             }
-            text.append("\nDiagram: ").append(save(diagram(lines).toSvg()));
+            text.append("\nDiagram: ").append(save(diagram(lines).toSvg(), directory));
         }
-        return SeededTests.withDetails(thrown, text.toString());
+        return text.toString();
     }
 
     private static String table(List<MessageLine> lines) {
@@ -84,8 +83,8 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Li
     }
 
     @RealWorld("writes the diagram to a real file")
-    private String save(String diagram) {
-        var file = SeededTests.reports().resolve(test.replaceAll("[^A-Za-z0-9.$-]", "-") + "-" + seed + ".svg");
+    private String save(String diagram, Path directory) {
+        var file = directory.resolve(test.replaceAll("[^A-Za-z0-9.$-]", "-") + "-" + seed + ".svg");
         try {
             Files.createDirectories(file.getParent());
             Files.writeString(file, diagram);
@@ -96,11 +95,7 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Li
     }
 
     /** Creates the report for a seed that was run on its own. */
-    static SeedFailureReport forSingleSeed(String test, long seed) {
+    public static SeedFailureReport forSingleSeed(String test, long seed) {
         return new SeedFailureReport(test, seed, "Seed " + seed + " failed.", 0, List.of());
-    }
-
-    static String name(Class<?> type, @Nullable String method) {
-        return SeededTests.name(type) + "." + method;
     }
 }
