@@ -820,7 +820,13 @@
                 <exclude>io/ringsim/runtime/SeedFailureReport.java</exclude>
                 <exclude>io/ringsim/runtime/Stages.java</exclude>
                 <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
-                <exclude>io/ringsim/runtime/TestSeed.java</exclude>
+                <exclude>io/ringsim/runtime/BuildTool.java</exclude>
+                <exclude>io/ringsim/runtime/Coverage.java</exclude>
+                <exclude>io/ringsim/runtime/SeedRun.java</exclude>
+                <exclude>io/ringsim/runtime/Sublists.java</exclude>
+                <exclude>io/ringsim/runtime/Sweep.java</exclude>
+                <exclude>io/ringsim/runtime/SweepProperties.java</exclude>
+                <exclude>io/ringsim/runtime/TestIdentity.java</exclude>
                 <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
                 <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
                 <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>

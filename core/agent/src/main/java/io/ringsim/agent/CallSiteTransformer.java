@@ -66,6 +66,9 @@ final class CallSiteTransformer implements ClassFileTransformer {
         if (Rules.guardsMonitorsOf(reader.getClassName()) && mayEnterMonitors(reader, length)) {
             return true;
         }
+        if (CheckedTell.appliesTo(reader.getClassName())) {
+            return true;
+        }
         var buffer = new char[reader.getMaxStringLength()];
         for (int i = 1; i < reader.getItemCount(); i++) {
             int item = reader.getItem(i); // The offset is 0 for the second slot of a long or double constant.

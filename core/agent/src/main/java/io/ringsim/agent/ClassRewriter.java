@@ -81,6 +81,10 @@ final class ClassRewriter extends ClassVisitor {
         var next = isGuarded
                 ? GuardedMethod.of(cv, this.name, access, name, descriptor, signature, exceptions)
                 : super.visitMethod(access, name, descriptor, signature, exceptions);
+        if (CheckedTell.appliesTo(this.name, name)) {
+            changed = true;
+            next = new CheckedTell(next);
+        }
         return new MethodRewriter(next, this, superName, name.equals("<init>"));
     }
 

@@ -17,6 +17,7 @@ final class EventLoop {
     private final TaskThreads threads;
     private final PendingErrors pendingErrors;
     private @Nullable Turn turn;
+    private @Nullable Conditions conditions;
     private boolean hasBlockedThreads;
     private boolean inTurn;
     private long mark;
@@ -115,6 +116,13 @@ final class EventLoop {
         }
         steps++;
         pendingErrors.throwFirst();
+        if (conditions != null) {
+            conditions.check();
+        }
+    }
+
+    void checkAfterEachStep(Conditions conditions) {
+        this.conditions = conditions;
     }
 
     /** Makes the next step throw {@link LimitReached}. Thread-safe. */

@@ -77,6 +77,7 @@ final class Watchdog {
                             .map(frame -> "\n    at " + frame)
                             .collect(Collectors.joining()));
         }
+        world.isStuck = true;
         world.pendingErrors.turnTimedOut(violation, () -> world.loop.currentStep() == number, thread);
     }
 

@@ -8,8 +8,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenAllocator;
+import io.ringsim.runtime.SeedRun;
 import io.ringsim.runtime.SimulationSettings;
-import io.ringsim.runtime.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -32,7 +32,7 @@ public final class RingBuilder {
     private int sstables = 8;
     private int rows;
     private int rowBytes;
-    private long seed = TestSeed.current().orElse(42L);
+    private long seed = SeedRun.current().map(run -> run.settings().seed()).orElse(42L);
     private RingSettings settings = RingSettings.defaults();
 
     RingBuilder(int nodes) {

@@ -1,6 +1,7 @@
 package io.ringsim.sweep;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Sublists;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.KeyspaceSpec.RowTable;
@@ -55,20 +56,8 @@ enum Reduction {
         };
     }
 
-    /**
-     * Returns candidates that omit each half of the list, then each quarter, and so on down to single items. Later
-     * items are omitted first.
-     */
     private static <T> List<Scenario> without(List<T> items, Function<List<T>, Scenario> with) {
-        var candidates = new ArrayList<Scenario>();
-        for (int size = items.size(); size > 0; size = size == 1 ? 0 : (size + 1) / 2) {
-            for (int end = items.size(); end > 0; end -= size) {
-                var rest = new ArrayList<>(items.subList(0, Math.max(0, end - size)));
-                rest.addAll(items.subList(end, items.size()));
-                candidates.add(with.apply(rest));
-            }
-        }
-        return candidates;
+        return Sublists.of(items).stream().map(with).toList();
     }
 
     private static List<Scenario> fewerSteps(Scenario scenario) {

@@ -1,5 +1,6 @@
 package io.ringsim.sweep;
 
+import io.ringsim.runtime.Coverage;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
@@ -9,11 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The totals of one scenario over many seeds. Keeps a few numbers per run, not the run's result. Not thread-safe. */
 public final class SweepResult {
@@ -21,7 +20,7 @@ public final class SweepResult {
     private final Map<FailurePattern, Failures> failures = new LinkedHashMap<>();
     private final Map<String, RequestCounts> requests = new LinkedHashMap<>();
     private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
-    private final Set<CoveragePoint> uncovered = EnumSet.allOf(CoveragePoint.class);
+    private final Coverage<CoveragePoint> coverage = new Coverage<>();
     private final Map<String, List<Long>> times = new LinkedHashMap<>();
     private final List<Long> streamed = new ArrayList<>();
     private final List<Long> retries = new ArrayList<>();
@@ -54,7 +53,9 @@ public final class SweepResult {
         }
         run.invariants().forEach(check -> checks.merge(check.name(), CheckCoverage.of(check), CheckCoverage::plus));
         hasFaults |= !run.faults().isEmpty();
-        uncovered.removeIf(point -> point.isReachedBy(run));
+        for (var point : CoveragePoint.values()) {
+            coverage.add(point, point.isReachedBy(run));
+        }
         addTimes(run, times);
         run.clients().ifPresent(clients -> {
             clients.requests().forEach(counts -> requests.merge(counts.kind(), counts, RequestCounts::plus));
@@ -98,7 +99,7 @@ public final class SweepResult {
 
     /** Returns the coverage points that no run reached. The list is empty if no run had a fault. */
     public List<CoveragePoint> uncovered() {
-        return hasFaults ? List.copyOf(uncovered) : List.of();
+        return hasFaults ? coverage.uncovered() : List.of();
     }
 
     /**

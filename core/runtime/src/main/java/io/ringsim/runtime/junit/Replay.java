@@ -1,9 +1,6 @@
 package io.ringsim.runtime.junit;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.opentest4j.IncompleteExecutionException;
+import io.ringsim.runtime.TestIdentity;
 
 /**
  * Carries the command that reruns a failed test with the same seed. It is attached as a suppressed exception and never
@@ -17,23 +14,7 @@ final class Replay extends Exception {
     }
 
     /** Attaches the command to the failure's root cause, so that it is printed at the end of the stack trace. */
-    static void attach(long seed, ExtensionContext context, Throwable thrown) {
-        if (!(thrown instanceof IncompleteExecutionException)) {
-            last(thrown).addSuppressed(new Replay(command(seed, context)));
-        }
-    }
-
-    private static Throwable last(Throwable thrown) {
-        var seen = Collections.<Throwable>newSetFromMap(new IdentityHashMap<>());
-        var last = thrown;
-        for (var cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
-            last = cause;
-        }
-        return last;
-    }
-
-    private static String command(long seed, ExtensionContext context) {
-        return SeededTests.command(
-                context.getRequiredTestClass(), context.getRequiredTestMethod().getName(), seed);
+    static void attach(String command, Throwable thrown) {
+        TestIdentity.rootCause(thrown).addSuppressed(new Replay(command));
     }
 }

@@ -2,45 +2,47 @@ package io.ringsim.runtime.junit;
 
 import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.SimulationSettings;
-import java.util.Arrays;
+import io.ringsim.runtime.Sweep;
+import io.ringsim.runtime.SweepProperties;
+import io.ringsim.runtime.TestIdentity;
+import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/**
- * Expands a {@link SimulationTest} into one invocation per seed, named like {@code seed 17}, followed by the
- * invocations that report the failures.
- */
+/** Expands a {@link SimulationTest} into one invocation for each run of its {@link Sweep}. */
 final class SeededInvocations implements TestTemplateInvocationContextProvider {
-    record Invocation(String name, SimulationSettings settings, Recorder recorder, SeedOutcomeHandler outcomeHandler)
-            implements TestTemplateInvocationContext {
-        @Override
-        public String getDisplayName(int invocationIndex) {
-            return name;
-        }
-
-        @Override
-        public List<Extension> getAdditionalExtensions() {
-            return List.of(new SeededRun(settings, recorder, outcomeHandler));
-        }
-    }
+    private static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
 
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         return AnnotationSupport.isAnnotated(context.getTestMethod(), SimulationTest.class);
     }
 
-    /**
-     * Returns a lazy stream. In sequential mode, JUnit requests each invocation only after the previous one has
-     * finished.
-     */
+    /** Returns a lazy stream. JUnit requests each invocation only after the previous one has finished. */
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        requireSequential(context);
+        initialize(context.getRequiredTestClass());
+        var sweep = sweep(context);
+        return Stream.iterate(next(sweep), Optional::isPresent, previous -> {
+                    previous.orElseThrow().release();
+                    return next(sweep);
+                })
+                .map(Optional::orElseThrow);
+    }
+
+    private static Optional<SeededRun> next(Sweep sweep) {
+        return sweep.next().map(run -> new SeededRun(sweep, run));
+    }
+
+    private static Sweep sweep(ExtensionContext context) {
         var method = context.getRequiredTestMethod();
         var test =
                 AnnotationSupport.findAnnotation(method, SimulationTest.class).orElseThrow();
@@ -49,17 +51,35 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
                 .delays(test.delays())
                 .faults(test.faults())
                 .strict(test.strict());
-        var seeds = Seeds.of(test.seeds(), context::getConfigurationParameter);
         var name = SeededTests.name(context.getRequiredTestClass()) + "." + method.getName();
-        if (seeds.first() == seeds.last() || context.getExecutionMode() == ExecutionMode.CONCURRENT) {
-            return seeds.stream().mapToObj(seed -> Sweep.standalone(name, settings.seed(seed)));
+        return new Sweep(
+                new TestIdentity(name, method.getDeclaringClass()),
+                settings,
+                test.seeds(),
+                new SweepProperties(context::getConfigurationParameter),
+                List.of(method.getParameterTypes()).contains(Recorder.class));
+    }
+
+    private static void requireSequential(ExtensionContext context) {
+        if (context.getExecutionMode() == ExecutionMode.CONCURRENT
+                && context.getConfigurationParameter(PARALLEL, Boolean::parseBoolean)
+                        .orElse(false)) {
+            throw new ExtensionConfigurationException("the seeds of a @SimulationTest run one after another: remove"
+                    + " @Execution(CONCURRENT) from "
+                    + context.getRequiredTestMethod().getName()
+                    + ". Test classes can still run in parallel");
         }
-        var sweep = new Sweep(
-                name,
-                context.getRequiredTestClass(),
-                Arrays.asList(method.getParameterTypes()).contains(Recorder.class));
-        return Stream.concat(
-                seeds.stream().mapToObj(seed -> sweep.seed(settings.seed(seed))),
-                Stream.of(sweep).flatMap(ended -> ended.explanations(settings)));
+    }
+
+    /** Runs the static initializers now. Otherwise they would be part of the first seed, and not of its reruns. */
+    private static void initialize(Class<?> type) {
+        if (type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers())) {
+            initialize(type.getEnclosingClass());
+        }
+        try {
+            Class.forName(type.getName(), true, type.getClassLoader());
+        } catch (ClassNotFoundException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 }

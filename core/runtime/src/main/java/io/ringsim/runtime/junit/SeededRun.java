@@ -1,140 +1,208 @@
 package io.ringsim.runtime.junit;
 
-import io.ringsim.runtime.DurationText;
+import io.ringsim.runtime.BuildTool;
 import io.ringsim.runtime.Recorder;
+import io.ringsim.runtime.SeedRun;
+import io.ringsim.runtime.SeedRun.Verdict;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
-import io.ringsim.runtime.TestSeed;
+import io.ringsim.runtime.Sweep;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestWatcher;
 import org.opentest4j.IncompleteExecutionException;
+import org.opentest4j.TestAbortedException;
 
-/**
- * The JUnit extension for one seed of a test. It creates the simulation, injects it as a parameter, closes it, and adds
- * the replay command to any failure.
- */
+/** The JUnit invocation of one {@link SeedRun}. It injects parameters, and turns the verdict into a test result. */
 final class SeededRun
-        implements BeforeEachCallback,
+        implements TestTemplateInvocationContext,
+                InvocationInterceptor,
                 AfterEachCallback,
                 ParameterResolver,
                 TestExecutionExceptionHandler,
-                LifecycleMethodExecutionExceptionHandler {
+                LifecycleMethodExecutionExceptionHandler,
+                TestWatcher {
     private static final List<Class<?>> PARAMETERS =
             List.of(Simulation.class, SimulationSettings.class, Recorder.class);
 
-    private final SimulationSettings settings;
-    private final Recorder recorder;
-    private final SeedOutcomeHandler outcomeHandler;
-    private @Nullable Simulation simulation;
+    private final Sweep sweep;
+    private final SeedRun run;
+    private @Nullable Thread driver;
     private @Nullable Throwable reported;
 
-    SeededRun(SimulationSettings settings, Recorder recorder, SeedOutcomeHandler outcomeHandler) {
-        this.settings = settings;
-        this.recorder = recorder;
-        this.outcomeHandler = outcomeHandler;
+    SeededRun(Sweep sweep, SeedRun run) {
+        this.sweep = sweep;
+        this.run = run;
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
-        TestSeed.set(settings.seed());
-        simulation();
+    public String getDisplayName(int invocationIndex) {
+        return run.name();
     }
 
-    private Simulation simulation() {
-        var begun = simulation == null ? Simulation.with(settings) : simulation;
-        simulation = begun;
-        return begun;
+    /** Begins the run, because no later callback precedes the construction of a nested test's outer instance. */
+    @Override
+    public List<Extension> getAdditionalExtensions() {
+        if (driver == null) {
+            driver = Thread.currentThread();
+            run.begin();
+        }
+        return List.of(this);
+    }
+
+    /** Ends the run after all callbacks. JUnit calls none if the invocation is filtered out or has no test instance. */
+    void release() {
+        if (driver == null) {
+            sweep.skipped();
+        }
+        run.close();
     }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getTestMethod().isPresent()
-                && PARAMETERS.contains(parameter.getParameter().getType());
+        return PARAMETERS.contains(parameter.getParameter().getType());
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         var type = parameter.getParameter().getType();
-        return type == Simulation.class ? simulation() : type == Recorder.class ? recorder : settings;
+        return type == Simulation.class ? run.simulation() : type == Recorder.class ? run.recorder() : run.settings();
+    }
+
+    @Override
+    public void interceptBeforeEachMethod(
+            Invocation<Void> call, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        proceedOnDriver(call);
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<Void> call, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        proceedOnDriver(call);
+        run.endTest();
+    }
+
+    @Override
+    public void interceptAfterEachMethod(
+            Invocation<Void> call, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        proceedOnDriver(call);
+    }
+
+    private void proceedOnDriver(Invocation<Void> call) throws Throwable {
+        if (Thread.currentThread() != driver) {
+            throw run.reject(
+                    "JUnit moved the test to thread \"" + Thread.currentThread().getName()
+                            + "\", which is outside the simulation. Write @Timeout(value = ..., threadMode = SAME_THREAD)");
+        }
+        call.proceed();
     }
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        throw reported(context, thrown);
+        fail(context, thrown);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        throw reported(context, thrown);
+        fail(context, thrown);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        throw reported(context, thrown);
+        fail(context, thrown);
     }
 
     @Override
-    public void afterEach(ExtensionContext context) throws Exception {
-        TestSeed.clear();
-        var ended = simulation();
-        if (context.getExecutionException().isPresent()) {
-            ended.leave();
+    public void afterEach(ExtensionContext context) {
+        if (context.getExecutionException().isPresent() || reported != null) {
             return;
         }
+        Throwable failure = null;
         try {
-            end(ended);
+            run.verify();
         } catch (RuntimeException | Error thrown) {
-            ended.leave();
-            rethrow(reported(context, thrown));
+            failure = thrown;
         }
-        try {
-            outcomeHandler.passed();
-        } catch (AssertionError thrown) {
-            Replay.attach(settings.seed(), context, thrown);
+        conclude(context, failure);
+    }
+
+    /** Ends the sweep after a failure in a constructor or another extension, which JUnit has reported directly. */
+    @Override
+    public void testFailed(ExtensionContext context, @Nullable Throwable thrown) {
+        if (reported == null && thrown != null) {
+            sweep.stop();
+            Replay.attach(command(context), thrown);
+        }
+    }
+
+    private void fail(ExtensionContext context, Throwable thrown) throws Throwable {
+        if (thrown instanceof IncompleteExecutionException) {
             throw thrown;
         }
-    }
-
-    /**
-     * Closes the simulation and fails on unsupervised actor failures. If an actor has already failed, it is reported
-     * without terminating the systems.
-     */
-    private static void end(Simulation ended) {
-        if (ended.failures().isEmpty()) {
-            ended.close();
-        }
-        for (var failure : ended.failures()) {
-            throw new AssertionError(
-                    failure.actor() + " failed after " + DurationText.of(failure.at()) + ": " + failure.cause(),
-                    failure.cause());
-        }
-    }
-
-    private static void rethrow(Throwable thrown) {
-        if (thrown instanceof RuntimeException unchecked) {
-            throw unchecked;
-        }
-        throw (Error) thrown;
-    }
-
-    private Throwable reported(ExtensionContext context, Throwable thrown) {
-        if (thrown instanceof IncompleteExecutionException) {
-            return thrown;
-        }
         if (reported != null) { // an @AfterEach method failed after an earlier failure
-            reported.addSuppressed(thrown);
-            return reported;
+            if (thrown != reported) {
+                reported.addSuppressed(thrown);
+            }
+            return;
         }
-        var first = outcomeHandler.failed(thrown);
-        Replay.attach(settings.seed(), context, first);
-        reported = first;
-        return first;
+        if (isJUnitTimeout(thrown)) {
+            run.timedOut();
+        }
+        conclude(context, thrown);
+    }
+
+    private static boolean isJUnitTimeout(Throwable thrown) {
+        return thrown instanceof TimeoutException
+                && Stream.of(thrown.getStackTrace())
+                        .limit(1)
+                        .anyMatch(frame -> frame.getClassName().startsWith("org.junit."));
+    }
+
+    /** Throws the exception that stands for the verdict, unless the run has passed. */
+    private void conclude(ExtensionContext context, @Nullable Throwable thrown) {
+        var verdict = run.conclude(thrown);
+        if (verdict instanceof Verdict.Deferred deferred) {
+            var aborted = new TestAbortedException(deferred.summary());
+            aborted.setStackTrace(new StackTraceElement[0]);
+            throw report(aborted);
+        }
+        if (verdict instanceof Verdict.Rejected rejected) {
+            throw report(rejected.reason());
+        }
+        if (verdict instanceof Verdict.Failed failed) {
+            // Gradle's console does not print suppressed exceptions.
+            var replay = BuildTool.current().isGradle() ? "\nReplay: " + command(context) : "";
+            var error = SeededTests.withDetails(failed.thrown(), failed.report() + replay);
+            Replay.attach(command(context), error);
+            throw report(error);
+        }
+    }
+
+    private <T extends Throwable> T report(T result) {
+        reported = result;
+        return result;
+    }
+
+    private String command(ExtensionContext context) {
+        return SeededTests.command(
+                context.getRequiredTestClass(),
+                context.getRequiredTestMethod().getName(),
+                run.settings().seed());
     }
 }

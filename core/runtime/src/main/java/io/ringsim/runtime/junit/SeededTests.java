@@ -1,11 +1,13 @@
 package io.ringsim.runtime.junit;
 
+import io.ringsim.runtime.BuildTool;
 import io.ringsim.runtime.SeedRange;
-import java.nio.file.Files;
+import io.ringsim.runtime.SweepProperties;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apiguardian.api.API;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.opentest4j.AssertionFailedError;
 
 /** The conventions that all seeded JUnit tests share: how seeds are selected, and how failures are reported. */
@@ -15,28 +17,26 @@ public final class SeededTests {
 
     /** Returns the seeds that {@code ringsim.seed} or {@code ringsim.seeds} selects, or empty if neither is set. */
     public static Optional<SeedRange> selected(Function<String, Optional<String>> parameter) {
-        return parameter
-                .apply(Seeds.SEED_PROPERTY)
-                .or(() -> parameter.apply(Seeds.SEEDS_PROPERTY))
-                .map(any -> Seeds.of(1, parameter));
+        try {
+            return new SweepProperties(parameter).seeds();
+        } catch (IllegalArgumentException invalid) {
+            throw new ExtensionConfigurationException(invalid.getMessage(), invalid);
+        }
     }
 
     /** Returns the shell command that runs a test method with one seed. */
     public static String command(Class<?> type, String method, long seed) {
-        var selected = name(type) + "#" + method;
-        var quoted = selected.contains("$") ? "'" + selected + "'" : selected;
-        return "mvn test -Dtest=" + quoted + " -D" + Seeds.SEED_PROPERTY + "=" + seed;
+        return BuildTool.current().replay(type, method, seed);
     }
 
     /** Returns the binary name of a test class, without its package. */
     public static String name(Class<?> type) {
-        return type.getName().substring(type.getName().lastIndexOf('.') + 1);
+        return BuildTool.name(type);
     }
 
     /** Returns the directory for reports, inside the build directory of Maven or Gradle. */
     public static Path reports() {
-        var build = Files.isDirectory(Path.of("build")) && !Files.isDirectory(Path.of("target")) ? "build" : "target";
-        return Path.of(build, "ringsim");
+        return BuildTool.current().reports();
     }
 
     /**

@@ -10,27 +10,36 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs a test method once per seed, each time in a new {@link io.ringsim.runtime.Simulation}. The test method and its
- * {@code @BeforeEach} and {@code @AfterEach} methods may declare parameters of type {@code Simulation},
+ * Runs a test method once per seed, each time in a new {@link io.ringsim.runtime.Simulation}. The test method, the
+ * constructor and the {@code @BeforeEach} and {@code @AfterEach} methods may declare parameters of type {@code Simulation},
  * {@link io.ringsim.runtime.SimulationSettings} and {@link io.ringsim.runtime.Recorder}.
  *
- * <p>The simulation is closed after the test. The test also fails if an actor had an unsupervised failure, or if an
- * actor system does not terminate.
+ * <p>The simulation is created before the test instance, so a test kit in an instance field is simulated. It is closed
+ * after the test. The test also fails if an actor had an unsupervised failure, if an actor system does not terminate,
+ * if nothing was simulated, or if the test uses an actor system that is shared between seeds.
  *
- * <p>Each failing seed is reported as aborted. After the last seed, the first failing seed is run again and reported as
+ * <p>Each failing seed is reported as aborted. After the last seed, the first failing seed is rerun with fewer and
+ * fewer of its delays and faults, at most 100 times ({@code -Dringsim.reruns}). The smallest failing run is reported as
  * the failure. The report lists the messages that led to the failure, and ends with the command that reruns the test
- * with that seed. A sequence diagram of the messages is written to {@code target/ringsim}.
+ * with that seed. A sequence diagram of the messages is written to {@code target/ringsim}, or with Gradle to
+ * {@code build/ringsim}.
  *
  * <p>{@code -Dringsim.seed=17} runs a single seed, {@code -Dringsim.seeds=1000} runs seeds 1 to 1000, and
  * {@code -Dringsim.seeds=200..300} runs that range. Both properties can also be set as JUnit Platform configuration
- * parameters.
+ * parameters, or as the environment variables {@code RINGSIM_SEED} and {@code RINGSIM_SEEDS}.
+ *
+ * <p>The seeds run one after another, also if JUnit runs test classes in parallel. {@code @Timeout} limits the real time
+ * of each seed, and must not use a separate thread.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
+@Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(SeededInvocations.class)
 public @interface SimulationTest {
     /** {@return the number of seeds to run, starting with seed 1} Must be at least 1. */

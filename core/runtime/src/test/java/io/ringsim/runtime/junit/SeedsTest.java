@@ -19,19 +19,16 @@ class SeedsTest {
     @Test
     void propertiesOverrideTheTestsSeedCount() {
         assertThat(seeds(Map.of())).isEqualTo(new SeedRange(1, 200));
-        assertThat(seeds(Map.of(Seeds.SEEDS_PROPERTY, "7"))).isEqualTo(new SeedRange(1, 7));
-        assertThat(seeds(Map.of(Seeds.SEEDS_PROPERTY, "-3..4")).stream())
-                .hasSize(8)
-                .startsWith(-3L);
-        assertThat(seeds(Map.of(Seeds.SEED_PROPERTY, "17"))).isEqualTo(new SeedRange(17, 17));
-        assertThat(seeds(Map.of(Seeds.SEED_PROPERTY, "17", Seeds.SEEDS_PROPERTY, "1..5")))
-                .isEqualTo(new SeedRange(17, 17));
+        assertThat(seeds(Map.of("ringsim.seeds", "7"))).isEqualTo(new SeedRange(1, 7));
+        assertThat(seeds(Map.of("ringsim.seeds", "-3..4")).stream()).hasSize(8).startsWith(-3L);
+        assertThat(seeds(Map.of("ringsim.seed", "17"))).isEqualTo(new SeedRange(17, 17));
+        assertThat(seeds(Map.of("ringsim.seed", "17", "ringsim.seeds", "1..5"))).isEqualTo(new SeedRange(17, 17));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "many", "1..", "1-5", "5..1", "0", "99999999999999999999"})
     void anInvalidPropertyIsRejectedWithItsName(String text) {
-        assertThatThrownBy(() -> seeds(Map.of(Seeds.SEEDS_PROPERTY, text)))
+        assertThatThrownBy(() -> seeds(Map.of("ringsim.seeds", text)))
                 .isInstanceOf(ExtensionConfigurationException.class)
                 .hasMessageContaining("seed");
     }

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.fault;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Sublists;
 import io.ringsim.scenario.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,12 +48,6 @@ final class FaultShrinker {
 
     /** Returns every list that omits exactly one of the nodes, or no lists if there is only one node. */
     static List<List<NodeId>> without(List<NodeId> nodes) {
-        return nodes.size() == 1
-                ? List.of()
-                : nodes.stream()
-                        .map(dropped -> nodes.stream()
-                                .filter(node -> !node.equals(dropped))
-                                .toList())
-                        .toList();
+        return nodes.size() == 1 ? List.of() : Sublists.withoutOne(nodes);
     }
 }

@@ -1,0 +1,17 @@
+package io.ringsim.runtime;
+
+import akka.actor.ActorRefWithCell;
+import org.apiguardian.api.API;
+
+/** The hook with which a seeded test detects a message to an actor outside its simulation. */
+@API(status = API.Status.INTERNAL)
+public final class ForeignSystemHooks {
+    private ForeignSystemHooks() {}
+
+    /** Called at the start of {@code tell} on every local actor. */
+    public static void tell(ActorRefWithCell receiver) {
+        if (SeedRun.hasAnyBegun() && receiver.underlying().system() instanceof WorldActorSystem system) {
+            system.checkCaller();
+        }
+    }
+}

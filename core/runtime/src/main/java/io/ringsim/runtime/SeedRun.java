@@ -1,0 +1,208 @@
+package io.ringsim.runtime;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One execution of a test in a {@link Sweep}. The test framework calls {@link #begin}, runs the test, and calls
+ * {@link #endTest} and {@link #verify}. It passes the result to {@link #conclude}, and always calls {@link #close}.
+ * Simulations that the test creates itself also belong to the run.
+ */
+@API(status = API.Status.INTERNAL)
+public final class SeedRun implements AutoCloseable {
+    /** The result to show for a run. */
+    public sealed interface Verdict {
+        /** There is nothing to report. */
+        record Passed() implements Verdict {}
+
+        /** The run failed, and a later run reports the failure. */
+        record Deferred(String summary) implements Verdict {}
+
+        /** The test fails with this run's seed. */
+        record Failed(Throwable thrown, String report) implements Verdict {}
+
+        /** The test fails for a reason that replaying a seed would not show. */
+        record Rejected(AssertionError reason) implements Verdict {}
+    }
+
+    private static final ThreadLocal<@Nullable SeedRun> CURRENT = new ThreadLocal<>();
+    private static boolean hasAnyBegun; // not volatile: only the threads of a run need to see that it has begun
+
+    private final String name;
+    private final SimulationSettings settings;
+    private final Recorder recorder;
+    private final Function<SeedRun, Verdict> judge;
+    private final List<World> worlds = new ArrayList<>();
+    private @Nullable SeedRun outer;
+    private @Nullable Simulation simulation;
+    private @Nullable AssertionError rejection;
+    private @Nullable Throwable failure;
+    private @Nullable Verdict verdict;
+    private boolean hasTimedOut;
+
+    SeedRun(String name, SimulationSettings settings, Recorder recorder, Function<SeedRun, Verdict> judge) {
+        this.name = name;
+        this.settings = settings.recorder(recorder);
+        this.recorder = recorder;
+        this.judge = judge;
+    }
+
+    /** Returns the run that the calling thread drives, or empty outside a seeded test. */
+    public static Optional<SeedRun> current() {
+        return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Returns false in a JVM that runs no seeded tests, which spares its messages a thread-local lookup. */
+    static boolean hasAnyBegun() {
+        return hasAnyBegun;
+    }
+
+    /** Adds a new world to the calling thread's run. Returns that run, or null if there is none. */
+    static @Nullable SeedRun join(World world) {
+        var run = CURRENT.get();
+        if (run != null) {
+            run.worlds.add(world);
+        }
+        return run;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public SimulationSettings settings() {
+        return settings;
+    }
+
+    public Recorder recorder() {
+        return recorder;
+    }
+
+    public Simulation simulation() {
+        return Objects.requireNonNull(simulation, "the run is not in progress");
+    }
+
+    /** Creates the simulation, with the calling thread as its driver. */
+    public void begin() {
+        hasAnyBegun = true;
+        outer = CURRENT.get();
+        CURRENT.set(this);
+        simulation = Simulation.with(settings);
+    }
+
+    /** Checks the conditions for the last time, before the test's own cleanup. Rejects a test that ran no step. */
+    public void endTest() {
+        worlds.stream().filter(world -> !world.isClosed()).forEach(world -> world.conditions.end());
+        if (!hasSimulated()) {
+            throw reject("the test simulated nothing with seed " + settings.seed()
+                    + ": no actor, task or timer ran in its simulation. Start actors in the test with"
+                    + " simulation.start(name, behavior) or ActorTestKit.create(), and run them with"
+                    + " simulation.runFor(duration) or a probe. Actor systems from a static field or @BeforeAll are not"
+                    + " simulated" + Simulation.missingAgentHint());
+        }
+    }
+
+    /** Terminates the actor systems, unless an actor has already failed. Throws an actor's unsupervised failure. */
+    public void verify() {
+        if (simulation().failures().isEmpty()) {
+            simulation().close();
+        }
+        for (var failed : simulation().failures()) {
+            throw new AssertionError(
+                    failed.actor() + " failed after " + DurationText.of(failed.at()) + ": " + failed.cause(),
+                    failed.cause());
+        }
+    }
+
+    /** Marks the test as unfit for simulation, even if it catches the returned error. This ends the sweep. */
+    public AssertionError reject(String reason) {
+        var error = new AssertionError(reason);
+        rejection = rejection == null ? error : rejection;
+        return error;
+    }
+
+    /** Notes that the test framework's real-time limit has expired. This ends the sweep. */
+    public void timedOut() {
+        hasTimedOut = true;
+    }
+
+    /** Returns the verdict, given the test's first exception or null. Call this at most once. */
+    public Verdict conclude(@Nullable Throwable thrown) {
+        failure = rejection != null
+                ? rejection
+                : worlds.stream()
+                        .<Throwable>flatMap(world -> world.conditions.violation().stream())
+                        .findFirst()
+                        .orElse(thrown);
+        verdict = judge.apply(this);
+        return verdict;
+    }
+
+    /** Releases all simulations of the run. Does nothing unless the run is in progress. */
+    @Override
+    public void close() {
+        if (simulation == null) {
+            return;
+        }
+        try {
+            for (int i = worlds.size() - 1; i > 0; i--) {
+                if (!worlds.get(i).isClosed()) {
+                    worlds.get(i).close();
+                }
+            }
+            if (!(verdict instanceof Verdict.Deferred) && !isStuck()) {
+                terminateSystems();
+            }
+        } finally {
+            simulation().leave();
+            simulation = null;
+            worlds.clear();
+            CURRENT.set(outer);
+        }
+    }
+
+    /** A test kit's JUnit extension waits in real time, after the last run, for that run's system to terminate. */
+    private void terminateSystems() {
+        try {
+            simulation().close();
+        } catch (RuntimeException | AssertionError secondary) {
+            LoggerFactory.getLogger(Simulation.class).debug("the shutdown after {} failed", name, secondary);
+        }
+    }
+
+    Optional<Throwable> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    Optional<AssertionError> rejection() {
+        return Optional.ofNullable(rejection);
+    }
+
+    /** Returns whether the run failed by not ending, which takes too much real time to repeat. */
+    boolean isStuck() {
+        return hasTimedOut
+                || failure instanceof InterruptedException
+                || failure instanceof OutOfMemoryError
+                || (failure != null && worlds.stream().anyMatch(world -> world.isStuck));
+    }
+
+    boolean hasSimulated() {
+        return worlds.stream().anyMatch(world -> world.loop.steps() > 0);
+    }
+
+    List<Injection> injections() {
+        return worlds.stream()
+                .flatMap(world -> world.injections.list().stream())
+                .toList();
+    }
+
+    void addCoverageTo(Coverage<String> coverage) {
+        worlds.forEach(world -> coverage.addAll(world.conditions.coverage));
+    }
+}

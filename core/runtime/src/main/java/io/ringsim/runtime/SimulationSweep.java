@@ -1,0 +1,178 @@
+package io.ringsim.runtime;
+
+import io.ringsim.runtime.SeedRun.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A loop that runs a test once per seed, each time in a new {@link Simulation}. It works in any test framework, such as
+ * ScalaTest, JUnit 4 or TestNG, and checks, shrinks and reports as {@code @SimulationTest} does.
+ *
+ * <pre>{@code
+ * SimulationSweep.seeds(200).run(simulation -> {
+ *     var kit = ActorTestKit.create();
+ *     var probe = kit.<String>createTestProbe();
+ *     kit.spawn(echo()).tell(probe.ref());
+ *     probe.expectMessage("pong");
+ * });
+ * }</pre>
+ *
+ * <p>Start Java with {@code -javaagent:ringsim-agent.jar}. {@code -Dringsim.seed=17} runs a single seed, and
+ * {@code -Dringsim.seeds=1000} or {@code 200..300} other seeds. So do the environment variables {@code RINGSIM_SEED} and
+ * {@code RINGSIM_SEEDS}. Immutable and thread-safe.
+ */
+public final class SimulationSweep {
+    /** The code of a test. It runs many times, so it must create all its actor systems and mutable state itself. */
+    @FunctionalInterface
+    public interface Body {
+        /**
+         * Runs the test with one seed.
+         *
+         * @param simulation a new simulation, which the sweep closes
+         * @throws Throwable if the test fails
+         */
+        void run(Simulation simulation) throws Throwable;
+    }
+
+    private final int count;
+    private final SimulationSettings settings;
+    private final String name;
+
+    private SimulationSweep(int count, SimulationSettings settings, String name) {
+        this.count = count;
+        this.settings = settings;
+        this.name = name;
+    }
+
+    /**
+     * {@return a sweep with the default options}
+     *
+     * @param count the number of seeds, starting with seed 1
+     * @throws IllegalArgumentException if the count is less than 1
+     */
+    public static SimulationSweep seeds(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException("the number of seeds must be at least 1, not " + count);
+        }
+        return new SimulationSweep(
+                count,
+                SimulationSettings.defaults()
+                        .policy(SchedulingPolicy.MIXED)
+                        .delays(Delays.MILD)
+                        .strict(true),
+                "");
+    }
+
+    /**
+     * {@return a copy with the given scheduling policy}
+     *
+     * @param policy the rule that chooses which ready actor runs next; {@link SchedulingPolicy#MIXED} by default
+     */
+    public SimulationSweep policy(SchedulingPolicy policy) {
+        return new SimulationSweep(count, settings.policy(policy), name);
+    }
+
+    /**
+     * {@return a copy with the given random delays}
+     *
+     * @param delays the delays of messages, futures and timers; {@link Delays#MILD} by default
+     */
+    public SimulationSweep delays(Delays delays) {
+        return new SimulationSweep(count, settings.delays(delays), name);
+    }
+
+    /**
+     * {@return a copy with the given random faults}
+     *
+     * @param faults the kinds of fault that the seed injects; none by default
+     */
+    public SimulationSweep faults(RandomFault... faults) {
+        return new SimulationSweep(count, settings.faults(faults), name);
+    }
+
+    /**
+     * {@return a copy that does or does not require the Java agent}
+     *
+     * @param strict whether {@link #run} fails without the agent; true by default, because only JUnit 5 loads the agent
+     *     automatically
+     */
+    public SimulationSweep strict(boolean strict) {
+        return new SimulationSweep(count, settings.strict(strict), name);
+    }
+
+    /**
+     * {@return a copy with the given name}
+     *
+     * @param name the title and file name of diagrams; by default, the calling test's class and its method or line
+     */
+    public SimulationSweep named(String name) {
+        return new SimulationSweep(count, settings, name);
+    }
+
+    /**
+     * Runs the test on the calling thread, and blocks until all seeds have run. A failed assumption skips its seed, and
+     * is rethrown if it skips every seed.
+     *
+     * @param body the test
+     * @throws AssertionError if the test fails; the message has a report and a replay command for each kind of failure
+     * @throws IllegalStateException if the sweep is strict and the Java agent is not loaded
+     * @throws IllegalArgumentException if a property that selects seeds is invalid
+     */
+    public void run(Body body) {
+        var caller = CallingTest.find();
+        var test = new TestIdentity(name.isEmpty() ? caller.name() : name, caller.type());
+        var sweep = new Sweep(test, settings, count, SweepProperties.system(), false);
+        var errors = new ArrayList<AssertionError>();
+        RuntimeException skip = null;
+        boolean hasConcluded = false;
+        for (var next = sweep.next(); next.isPresent(); next = sweep.next()) {
+            try (var run = next.get()) {
+                var thrown = execute(body, run).orElse(null);
+                if (thrown instanceof RuntimeException assumption && CallingTest.isSkip(assumption)) {
+                    skip = assumption;
+                } else {
+                    hasConcluded = true;
+                    errorOf(run.conclude(thrown), caller, run.settings().seed()).ifPresent(errors::add);
+                }
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw combined(errors);
+        }
+        if (skip != null && !hasConcluded) {
+            throw skip;
+        }
+    }
+
+    private static Optional<Throwable> execute(Body body, SeedRun run) {
+        run.begin();
+        try {
+            body.run(run.simulation());
+            run.endTest();
+            run.verify();
+            return Optional.empty();
+        } catch (Throwable thrown) {
+            return Optional.of(thrown);
+        }
+    }
+
+    private static Optional<AssertionError> errorOf(Verdict verdict, CallingTest caller, long seed) {
+        if (verdict instanceof Verdict.Failed failed) {
+            var replay = BuildTool.current().replay(caller.type(), caller.method(), seed);
+            return Optional.of(new AssertionError(
+                    failed.thrown() + "\n\n" + failed.report() + "\nReplay: " + replay, failed.thrown()));
+        }
+        return verdict instanceof Verdict.Rejected rejected ? Optional.of(rejected.reason()) : Optional.empty();
+    }
+
+    /** Joins the messages, because some test runners do not print suppressed exceptions. */
+    private static AssertionError combined(List<AssertionError> errors) {
+        return errors.size() == 1
+                ? errors.get(0)
+                : new AssertionError(
+                        errors.stream().map(Throwable::getMessage).collect(Collectors.joining("\n\n")),
+                        errors.get(0).getCause());
+    }
+}

@@ -1,0 +1,150 @@
+package io.ringsim.runtime;
+
+import io.ringsim.runtime.SeedRun.Verdict;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import org.apiguardian.api.API;
+
+/**
+ * The sequence of runs of one test: a run per seed, then the {@link FailureReruns} of each kind of failure. Each run
+ * depends on the results so far, so the test framework must finish a run before it requests the next.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Sweep {
+    private static final int MAX_REPORTS = 3; // kinds of failure that get a report
+
+    private final TestIdentity test;
+    private final SimulationSettings settings;
+    private final boolean recordsMessages;
+    private final SeedRange range;
+    private final boolean isReplay;
+    private final long rerunsMax;
+    private final PrimitiveIterator.OfLong seeds;
+    private final Map<String, FailureReruns> failures = new LinkedHashMap<>();
+    private Coverage<String> coverage = new Coverage<>();
+    private long concluded;
+    private long lastPassed;
+    private boolean isStopped;
+    private boolean isPartial;
+
+    /**
+     * Creates a sweep over the seeds 1 to {@code count}, unless the properties select others.
+     *
+     * @param recordsMessages whether the test reads the {@link Recorder}
+     */
+    public Sweep(
+            TestIdentity test,
+            SimulationSettings settings,
+            int count,
+            SweepProperties properties,
+            boolean recordsMessages) {
+        if (settings.strict()) {
+            Simulation.requireAgent(test.name());
+        }
+        var selected = properties.seeds();
+        this.test = test;
+        this.settings = settings;
+        this.recordsMessages = recordsMessages;
+        this.range = selected.orElseGet(() -> new SeedRange(1, count));
+        this.isReplay = selected.isPresent() && range.count() == 1;
+        this.rerunsMax = properties.reruns();
+        this.seeds = range.stream().iterator();
+    }
+
+    /**
+     * Returns the next run, or empty at the end.
+     *
+     * @throws AssertionError at the end, if the test framework has skipped the run that reports a failure
+     */
+    public Optional<SeedRun> next() {
+        if (!isStopped && seeds.hasNext()) {
+            long seed = seeds.nextLong();
+            return Optional.of(new SeedRun("seed " + seed, settings.seed(seed), recorder(), this::onSeed));
+        }
+        var explained = failures.values().stream().limit(MAX_REPORTS).toList();
+        for (var failure : explained) {
+            var rerun = failure.next(title(failure));
+            if (rerun.isPresent()) {
+                return rerun;
+            }
+        }
+        for (var failure : explained) {
+            failure.unreported().ifPresent(thrown -> {
+                throw new AssertionError(
+                        title(failure) + ": " + thrown + "\nFor the report, run the whole test method with -D"
+                                + SweepProperties.SEED + "=" + failure.seed(),
+                        thrown);
+            });
+        }
+        return checkCoverage();
+    }
+
+    /** Skips the remaining seeds, after a failure that has already been reported. */
+    public void stop() {
+        isStopped = true;
+    }
+
+    /** Notes that the test framework did not execute a run. */
+    public void skipped() {
+        isPartial = true;
+    }
+
+    private Recorder recorder() {
+        return recordsMessages ? Recorder.ofMessages() : Recorder.ofOrder();
+    }
+
+    private Verdict onSeed(SeedRun run) {
+        concluded++;
+        run.addCoverageTo(coverage);
+        if (run.failure().isEmpty()) {
+            lastPassed = run.settings().seed();
+            return new Verdict.Passed();
+        }
+        var thrown = run.failure().get();
+        if (run.rejection().isPresent()) {
+            stop();
+            return new Verdict.Rejected(run.rejection().get());
+        }
+        if (run.isStuck()) {
+            stop();
+            return new Verdict.Failed(
+                    thrown,
+                    "Seed " + run.settings().seed() + " did not finish."
+                            + (seeds.hasNext() ? " The remaining seeds were not run." : ""));
+        }
+        failures.computeIfAbsent(test.kindOf(thrown), any -> new FailureReruns(test, run, rerunsMax))
+                .countSeed();
+        return new Verdict.Deferred(run.name() + " failed; see the last invocation for details: " + thrown);
+    }
+
+    private String title(FailureReruns failure) {
+        if (range.count() == 1) {
+            return "Seed " + failure.seed() + " failed";
+        }
+        int more = failures.size() - MAX_REPORTS;
+        return failure.seeds() + " of " + concluded + " seeds failed" + (failures.size() == 1 ? "" : " this way")
+                + ", first with seed " + failure.seed()
+                + (more > 0 ? "; there are " + more + " more kinds of failure" : "");
+    }
+
+    /** Returns a run that fails if a situation was never reached, because test frameworks report failures by run. */
+    private Optional<SeedRun> checkCoverage() {
+        var uncovered = String.join("; ", coverage.uncovered());
+        coverage = new Coverage<>();
+        if (uncovered.isEmpty()) {
+            return Optional.empty();
+        }
+        if (isReplay || isPartial || isStopped || !failures.isEmpty()) {
+            Conditions.printNotChecked(
+                    uncovered, test.name() + (isReplay ? " replayed only one seed" : " did not complete all seeds"));
+            return Optional.empty();
+        }
+        var title = "not reached by any of " + concluded + " seeds";
+        var reason = new AssertionError(
+                title + ": " + uncovered + ". Change the test so that this can happen, or run" + " more seeds");
+        return Optional.of(
+                new SeedRun(title, settings.seed(lastPassed), recorder(), any -> new Verdict.Rejected(reason)));
+    }
+}

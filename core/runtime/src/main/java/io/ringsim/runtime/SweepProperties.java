@@ -1,0 +1,62 @@
+package io.ringsim.runtime;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apiguardian.api.API;
+
+/**
+ * The properties that override a test's seeds. Each can also be set as an environment variable, such as
+ * {@code RINGSIM_SEED}, because Gradle and sbt do not pass system properties on to the test JVM.
+ *
+ * @param lookup returns the value of a property
+ */
+@API(status = API.Status.INTERNAL)
+public record SweepProperties(Function<String, Optional<String>> lookup) {
+    static final String SEED = "ringsim.seed";
+    static final String SEEDS = "ringsim.seeds";
+    static final String RERUNS = "ringsim.reruns";
+
+    private static final long DEFAULT_RERUNS = 100;
+
+    /** Returns the JVM's system properties. */
+    public static SweepProperties system() {
+        return new SweepProperties(name -> Optional.ofNullable(System.getProperty(name)));
+    }
+
+    /** Returns the selected seeds, or empty if no property selects any. */
+    public Optional<SeedRange> seeds() {
+        return value(SEED)
+                .map(text -> number(SEED, text, "-?", "an integer"))
+                .map(seed -> new SeedRange(seed, seed))
+                .or(() -> value(SEEDS).map(SweepProperties::range));
+    }
+
+    /** Returns the maximum number of reruns for shrinking one failure. */
+    long reruns() {
+        return value(RERUNS).map(text -> number(RERUNS, text, "", "0 or more")).orElse(DEFAULT_RERUNS);
+    }
+
+    static String variable(String property) {
+        return property.toUpperCase(Locale.ROOT).replace('.', '_');
+    }
+
+    private Optional<String> value(String property) {
+        return lookup.apply(property)
+                .or(() -> Optional.ofNullable(System.getenv(variable(property))).filter(text -> !text.isEmpty()));
+    }
+
+    private static SeedRange range(String text) {
+        return SeedRange.parse(text)
+                .orElseGet(
+                        () -> new SeedRange(1, number(SEEDS, text, "", "a number of seeds or a range such as 1..200")));
+    }
+
+    private static long number(String property, String text, String sign, String expected) {
+        if (!text.matches(sign + "\\d{1,18}")) {
+            throw new IllegalArgumentException(
+                    property + " (or " + variable(property) + ") must be " + expected + ", not '" + text + "'");
+        }
+        return Long.parseLong(text);
+    }
+}

@@ -1,0 +1,45 @@
+package io.ringsim.runtime;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The test that a sweep runs.
+ *
+ * @param name the name in reports and file names
+ * @param source the class that contains the test's code
+ */
+@API(status = API.Status.INTERNAL)
+public record TestIdentity(String name, Class<?> source) {
+    /**
+     * Returns a key that is equal for failures of the same kind: the name of a violated assertion, or else the class of
+     * the root cause and the lines of the test that it came from. The message is ignored, because it contains values.
+     */
+    String kindOf(Throwable thrown) {
+        if (thrown instanceof Conditions.Violated violated) {
+            return violated.assertion;
+        }
+        var root = rootCause(thrown);
+        var frames = Stream.of(root.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().equals(EventLoop.class.getName()))
+                .toList();
+        var outermost = source.getNestHost().getName() + "$";
+        var own = frames.stream()
+                .filter(frame -> (frame.getClassName() + "$").startsWith(outermost))
+                .toList();
+        return root.getClass().getName()
+                + (own.isEmpty() ? frames.stream().limit(1).toList() : own);
+    }
+
+    /** Returns the last exception in the chain of causes, which may be circular. */
+    public static Throwable rootCause(Throwable thrown) {
+        var seen = Collections.<Throwable>newSetFromMap(new IdentityHashMap<>());
+        var last = thrown;
+        for (var cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
+            last = cause;
+        }
+        return last;
+    }
+}
