@@ -78,6 +78,10 @@ public final class Sweep {
                         thrown);
             });
         }
+        if (isPartial && concluded == 0) {
+            throw new AssertionError(
+                    "no seed was run: select the whole test method, and choose a seed with -D" + SweepProperties.SEED);
+        }
         return checkCoverage();
     }
 

@@ -28,22 +28,18 @@
  *
  * When several actors are ready at the same instant, the next one is chosen at random, so each seed produces a
  * different interleaving ({@link io.ringsim.runtime.SchedulingPolicy#FIFO} runs them in order instead). To search for
- * race conditions, loop over seeds and put the seed in the assertion message:
+ * race conditions, run a test with many seeds in a {@link io.ringsim.runtime.SimulationSweep}:
  *
  * <pre>{@code
- * for (long seed = 0; seed < 20; seed++) {
- *     try (var simulation = Simulation.seeded(seed)) {
- *         simulation.start("shop", till());
- *         simulation.run();
- *         assertThat(simulation.failures()).as("seed " + seed).isEmpty();
- *     }
- * }
+ * SimulationSweep.seeds(20).run(simulation -> {
+ *     simulation.start("shop", till());
+ *     simulation.run();
+ * });
  * }</pre>
  *
  * With JUnit Jupiter, {@link io.ringsim.runtime.junit.SimulationTest @SimulationTest} runs this loop and reports each
- * seed as a separate test. It also adds small random {@link io.ringsim.runtime.Delays delays} to messages, futures and
- * timers, and occasionally pauses an actor. Without JUnit, enable them with
- * {@code SimulationSettings.defaults().delays(Delays.MILD)}.
+ * seed as a separate test. Both add small random {@link io.ringsim.runtime.Delays delays} to messages, futures and
+ * timers, and occasionally pause an actor.
  *
  * <p>To check that two runs were identical, compare {@code simulation.trace().hash()}. The hash covers the time,
  * recipient and class of every message, and its content if you set

@@ -115,10 +115,7 @@ class FailedRingTestsTest {
         var report = folder(Sized.class, "asserts").resolve("report.html");
 
         assertThat(failures(Sized.class, "asserts"))
-                .contains(
-                        "Seed 7 failed",
-                        "mvn test -Dtest='FailedRingTestsTest$Sized#asserts' -Dringsim.seed=7",
-                        report.toString());
+                .contains("Seed 7 failed", "FailedRingTestsTest$Sized#asserts", "-Dringsim.seed=7", report.toString());
         assertThat(report).content().contains("test failed");
         assertReplays(Sized.class, "asserts");
     }

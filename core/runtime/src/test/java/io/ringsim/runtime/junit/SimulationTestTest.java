@@ -2,6 +2,7 @@ package io.ringsim.runtime.junit;
 
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
@@ -12,6 +13,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.runtime.SimulationSweep;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -58,11 +60,14 @@ class SimulationTestTest {
                             TreeMap::new));
         }
 
-        /** Returns the printed failure of the single test. */
+        /** Returns the printed failure of the single failed test. */
         List<String> report() {
-            assertThat(results).hasSize(1);
+            var failed = results.stream()
+                    .filter(result -> result.getStatus() == Status.FAILED)
+                    .toList();
+            assertThat(failed).hasSize(1);
             var text = new StringWriter();
-            results.get(0).getThrowable().orElseThrow().printStackTrace(new PrintWriter(text, true));
+            failed.get(0).getThrowable().orElseThrow().printStackTrace(new PrintWriter(text, true));
             return text.toString().lines().toList();
         }
     }
@@ -226,7 +231,10 @@ class SimulationTestTest {
     @Test
     void someSeedsFindTheRaceAndTheReportEndsWithTheReplayCommand() {
         var statuses = run("losesARace").statuses();
-        assertThat(statuses).hasSize(42).containsValues(Status.SUCCESSFUL, Status.ABORTED);
+        assertThat(statuses.keySet())
+                .filteredOn(name -> name.matches("seed \\d+"))
+                .hasSize(40);
+        assertThat(statuses).containsValues(Status.SUCCESSFUL, Status.ABORTED);
         var summary = statuses.entrySet().stream()
                 .filter(test -> test.getValue() == Status.FAILED)
                 .map(Map.Entry::getKey)
@@ -239,7 +247,7 @@ class SimulationTestTest {
         assertThat(again.report())
                 .last()
                 .asString()
-                .endsWith("mvn test -Dtest='SimulationTestTest$Samples#losesARace' -Dringsim.seed=" + failing);
+                .endsWith(SeededTests.command(Samples.class, "losesARace", Long.parseLong(failing)));
     }
 
     @Test
@@ -290,6 +298,11 @@ class SimulationTestTest {
                 .last()
                 .asString()
                 .endsWith("-Dringsim.seed=3");
+    }
+
+    @Test
+    void theSeedLoopReportsAMissingAgent() {
+        assertThatThrownBy(() -> SimulationSweep.seeds(1).run(Simulation::run)).hasMessageContaining("-javaagent");
     }
 
     @Test

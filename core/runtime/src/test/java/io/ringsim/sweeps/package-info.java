@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringsim.sweeps;
+
+import org.jspecify.annotations.NullMarked;
