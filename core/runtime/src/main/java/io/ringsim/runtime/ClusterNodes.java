@@ -18,6 +18,10 @@ final class ClusterNodes {
         return !cluster.isTerminated() && !status.equals(MemberStatus.removed()) && !status.equals(MemberStatus.down());
     }
 
+    static boolean reachesAll(ActorSystem<?> node) {
+        return Cluster.get(node).state().getUnreachable().isEmpty();
+    }
+
     /** Asks a member to let the node join. As with Cluster Bootstrap, forms a new cluster only if there is no member. */
     static void join(ActorSystem<?> node, List<ActorSystem<?>> nodes, int attempt) {
         var members = nodes.stream().filter(ClusterNodes::isMember).toList();
@@ -34,7 +38,7 @@ final class ClusterNodes {
                 .map(other -> Cluster.get(other).selfUniqueAddress())
                 .toList();
         boolean hasConverged = isMember(node)
-                && state.getUnreachable().isEmpty()
+                && reachesAll(node)
                 && members.size() == running.size()
                 && members.stream()
                         .allMatch(member ->

@@ -28,9 +28,10 @@ final class FaultSchedule {
     private static final Duration LONGEST = Duration.ofMinutes(1);
     private static final Duration LONGEST_CRASH = Duration.ofSeconds(30);
     private static final Duration MAX_RECOVERY = Duration.ofMinutes(3);
+    private static final Duration DETECTION = Duration.ofSeconds(5);
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final double MIN_INTENSITY = 0.1;
-    private static final double MAX_INTENSITY = 0.7;
+    private static final double MIN_INTENSITY = 0.15;
+    private static final double MAX_INTENSITY = 0.9;
     private static final double OVERLAP_PROBABILITY = 0.25;
     private static final double BYSTANDER_PROBABILITY = 0.25;
     private static final List<RandomFault> HOST_FAULTS =
@@ -73,6 +74,7 @@ final class FaultSchedule {
     private Mode mode = Mode.WITHIN_CALLS;
     private boolean isTicking;
     private boolean hasInjected;
+    private long unstableUntilNanos;
     private long callEndNanos;
     private long quietFromNanos;
 
@@ -104,13 +106,11 @@ final class FaultSchedule {
         return hasInjected;
     }
 
-    /** Returns the requested kinds for which this run had no opportunity, each with what it needs. */
-    Map<RandomFault, String> missing() {
-        var missing = new EnumMap<RandomFault, String>(RandomFault.class);
-        requested.stream()
-                .filter(kind -> !possible.contains(kind))
-                .forEach(kind -> missing.put(kind, requirement(kind)));
-        return missing;
+    /** Records for each requested kind whether this run had an opportunity to inject it. */
+    void addCoverageTo(Coverage<String> coverage) {
+        for (var kind : requested) {
+            coverage.add("the fault " + kind + " could never be injected: " + requirement(kind), possible.contains(kind));
+        }
     }
 
     private static String requirement(RandomFault kind) {
@@ -194,12 +194,14 @@ final class FaultSchedule {
 
     /**
      * Returns whether an actor's failure is Akka's documented reaction to an injected fault: a persistent actor stops
-     * when its journal fails. After a random fault, that includes timeouts and the conflict with a second writer.
+     * when its journal fails. After a random fault, that includes timeouts and the conflict with a second writer, and
+     * Cluster Sharding's own actors, which restart by throwing when their store fails.
      */
     boolean excuses(Throwable thrown, VirtualProcess process, boolean isGuardian) {
         var failure = PendingErrors.cause(thrown);
         var cause = failure.getCause();
         boolean isExpected = (cause instanceof JournalException journal && journal.isInjected())
+ || (hasInjected && isShardingRestart(failure))
                 || (hasInjected
                         && failure.getClass().getName().equals(JOURNAL_FAILURE)
                         && (cause instanceof JournalException || isTimeout(cause)));
@@ -207,6 +209,13 @@ final class FaultSchedule {
             world.supervisor.expectRestart(process);
         }
         return isExpected;
+    }
+
+    private static boolean isShardingRestart(Throwable failure) {
+        var frames = failure.getStackTrace();
+        return failure.getClass() == RuntimeException.class
+                && frames.length > 0
+                && frames[0].getClassName().startsWith(AkkaNames.PACKAGE + "cluster.sharding.");
     }
 
     private static boolean isTimeout(@Nullable Throwable cause) {
@@ -251,6 +260,9 @@ final class FaultSchedule {
 
     /** Returns the processes into which a crash, partition or pause can be injected now. */
     private List<VirtualProcess> targets(RandomFault kind) {
+        if (kind != RandomFault.CRASH && !isClusterStable()) {
+            return List.of();
+        }
         var candidates = world.processes.running().stream()
                 .filter(ProcessSupervisor::isInService)
                 .map(world.processes::process);
@@ -264,6 +276,14 @@ final class FaultSchedule {
         var targets =
                 candidates.filter(process -> !spared.contains(process.host())).toList();
         return hosts(targets).size() < 2 ? List.of() : targets;
+    }
+
+    /**
+     * A node that is cut off while it has a stale view of reachability can defeat the split brain resolver. That would
+     * fail any application, so partitions and pauses wait until a cluster has recovered from earlier faults.
+     */
+    private boolean isClusterStable() {
+        return !world.supervisor.hasCluster() || (world.clock.nanos() >= unstableUntilNanos && world.supervisor.isReachable());
     }
 
     private static List<String> hosts(List<VirtualProcess> processes) {
@@ -343,6 +363,8 @@ final class FaultSchedule {
     }
 
     private void repairAfter(Duration duration, Runnable repair) {
+        var recovery = duration.multipliedBy(2).plus(DETECTION); // TCP's backoff can double an outage
+        unstableUntilNanos = Math.max(unstableUntilNanos, world.deadlineAfter(recovery.toNanos()));
         repairs.add(repair);
         world.events.schedule(duration.toNanos(), () -> repair(repair));
     }

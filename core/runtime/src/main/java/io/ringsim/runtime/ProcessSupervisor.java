@@ -94,6 +94,15 @@ final class ProcessSupervisor {
         return !isStopping(system) && (!isClusterNode(system) || ClusterNodes.isMember(system));
     }
 
+    boolean hasCluster() {
+        return world.processes.running().stream().anyMatch(ProcessSupervisor::isClusterNode);
+    }
+
+    /** Returns whether no cluster node sees another as unreachable. */
+    boolean isReachable() {
+        return world.processes.running().stream().allMatch(system -> !isClusterNode(system) || ClusterNodes.reachesAll(system));
+    }
+
     void close() {
         isClosed = true;
     }

@@ -204,5 +204,6 @@ public final class SeedRun implements AutoCloseable {
 
     void addCoverageTo(Coverage<String> coverage) {
         worlds.forEach(world -> coverage.addAll(world.conditions.coverage));
+        worlds.forEach(world -> world.faults.addCoverageTo(coverage));
     }
 }
