@@ -7,7 +7,6 @@ import akka.pattern.CircuitBreakerOpenException;
 import io.ringsim.runtime.SimulatedJournal.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,7 +108,8 @@ final class FaultSchedule {
     /** Records for each requested kind whether this run had an opportunity to inject it. */
     void addCoverageTo(Coverage<String> coverage) {
         for (var kind : requested) {
-            coverage.add("the fault " + kind + " could never be injected: " + requirement(kind), possible.contains(kind));
+            coverage.add(
+                    "the fault " + kind + " could never be injected: " + requirement(kind), possible.contains(kind));
         }
     }
 
@@ -189,7 +189,11 @@ final class FaultSchedule {
         }
         possible.add(kind);
         var choices = enabled.contains(kind) ? hit("failed " + failure) : null;
-        return choices != null && admit(Injection.Kind.JOURNAL_FAILURE, operation, choices, Duration.ZERO);
+        if (choices == null || !admit(Injection.Kind.JOURNAL_FAILURE, operation, choices, Duration.ZERO)) {
+            return false;
+        }
+        world.supervisor.onJournalFault(client);
+        return true;
     }
 
     /**
@@ -197,18 +201,14 @@ final class FaultSchedule {
      * when its journal fails. After a random fault, that includes timeouts and the conflict with a second writer, and
      * Cluster Sharding's own actors, which restart by throwing when their store fails.
      */
-    boolean excuses(Throwable thrown, VirtualProcess process, boolean isGuardian) {
+    boolean excuses(Throwable thrown) {
         var failure = PendingErrors.cause(thrown);
         var cause = failure.getCause();
-        boolean isExpected = (cause instanceof JournalException journal && journal.isInjected())
- || (hasInjected && isShardingRestart(failure))
+        return (cause instanceof JournalException journal && journal.isInjected())
+                || (hasInjected && isShardingRestart(failure))
                 || (hasInjected
                         && failure.getClass().getName().equals(JOURNAL_FAILURE)
                         && (cause instanceof JournalException || isTimeout(cause)));
-        if (isExpected && isGuardian && hasInjected && world.processes.isRestartable(process)) {
-            world.supervisor.expectRestart(process);
-        }
-        return isExpected;
     }
 
     private static boolean isShardingRestart(Throwable failure) {
@@ -283,7 +283,8 @@ final class FaultSchedule {
      * fail any application, so partitions and pauses wait until a cluster has recovered from earlier faults.
      */
     private boolean isClusterStable() {
-        return !world.supervisor.hasCluster() || (world.clock.nanos() >= unstableUntilNanos && world.supervisor.isReachable());
+        return !world.supervisor.hasCluster()
+                || (world.clock.nanos() >= unstableUntilNanos && world.supervisor.isReachable());
     }
 
     private static List<String> hosts(List<VirtualProcess> processes) {
@@ -340,7 +341,12 @@ final class FaultSchedule {
     private void pause(VirtualProcess process, Duration duration, Randomness choices) {
         if (admit(Injection.Kind.PROCESS_PAUSE, process.name(), choices, duration)) {
             process.pause();
-            repairAfter(duration, process::resume);
+            repairAfter(duration, () -> {
+                if (world.journal.isUsedBy(process)) {
+                    world.supervisor.onJournalFault(process); // a recovery may have timed out
+                }
+                process.resume();
+            });
         }
     }
 

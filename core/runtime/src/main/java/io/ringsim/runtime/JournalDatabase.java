@@ -4,11 +4,12 @@ import io.ringsim.runtime.SimulatedJournal.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -60,6 +61,7 @@ final class JournalDatabase {
     private final Map<String, Partition> partitions = new LinkedHashMap<>();
     private final List<String> persistenceIds = new ArrayList<>();
     private final NavigableMap<Long, Event> byOffset = new TreeMap<>();
+    private final Set<VirtualProcess> clients = new LinkedHashSet<>();
     private long lastOffset;
     private Promise<Long> nextWrite = Promise.apply();
     private ToLongFunction<Randomness> latency = this::defaultLatency;
@@ -88,15 +90,15 @@ final class JournalDatabase {
         partition(persistenceId).plannedFailures.add(failure);
     }
 
-    /** Returns the exception to inject now, if the test or the seed asks for this failure. */
-    Optional<JournalException> injected(VirtualProcess client, String persistenceId, Failure failure) {
+    /** Throws a {@link JournalException} if the test or the seed asks for this failure. */
+    void throwIfInjected(VirtualProcess client, String persistenceId, Failure failure) {
         var operation = failure.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " of " + persistenceId;
         if (partition(persistenceId).plannedFailures.remove(failure)) {
             world.trace.add("journal", "injected failure: " + operation);
         } else if (!world.faults.failsJournal(client, failure, operation)) {
-            return Optional.empty();
+            return;
         }
-        return Optional.of(new JournalException("injected journal failure: " + operation, true));
+        throw new JournalException("injected journal failure: " + operation, true);
     }
 
     /**
@@ -107,6 +109,7 @@ final class JournalDatabase {
      */
     <T> Future<T> request(VirtualProcess client, String persistenceId, Failure failure, Supplier<T> operation) {
         var partition = partition(persistenceId);
+        clients.add(client);
         var reply = Promise.<T>apply();
         long now = world.clock.nanos();
         partition.lastArrivalNanos = Math.max(partition.lastArrivalNanos, now + latency.applyAsLong(partition.random));
@@ -126,10 +129,8 @@ final class JournalDatabase {
         return reply.future();
     }
 
-    void throwIfInjected(VirtualProcess client, String persistenceId, Failure failure) {
-        injected(client, persistenceId, failure).ifPresent(injected -> {
-            throw injected;
-        });
+    boolean isUsedBy(VirtualProcess process) {
+        return clients.contains(process);
     }
 
     // ---- tables

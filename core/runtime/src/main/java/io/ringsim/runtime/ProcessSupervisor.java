@@ -6,8 +6,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import scala.concurrent.ExecutionContext;
@@ -15,6 +17,7 @@ import scala.concurrent.ExecutionContext;
 /** Restarts the actor systems that random faults have stopped, as an orchestrator would, and lets them rejoin. */
 final class ProcessSupervisor {
     private static final Duration RESTART_DELAY = Duration.ofMillis(100);
+    private static final Duration REACTION_TIME = Duration.ofMinutes(1);
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(3);
 
     /** A first seed node that restarts during a partition would form a second cluster, and fail any application. */
@@ -22,6 +25,7 @@ final class ProcessSupervisor {
 
     private final World world;
     private final Set<VirtualProcess> awaitingRestart = new LinkedHashSet<>();
+    private final Map<VirtualProcess, Long> restartDeadlines = new LinkedHashMap<>();
     private boolean isClosed;
 
     ProcessSupervisor(World world) {
@@ -33,20 +37,24 @@ final class ProcessSupervisor {
         var process = world.processes.process(system);
         var shutdown = CoordinatedShutdown.get(system);
         system.whenTerminated()
-                .onComplete(
-                        terminated -> {
-                            boolean isDowned = shutdown.getShutdownReason()
-                                    .equals(Optional.of(CoordinatedShutdown.clusterDowningReason()));
-                            if (world.faults.hasInjected() && (isDowned || awaitingRestart.contains(process))) {
-                                world.trace.add(
-                                        process.name(),
-                                        isDowned ? "terminated: downed by the cluster" : "terminated: journal failure");
-                                expectRestart(process);
-                                world.events.schedule(RESTART_DELAY.toNanos(), () -> restart(process));
-                            }
-                            return null;
-                        },
-                        ExecutionContext.parasitic$.MODULE$);
+                .onComplete(terminated -> onTerminated(process, shutdown), ExecutionContext.parasitic$.MODULE$);
+    }
+
+    private boolean onTerminated(VirtualProcess process, CoordinatedShutdown shutdown) {
+        boolean isDowned = shutdown.getShutdownReason().equals(Optional.of(CoordinatedShutdown.clusterDowningReason()));
+        boolean followsJournalFault = world.clock.nanos() < restartDeadlines.getOrDefault(process, 0L);
+        if (isClosed || !world.faults.hasInjected() || !(isDowned || followsJournalFault)) {
+            return false;
+        }
+        world.trace.add(process.name(), isDowned ? "downed by the cluster" : "terminated after a journal failure");
+        expectRestart(process);
+        world.events.schedule(RESTART_DELAY.toNanos(), () -> restart(process));
+        return true;
+    }
+
+    /** Notes that the process may soon terminate, because its guardian stops when the journal fails. */
+    void onJournalFault(VirtualProcess process) {
+        restartDeadlines.put(process, world.deadlineAfter(REACTION_TIME.toNanos()));
     }
 
     void expectRestart(VirtualProcess process) {
@@ -55,6 +63,7 @@ final class ProcessSupervisor {
 
     /** Leaves a process down that the test itself has stopped. */
     void cancelRestart(VirtualProcess process) {
+        restartDeadlines.remove(process);
         awaitingRestart.remove(process);
     }
 
@@ -82,7 +91,9 @@ final class ProcessSupervisor {
         var problems = new ArrayList<String>();
         awaitingRestart.forEach(process -> problems.add(process.name() + " has not restarted"));
         for (var system : world.processes.running()) {
-            if (isClusterNode(system)) {
+            if (isStopping(system)) {
+                problems.add(system.address() + " is shutting down");
+            } else if (isClusterNode(system)) {
                 ClusterNodes.problem(system, clusterOf(system)).ifPresent(problems::add);
             }
         }
@@ -100,7 +111,8 @@ final class ProcessSupervisor {
 
     /** Returns whether no cluster node sees another as unreachable. */
     boolean isReachable() {
-        return world.processes.running().stream().allMatch(system -> !isClusterNode(system) || ClusterNodes.reachesAll(system));
+        return world.processes.running().stream()
+                .allMatch(system -> !isClusterNode(system) || ClusterNodes.reachesAll(system));
     }
 
     void close() {

@@ -45,9 +45,9 @@ public final class RandomFaults {
     }
 
     /**
-     * Ends all random faults, and injects no more until {@link #start}. Runs the simulation until the systems have
-     * restarted, and all cluster nodes see each other as up and reachable. Call it after starting a cluster, too, to let
-     * the cluster form without faults. Faults that the test injected itself remain.
+     * Ends all random faults, and injects no more until {@link #start}. Runs the simulation for at least a second,
+     * until the systems have restarted and all cluster nodes see each other as up and reachable. Call it after starting
+     * a cluster, too, to let the cluster form without faults. Faults that the test injected itself remain.
      *
      * @throws LimitReached if a cluster has not converged after ten minutes of virtual time
      */
@@ -57,13 +57,17 @@ public final class RandomFaults {
             return null;
         });
         long deadline = world.deadlineAfter(HEAL_TIMEOUT.toNanos());
-        for (var waiting = world.supervisor.problems(); !waiting.isEmpty(); waiting = world.supervisor.problems()) {
+        while (true) {
+            world.runUntil(() -> false, world.deadlineAfter(HEAL_CHECK_INTERVAL.toNanos()));
+            var waiting = world.supervisor.problems();
+            if (waiting.isEmpty()) {
+                return;
+            }
             if (world.clock.nanos() >= deadline) {
                 throw new LimitReached("the cluster did not converge within " + DurationText.of(HEAL_TIMEOUT) + ": "
                         + String.join("; ", waiting)
                         + ". Check its seed nodes and its downing provider, and end the faults that the test injected");
             }
-            world.runUntil(() -> false, world.deadlineAfter(HEAL_CHECK_INTERVAL.toNanos()));
         }
     }
 }

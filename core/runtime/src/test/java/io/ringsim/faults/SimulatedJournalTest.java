@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +78,10 @@ class SimulatedJournalTest {
     void aSnapshotReplacesTheDeletedEvents(Simulation simulation) {
         var system = start(simulation, "");
         for (int i = 0; i < 3; i++) {
-            write(simulation, system, Collections.nCopies(Notebook.SNAPSHOT_EVERY, "a").toArray());
+            write(
+                    simulation,
+                    system,
+                    Collections.nCopies(Notebook.SNAPSHOT_EVERY, "a").toArray());
         }
 
         write(simulation, crashAndRestart(simulation, system), "b");
@@ -128,7 +130,10 @@ class SimulatedJournalTest {
             simulation.runFor(WAIT);
             write(simulation, first, "a");
 
-            assertThatThrownBy(() -> write(simulation, second, "b")).hasStackTraceContaining("duplicate key");
+            write(simulation, second, "b");
+
+            assertThat(stored).containsExactly("a");
+            assertThat(simulation.isRunning(second)).isFalse();
             assertThat(simulation.journal().events(ID)).containsExactly("a");
         }
     }
@@ -187,7 +192,9 @@ class SimulatedJournalTest {
 
         @Override
         public Receive createReceive() {
-            return receiveBuilder().match(String.class, note -> persist(note, done -> {})).build();
+            return receiveBuilder()
+                    .match(String.class, note -> persist(note, done -> {}))
+                    .build();
         }
     }
 
