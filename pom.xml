@@ -30,6 +30,7 @@
 
     <!-- Never name these "akka" or "akka.version": Surefire hands -D properties to the test JVM, where Akka reads them. -->
     <ringsim.akka.version>2.6.21</ringsim.akka.version>
+    <ringsim.pekko.version>1.7.0</ringsim.pekko.version>
     <ringsim.scala.binary>2.13</ringsim.scala.binary>
     <!-- so that "mvn test -Dtest=NAME" works here: only one module has that test -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -532,6 +533,10 @@
               </manifestEntries>
             </archive>
           </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>

@@ -16,6 +16,7 @@
   <modules>
     <module>agent</module>
     <module>runtime</module>
+    <module>pekko</module>
     <module>ring</module>
     <module>node</module>
     <module>cql</module>

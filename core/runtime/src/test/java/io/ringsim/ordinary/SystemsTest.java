@@ -3,10 +3,12 @@ package io.ringsim.ordinary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.AbstractActor;
+import akka.actor.LightArrayRevolverScheduler;
 import akka.actor.Props;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
 import akka.testkit.javadsl.TestKit;
@@ -105,7 +107,7 @@ class SystemsTest {
     void aSystemOutsideASimulationIsReal() {
         var system = ActorSystem.create(Behaviors.<String>empty(), "real");
         try {
-            assertThat(system.scheduler().getClass().getName()).startsWith("akka.");
+            assertThat(Adapter.toClassic(system).scheduler()).isInstanceOf(LightArrayRevolverScheduler.class);
         } finally {
             system.terminate();
         }

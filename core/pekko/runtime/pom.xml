@@ -1,0 +1,123 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.ringsim</groupId>
+    <artifactId>ringsim-pekko</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>ringsim-runtime-pekko</artifactId>
+  <name>ringsim-runtime-pekko</name>
+  <description>Deterministic simulation of any Pekko actors: one thread, virtual time and seeded scheduling.</description>
+
+  <properties>
+    <ringsim.module>io.ringsim.runtime</ringsim.module>
+    <ringsim.api.phase>package</ringsim.api.phase>
+    <ringsim.original>${project.basedir}/../../runtime/src</ringsim.original>
+    <ringsim.agent>${project.basedir}/../agent/target/ringsim-agent-pekko.jar</ringsim.agent>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <!-- The application brings its own Pekko, with or without a cluster. -->
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-actor-typed_${ringsim.scala.binary}</artifactId>
+      <version>${ringsim.pekko.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-stream_${ringsim.scala.binary}</artifactId>
+      <version>${ringsim.pekko.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-typed_${ringsim.scala.binary}</artifactId>
+      <version>${ringsim.pekko.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>org.lmdbjava</groupId>
+          <artifactId>lmdbjava</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- For io.ringsim.runtime.junit. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- Builds the agent before the tests that run under it. -->
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-agent-pekko</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-actor-testkit-typed_${ringsim.scala.binary}</artifactId>
+      <version>${ringsim.pekko.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-sharding-typed_${ringsim.scala.binary}</artifactId>
+      <version>${ringsim.pekko.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.lmdbjava</groupId>
+          <artifactId>lmdbjava</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>agent</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>with-agent</id>
+            <phase>${ringsim.test.phase}</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>agent</groups>
+              <argLine>${ringsim.test.jvm} -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
