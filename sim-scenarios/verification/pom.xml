@@ -49,6 +49,18 @@
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-runtime-pekko</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-agent-pekko</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -61,6 +73,13 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Only the examples need these, which have the same class names as their Akka counterparts. -->
+          <classpathDependencyExcludes>
+            <exclude>io.ringsim:ringsim-runtime-pekko</exclude>
+            <exclude>io.ringsim:ringsim-agent-pekko</exclude>
+          </classpathDependencyExcludes>
+        </configuration>
         <executions>
           <execution>
             <id>default-test</id>
