@@ -106,6 +106,13 @@ public final class SeedRun implements AutoCloseable {
                     + " simulation.runFor(duration) or a probe. Actor systems from a static field or @BeforeAll are not"
                     + " simulated" + Simulation.missingAgentHint());
         }
+        // One seed is enough, because with some seeds the awaited result is ready when the start-up ends.
+        worlds.get(0)
+                .conditions
+                .coverage
+                .add(
+                        "the test simulated nothing after starting its actor systems (simulation.runFor runs them)",
+                        worlds.stream().anyMatch(world -> world.stepsAfterStartup() > 0));
     }
 
     /** Terminates the actor systems, unless an actor has already failed. Throws an actor's unsupervised failure. */

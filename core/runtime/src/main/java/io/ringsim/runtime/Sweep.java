@@ -146,8 +146,7 @@ public final class Sweep {
             return Optional.empty();
         }
         var title = "not reached by any of " + concluded + " seeds";
-        var reason = new AssertionError(
-                title + ": " + uncovered + ". Change the test so that this can happen, or run" + " more seeds");
+        var reason = new AssertionError(title + ": " + uncovered + ". Change the test, or run more seeds");
         return Optional.of(
                 new SeedRun(title, settings.seed(lastPassed), recorder(), any -> new Verdict.Rejected(reason)));
     }

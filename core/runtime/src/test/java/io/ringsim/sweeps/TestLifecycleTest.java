@@ -219,6 +219,11 @@ class TestLifecycleTest {
         }
 
         @SimulationTest
+        void onlyStarts(Simulation simulation) {
+            simulation.start("idle", Behaviors.<String>ignore()).tell("hello");
+        }
+
+        @SimulationTest
         void fails(Simulation simulation) {
             throw new IllegalStateException("planted");
         }
@@ -266,6 +271,7 @@ class TestLifecycleTest {
     @Test
     void aTestThatSimulatesNothingFails() {
         assertThat(run("isEmpty").failure()).contains("simulated nothing");
+        assertThat(run("onlyStarts").failure()).contains("simulated nothing");
     }
 
     @Test
