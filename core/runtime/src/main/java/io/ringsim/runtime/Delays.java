@@ -8,8 +8,11 @@ import java.time.Duration;
  * runs have none.
  *
  * <p>Every resulting order is possible in a real actor system: messages are never reordered on their way into a
- * mailbox. A delay never extends past the end of {@link Simulation#runFor} or a similar call, or past a timeout that
- * the test itself has set. By that time, everything that would have happened without delays has happened.
+ * mailbox. With the Java agent, a new task may also start before its submitter's next statement.
+ *
+ * <p>Delays do not make the test's own waits time out. Together they take at most 40% of a {@link Simulation#runFor},
+ * and less of a wait with a timeout: 45 ms of 3 s, 0.5 s of 10 s, and 20% of 40 s or more. If they push a timer beyond
+ * the end of a wait, the wait is extended. The actors of Akka's test kits are never delayed.
  */
 public enum Delays {
     /** Messages and futures take no time, and timers are exact. Only the order of events at the same instant varies. */
@@ -22,7 +25,7 @@ public enum Delays {
     MILD(23, 1, Duration.ofSeconds(10)),
 
     /** Like {@link #MILD}, but with delays of up to 100 ms, and more frequent actor pauses of up to 2 minutes. */
-    HARSH(27, 4, Duration.ofMinutes(2));
+    HARSH(27, 2, Duration.ofMinutes(2));
 
     private final int magnitude;
     private final int pauseFrequency;

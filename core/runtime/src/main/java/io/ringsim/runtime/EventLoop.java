@@ -11,6 +11,8 @@ final class EventLoop {
     /** The value of {@link #currentStep} when no turn is running. */
     static final long NO_TURN = -1;
 
+    private final World world;
+    private final @Nullable DelayedTurns delays;
     private final VirtualClock clock;
     private final EventQueue events;
     private final ReadyTurns ready;
@@ -21,9 +23,13 @@ final class EventLoop {
     private boolean inTurn;
     private long mark;
     private long steps;
+    private long nextSample = BusyPeriod.STRIDE; // the step at which to sample, unless the loop becomes idle first
+    private @Nullable BusyPeriod busy;
     private volatile boolean stopped;
 
     EventLoop(World world, ReadyTurns ready) {
+        this.world = world;
+        this.delays = world.delays;
         this.clock = world.clock;
         this.events = world.events;
         this.threads = world.threads;
@@ -79,7 +85,11 @@ final class EventLoop {
                 runOrDefer(next);
                 return true;
             }
-            if (deadline == Long.MAX_VALUE ? !events.hasWork() : events.nextTime() > deadline) {
+            long nextTime = events.nextTime();
+            if (nextTime > clock.nanos() && (delays == null || !delays.isDelaying())) {
+                endBusyPeriod();
+            }
+            if (deadline == Long.MAX_VALUE ? !events.hasWork() : nextTime > deadline) {
                 return deadline == Long.MAX_VALUE && threads.failOneWait();
             }
             mark = events.mark();
@@ -99,13 +109,18 @@ final class EventLoop {
 
     /** Runs the given turn, or the next event if {@code next} is null. */
     private void runTurnOrEvent(@Nullable Turn next) {
+        if (steps >= nextSample) {
+            sample(next);
+        }
         turn = next;
         inTurn = true;
         try {
-            if (next == null) {
+            if (next != null) {
+                next.take();
+            } else if (delays == null) {
                 events.runNext();
             } else {
-                next.take();
+                delays.runNextEvent();
             }
         } catch (Throwable thrown) {
             pendingErrors.throwIfTimedOut(thrown);
@@ -115,6 +130,58 @@ final class EventLoop {
         }
         steps++;
         pendingErrors.throwFirst();
+    }
+
+    /** Runs a task on another thread, in the middle of the running code, until the task finishes or blocks. */
+    void runNested(Turn task) {
+        var outer = turn;
+        boolean wasInTurn = inTurn;
+        turn = task;
+        inTurn = true;
+        try {
+            threads.runNested(task::take);
+        } finally {
+            turn = outer;
+            inTurn = wasInTurn;
+        }
+        steps++;
+    }
+
+    private void sample(@Nullable Turn next) {
+        if (busy == null) {
+            busy = new BusyPeriod(world);
+        }
+        nextSample = steps + busy.sample(next);
+        if (busy.takesTime()) {
+            mark = events.mark(); // due events no longer wait until the loop is idle
+        }
+    }
+
+    private void endBusyPeriod() {
+        nextSample = steps + BusyPeriod.STRIDE;
+        busy = null;
+    }
+
+    /** Returns the current busy period, or null if the loop was idle recently. Other threads may see a stale value. */
+    @Nullable
+    BusyPeriod busyPeriod() {
+        return busy;
+    }
+
+    /** Adds expensive work to the current busy period, if there is one. */
+    void charge(int units) {
+        if (busy != null) {
+            busy.charge(units);
+        }
+    }
+
+    /** Notes that a wait of the test has succeeded. */
+    void onProgress(long deadline) {
+        if (ready.isEmpty()) {
+            endBusyPeriod();
+        } else if (busy != null) {
+            busy.onProgress(deadline);
+        }
     }
 
     /** Makes the next step throw {@link LimitReached}. Thread-safe. */

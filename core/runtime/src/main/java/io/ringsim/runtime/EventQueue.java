@@ -5,6 +5,9 @@ import akka.actor.SchedulerException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 
@@ -28,6 +31,7 @@ public final class EventQueue {
     private int cancelled;
     private int background; // the number of pending background events
     private @Nullable VirtualProcess currentOwner;
+    private @Nullable Cause cause;
     private long sequence;
 
     /**
@@ -159,7 +163,44 @@ public final class EventQueue {
         purgeCancelled();
     }
 
-    private @Nullable Event first() {
+    /** Sets the cause of the running code, which new events inherit. Only runs with delays have causes. */
+    void setCause(Cause running) {
+        cause = running;
+    }
+
+    Cause cause() {
+        return Objects.requireNonNull(cause);
+    }
+
+    /** Moves the earliest event to a later time. */
+    void postponeFirst(long time) {
+        var event = Objects.requireNonNull(first());
+        siftDown(event, time, keys[1], 0);
+    }
+
+    /** Returns the time of the earliest timeout, or {@link Long#MAX_VALUE}. Takes linear time. */
+    long nextTimeout() {
+        return times(Event::isTimeout).min().orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the time of the last event up to the limit that is not periodic, or 0. Takes linear time. */
+    long lastOneShotBy(long limit) {
+        return times(event -> event.interval == 0)
+                .filter(time -> time <= limit)
+                .max()
+                .orElse(0);
+    }
+
+    private LongStream times(Predicate<Event> filter) {
+        var selected = filter.and(Event::isPending);
+        return IntStream.range(0, size)
+                .filter(i -> selected.test(Objects.requireNonNull(events[i])))
+                .mapToLong(i -> keys[2 * i]);
+    }
+
+    /** Returns the earliest event, or null if there is none. */
+    @Nullable
+    Event first() {
         while (size > 0) {
             var event = Objects.requireNonNull(events[0]);
             if (event.pending) {
@@ -270,6 +311,9 @@ public final class EventQueue {
         private final boolean isBackground;
         private boolean pending = true;
         private boolean wasCancelled;
+        private boolean isTimeout;
+        final @Nullable Cause cause;
+        PendingTimers.@Nullable Timer timer;
 
         private Event(
                 EventQueue queue,
@@ -284,6 +328,21 @@ public final class EventQueue {
             this.executor = executor;
             this.owner = owner;
             this.isBackground = isBackground;
+            this.cause = queue.cause;
+        }
+
+        /** Returns the period in nanoseconds, or 0 for an event that runs once. */
+        long interval() {
+            return interval;
+        }
+
+        /** Returns whether this event fails an operation that has not completed by then. */
+        boolean isTimeout() {
+            return isTimeout;
+        }
+
+        void setTimeout(boolean isTimeout) {
+            this.isTimeout = isTimeout;
         }
 
         private void end() {

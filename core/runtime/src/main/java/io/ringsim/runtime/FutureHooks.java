@@ -22,7 +22,7 @@ import scala.concurrent.ExecutionContextExecutor;
 public final class FutureHooks {
     private static final Executor COMMON_POOL = new CompletableFuture<Object>().defaultExecutor();
     private static final DelegatingExecutor STAGES =
-            new DelegatingExecutor(COMMON_POOL, (world, stage) -> world.loop.ready(stage::run));
+            new DelegatingExecutor(COMMON_POOL, (world, stage) -> world.submit(stage::run));
     private static final DelegatingExecutor TASKS =
             new DelegatingExecutor(COMMON_POOL, (world, task) -> world.threads.execute(task));
     private static final DelegatingExecutor GLOBAL =
@@ -89,7 +89,7 @@ public final class FutureHooks {
     private static <T extends @Nullable Object> CompletableFuture<T> within(
             World world, CompletableFuture<T> future, long timeout, TimeUnit unit, Runnable onTimeout) {
         if (!future.isDone()) {
-            var timer = world.timer(unit.toNanos(timeout), onTimeout);
+            var timer = world.timeout(unit.toNanos(timeout), onTimeout);
             future.whenComplete((result, failure) -> timer.cancel());
         }
         return future;

@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param kind the type of delay or fault
  * @param target the name of the affected actor, task, host or journal
- * @param number distinguishes the injections of one kind and target; for a pause, the number of the target's turn
+ * @param number distinguishes the injections of one kind and target
  * @param at the virtual time at which the injection began
  * @param duration the length in virtual time, or zero if the injection has none
  */

@@ -30,6 +30,16 @@ final class Injections {
         return true;
     }
 
+    /** Corrects the log for an injection that ends earlier than planned. */
+    void endBy(Injection.Kind kind, String target, long number, long endNanos) {
+        var id = new Injection(kind, target, number, Duration.ZERO, Duration.ZERO).id();
+        admitted.computeIfPresent(id, (same, planned) -> {
+            long nanos = Math.min(
+                    planned.duration().toNanos(), endNanos - planned.at().toNanos());
+            return new Injection(kind, target, number, planned.at(), Duration.ofNanos(nanos));
+        });
+    }
+
     List<Injection> list() {
         return List.copyOf(admitted.values());
     }

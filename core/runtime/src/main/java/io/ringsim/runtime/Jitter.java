@@ -1,143 +1,157 @@
 package io.ringsim.runtime;
 
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.PriorityQueue;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
- * Generates the random scheduling delays of one run. The seed determines the fraction of delayed turns, the size of the
- * delays and the number of actor pauses, so a seed sweep covers both quiet and noisy runs.
+ * Makes the random scheduling choices of one run: pauses, short delays, and tasks that start at once. The seed
+ * determines how frequent each is, so a seed sweep covers both quiet and noisy runs.
  *
- * <p>The probability of a pause is inversely proportional to the number of turns so far, so short tests get pauses as
- * well as long ones. Most pauses end near the time when an application timer is due, because that is where a slow actor
- * changes the outcome.
+ * <p>Choices are made per <em>site</em>: a kind of turn, such as one type of message from one actor to another while
+ * the sender's timer is pending. The probability falls with the number of visits to that site only, so new behavior is
+ * explored equally well at any point of a run. Each visit has its own random stream, so leaving out one injection does
+ * not shift the others.
  */
 final class Jitter {
     private static final int MIN_MAGNITUDE = 10; // the shortest delay: 2^10 ns, about 1 microsecond
-    private static final int SHARES = 16;
     private static final int SHORTEST_PAUSE = 20; // 2^20 ns, about 1 ms
     private static final long TIMER_STEP = 10_000_000; // the tick duration of Akka's default scheduler
-    private static final int SWEEP = 64;
+    private static final int SHORT_DELAYS_PER_BUDGET = 16; // so that short delays leave room for pauses
+    private static final int DELAYED_VISITS = 32; // the visits to a site after which short delays become rarer
+    private static final int IMMEDIATE_VISITS = 4; // the same for tasks that start at once
+    private static final double FIRST_VISIT = 0.7; // the probability of a pause at a site that the seed has chosen
+    private static final double LATER_VISITS = 0.4; // divided by the number of the visit
+    private static final int MAX_SITES = 100_000;
 
-    private record Timer(EventQueue.Event event, long due, long interval) {
-        /**
-         * Returns when the timer next fires. For a periodic timer that has already fired, skips the given number of
-         * periods.
-         */
-        private long next(long now, int rounds) {
-            return interval == 0 || due > now ? due : due + ((now - due) / interval + 1 + rounds) * interval;
+    /** A delay of a turn. The kind and the number identify it in the injection log. */
+    record Delay(Injection.Kind kind, long number, long nanos) {
+        static final Delay NONE = new Delay(Injection.Kind.SHORT_DELAYS, 0, 0);
+    }
+
+    private static final class Site {
+        private final long key;
+        private long visits;
+        private long wait;
+        private long visitsInWait;
+
+        private Site(long key) {
+            this.key = key;
+        }
+
+        private long visit() {
+            return Randomness.mix(key + visits) >>> 1;
         }
     }
 
     private final World world;
-    private final Randomness random;
+    private final PendingTimers timers;
+    private final TestWaits waits;
+    private final Map<Long, Site> sites = new LinkedHashMap<>();
+    private final long seed;
     private final long maxPause;
     private final int magnitude;
-    private final int share;
-    private final double pauses;
-    private final PriorityQueue<Timer> testTimers = new PriorityQueue<>(Comparator.comparingLong(Timer::due));
-    private final List<Timer> actorTimers = new ArrayList<>();
-    private int sweepAt = SWEEP;
-    private long turns;
-    private boolean suspended;
+    private final double delayedShare;
+    private final double pausedShare;
+    private final double immediateShare;
 
-    private Jitter(World world, Delays delays, Randomness random) {
+    Jitter(World world, PendingTimers timers, TestWaits waits) {
+        var delays = world.settings.delays();
+        var random = world.randomness.fork("delays");
         this.world = world;
-        this.random = random;
+        this.timers = timers;
+        this.waits = waits;
         this.maxPause = delays.maxPauseNanos();
         this.magnitude = MIN_MAGNITUDE + 1 + random.nextInt(delays.magnitude() - MIN_MAGNITUDE);
-        this.share = List.of(0, 1, 4, SHARES).get(random.nextInt(4));
-        this.pauses = delays.pauseFrequency() * random.nextInt(4) / 4.0;
+        this.delayedShare = random.pick(List.of(0.0, 1 / 16.0, 1 / 4.0, 1.0));
+        this.pausedShare = delays.pauseFrequency() * random.pick(List.of(0.0, 1 / 16.0, 1 / 6.0, 1 / 3.0));
+        this.immediateShare = random.pick(List.of(0.0, 0.0, 1 / 4.0, 3 / 4.0));
+        this.seed = random.nextLong();
     }
 
-    /** Returns the delay generator for a run, or null for {@link Delays#NONE}. */
-    static @Nullable Jitter of(World world, Delays delays, Randomness random) {
-        return delays == Delays.NONE ? null : new Jitter(world, delays, random);
-    }
-
-    /** Suspends or resumes delays. They are suspended while actor systems start or terminate. */
-    void setSuspended(boolean suspended) {
-        this.suspended = suspended;
-    }
-
-    /** Returns the delay in nanoseconds for a turn that has become ready. */
-    long turnDelay(Turn turn) {
-        if (suspended || world.isDriverTurn(turn)) {
-            return 0;
-        }
-        boolean isPause = !turn.isAkkaInternal() && random.withProbability(Math.min(0.25, pauses / ++turns));
-        long delay = Math.min(isPause ? pause() : shortDelay(), maxDelay());
-        var kind = isPause ? Injection.Kind.PAUSE : Injection.Kind.SHORT_DELAYS;
-        var target = turn instanceof VirtualMailbox actor ? actor.name() : "a task";
-        return delay > 0 && world.injections.admit(kind, target, isPause ? turns : 0, delay) ? delay : 0;
-    }
-
-    /**
-     * Returns the extra delay in nanoseconds for a timer. A periodic timer keeps its interval, so only its first firing
-     * is delayed.
-     */
-    long timerDelay(long nanos, long interval) {
-        if (suspended || !world.loop.isInTurn() || world.loop.isInAkkaTurn() || random.nextInt(SHARES) >= share) {
-            return 0;
-        }
-        long left = world.until() - world.deadlineAfter(nanos);
-        long most = left < 0 || world.until() == Long.MAX_VALUE
-                ? TIMER_STEP
-                : Math.min(TIMER_STEP, interval == 0 ? left : left % interval);
-        return most == 0 ? 0 : (random.nextLong() >>> 1) % most;
-    }
-
-    /**
-     * Tracks a timer. An actor's timer is a candidate end time for pauses; a timer set by the test is an upper bound
-     * for all delays.
-     */
-    EventQueue.Event track(EventQueue.Event event, long nanos, long interval) {
-        var timer = new Timer(event, world.deadlineAfter(nanos), interval);
-        if (!world.loop.isInTurn()) {
-            testTimers.add(timer);
-        } else if (!world.loop.isInAkkaTurn()) {
-            actorTimers.add(timer);
-            if (actorTimers.size() > sweepAt) {
-                actorTimers.removeIf(old -> !old.event.isPending());
-                sweepAt = SWEEP + 2 * actorTimers.size();
+    /** Returns the delay of a turn that is about to run. {@code work} is a hash of the kind of message or task. */
+    Delay turnDelay(Party party, Party sender, long work) {
+        var timer = timers.newest();
+        int pending = timer == null ? 0 : timer.cause.party() == sender ? 1 : 2;
+        var site = visit(party, 31 * (31 * sender.role + work) + pending);
+        var random = Randomness.of(site.visit());
+        long brief = isDelayed(site, random) ? logUniform(random, MIN_MAGNITUDE, magnitude) : 0;
+        if (party.mayPause()
+                && random.withProbability(site.visitsInWait == 1 ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
+                && Randomness.of(site.key).withProbability(pausedShare)) {
+            long pause = pause(random);
+            if (pause > 0 && world.injections.admit(Injection.Kind.PAUSE, party.name, site.visit(), pause)) {
+                return new Delay(Injection.Kind.PAUSE, site.visit(), pause);
             }
         }
-        return event;
+        return brief == 0 ? Delay.NONE : new Delay(Injection.Kind.SHORT_DELAYS, 0, shortDelay(party, brief));
     }
 
-    private long shortDelay() {
-        return random.nextInt(SHARES) < share ? logUniform(MIN_MAGNITUDE, magnitude) : 0;
+    /** Returns the delay in nanoseconds of a timer's first firing. A periodic timer keeps its interval. */
+    long timerDelay(Party owner, long interval) {
+        var site = visit(owner, 0);
+        var random = Randomness.of(site.visit());
+        long slack = interval == 0 ? TIMER_STEP : (world.until() - world.clock.nanos()) % interval;
+        return slack > 0 && isDelayed(site, random)
+                ? shortDelay(owner, (random.nextLong() >>> 1) % Math.min(slack, TIMER_STEP))
+                : 0;
     }
 
-    private long pause() {
+    /** Returns whether a new task starts before its submitter continues. */
+    boolean startsAtOnce(Party submitter, long work) {
+        var site = visit(submitter, ~work);
+        double probability = immediateShare * Math.min(1, (double) IMMEDIATE_VISITS / site.visitsInWait);
+        return Randomness.of(site.visit()).withProbability(probability)
+                && world.threads.current().canStartTask()
+                && world.injections.admit(Injection.Kind.IMMEDIATE_START, submitter.name, site.visit(), 0);
+    }
+
+    private Site visit(Party party, long detail) {
+        if (sites.size() > MAX_SITES) {
+            sites.clear();
+        }
+        var site = sites.computeIfAbsent(Randomness.mix(Randomness.mix(seed + party.role) + detail), Site::new);
+        site.visits++;
+        site.visitsInWait = site.wait == waits.number() ? site.visitsInWait + 1 : 1;
+        site.wait = waits.number();
+        return site;
+    }
+
+    private boolean isDelayed(Site site, Randomness random) {
+        return random.withProbability(delayedShare * Math.min(1, (double) DELAYED_VISITS / site.visitsInWait));
+    }
+
+    private long shortDelay(Party party, long wanted) {
+        long nanos = Math.min(wanted, waits.room() / SHORT_DELAYS_PER_BUDGET);
+        return nanos > 0 && world.injections.admit(Injection.Kind.SHORT_DELAYS, party.name, 0, nanos) ? nanos : 0;
+    }
+
+    /**
+     * Returns the length of a pause. Most pauses end near the time when a timer is due, because that is where a slow
+     * actor changes the outcome. The newest timer is preferred, since it most likely waits for this turn.
+     */
+    private long pause(Randomness random) {
         long now = world.clock.nanos();
-        actorTimers.removeIf(timer -> !timer.event.isPending());
-        if (!actorTimers.isEmpty() && random.nextInt(4) > 0) {
-            long due = random.pick(actorTimers).next(now, random.nextInt(3)) - now;
-            if (due <= maxPause) {
-                long off = logUniform(MIN_MAGNITUDE, magnitude);
-                return random.nextInt(4) > 0 ? due + off : Math.max(0, due - off);
-            }
+        long room = waits.room();
+        long most = Math.min(room, maxPause);
+        long off = logUniform(random, MIN_MAGNITUDE, magnitude);
+        long unaimed = logUniform(random, SHORTEST_PAUSE, Long.SIZE - Long.numberOfLeadingZeros(maxPause));
+        var reachable = timers.all().stream()
+                .filter(timer -> timer.due > now && timer.due - now <= most)
+                .toList();
+        if (reachable.isEmpty() || random.nextInt(8) == 0) {
+            return Math.min(unaimed, Math.min(maxPause, room / 4));
         }
-        return Math.min(maxPause, logUniform(SHORTEST_PAUSE, 64 - Long.numberOfLeadingZeros(maxPause)));
+        boolean endsAfter = random.nextInt(6) > 0;
+        int rounds = random.nextInt(5);
+        var timer = random.nextBoolean() ? reachable.get(reachable.size() - 1) : random.pick(reachable);
+        long due = Math.min(most, timer.due - now + rounds * Math.min(most, timer.event.interval()));
+        return endsAfter ? Math.min(room, due + off + (delayedShare > 0 ? TIMER_STEP : 0)) : due - off;
     }
 
     /** Returns a random value between 2^least and 2^most, with each power of two equally likely. */
-    private long logUniform(int least, int most) {
+    private static long logUniform(Randomness random, int least, int most) {
         long scale = 1L << (least + random.nextInt(most - least));
         return scale + (random.nextLong() & (scale - 1));
-    }
-
-    /** Returns the maximum delay: the time until the current run call ends or a timer set by the test is due. */
-    private long maxDelay() {
-        var next = testTimers.peek();
-        while (next != null && !next.event.isPending()) {
-            testTimers.remove();
-            next = testTimers.peek();
-        }
-        long end = next == null ? world.until() : Math.min(world.until(), next.due - 1);
-        return Math.max(0, end - world.clock.nanos());
     }
 }

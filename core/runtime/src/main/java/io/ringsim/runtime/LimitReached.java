@@ -1,8 +1,8 @@
 package io.ringsim.runtime;
 
 /**
- * Thrown when a simulation reaches its step limit or a virtual-time timeout, or is aborted, before the requested run
- * completes.
+ * Thrown when a simulation reaches its step limit or a virtual-time timeout, is in a livelock, or is aborted, before
+ * the requested run completes.
  */
 public final class LimitReached extends RuntimeException {
     private static final long serialVersionUID = 1L;

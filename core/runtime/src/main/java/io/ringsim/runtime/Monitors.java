@@ -45,14 +45,12 @@ final class Monitors {
         var current = world.threads.current();
         var waiting = Thread.currentThread();
         long deadline = world.deadlineAfter(nanos);
-        EventQueue.@Nullable Event timer = deadline == Long.MAX_VALUE
-                ? null
-                : world.events.schedule(nanos, () -> {}); // makes the clock reach the deadline
+        EventQueue.@Nullable Event timer = deadline == Long.MAX_VALUE ? null : world.timeout(nanos, () -> {});
         try {
             current.setWaitMonitor(monitor);
             world.await(
                     () -> isFreeFor(current, monitor)
-                            && (signal.isGiven() || waiting.isInterrupted() || world.clock.nanos() >= deadline),
+                            && (signal.isGiven() || waiting.isInterrupted() || hasElapsed(timer, deadline)),
                     "Object.wait");
         } finally {
             current.setWaitMonitor(null);
@@ -64,6 +62,11 @@ final class Monitors {
         if (Thread.interrupted()) {
             throw new InterruptedException("Object.wait was interrupted");
         }
+    }
+
+    /** Returns whether a wait has timed out. Delays may postpone its timer beyond the deadline. */
+    private boolean hasElapsed(EventQueue.@Nullable Event timer, long deadline) {
+        return world.delays == null ? world.clock.nanos() >= deadline : timer != null && !timer.isPending();
     }
 
     /** Returns the wait set of a monitor, which the calling thread must hold. */

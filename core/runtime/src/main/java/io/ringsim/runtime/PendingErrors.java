@@ -18,7 +18,7 @@ final class PendingErrors {
             1_000; // the limit on stored failures and external calls; the first ones matter most
 
     private final VirtualClock clock;
-    private final List<WorldViolation> violations = new ArrayList<>();
+    private final List<Throwable> violations = new ArrayList<>();
     private final ConcurrentLinkedQueue<ExternalCall> externalCalls = new ConcurrentLinkedQueue<>();
     private final List<Simulation.Failure> failures = new ArrayList<>();
     private final Object timeoutLock = new Object();
@@ -53,6 +53,12 @@ final class PendingErrors {
         violations.add(violation);
         hasErrors = true;
         return violation;
+    }
+
+    /** Records an error to throw to the driver thread after the current step. */
+    void throwLater(Throwable error) {
+        violations.add(error);
+        hasErrors = true;
     }
 
     /** Records an unsupervised actor failure. A guardian's failure is also thrown to the driver thread. */
@@ -110,11 +116,19 @@ final class PendingErrors {
         failure = null;
         if (!violations.isEmpty()) {
             hasErrors |= violations.size() > 1;
-            throw violations.remove(0); // the actor failure that it caused is not reported separately
+            rethrow(violations.remove(0)); // the actor failure that it caused is not reported separately
         }
         if (bug != null) {
             throw bug;
         }
+    }
+
+    /** Throws an exception from another thread, wrapped if it is a checked exception. */
+    static void rethrow(Throwable thrown) {
+        if (thrown instanceof Error error) {
+            throw error;
+        }
+        throw thrown instanceof RuntimeException itself ? itself : new IllegalStateException(thrown);
     }
 
     /** Throws the watchdog's violation, if there is one, with the turn's own exception as a suppressed one. */

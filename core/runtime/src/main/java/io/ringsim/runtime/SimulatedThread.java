@@ -1,6 +1,8 @@
 package io.ringsim.runtime;
 
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ final class SimulatedThread {
     private @Nullable Object waitMonitor;
     private boolean suspended;
     private boolean hasDeferredInterrupt;
+    private boolean isPolling; // the task has continued after a timeout, so its timeouts are no failures
     private int unwindAttempts;
 
     SimulatedThread(World world, Thread thread) {
@@ -103,12 +106,33 @@ final class SimulatedThread {
         entered.forEach(world.monitors::release);
         var failure = thrown;
         thrown = null;
-        if (failure instanceof Error error) {
-            throw error;
-        }
         if (failure != null) {
-            throw failure instanceof RuntimeException itself ? itself : new IllegalStateException(failure);
+            PendingErrors.rethrow(failure);
         }
+    }
+
+    /**
+     * Returns whether this thread can be suspended while a task that it submits runs. It cannot while it initializes a
+     * class, or holds a monitor that the agent does not see, as in {@code ConcurrentHashMap.compute}: the task could
+     * block on either inside the JVM.
+     */
+    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
+    boolean canStartTask() {
+        if (!Simulation.hasAgent() || world.threads.isInNestedTask()) {
+            return false;
+        }
+        var info = ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {thread.getId()}, true, false)[0];
+        if (info == null) { // a virtual thread
+            return false;
+        }
+        var frames = Arrays.stream(info.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().equals(EventLoop.class.getName()))
+                .toList();
+        return frames.stream().noneMatch(frame -> frame.getMethodName().equals("<clinit>"))
+                && Arrays.stream(info.getLockedMonitors())
+                        .filter(held -> held.getLockedStackDepth() < frames.size())
+                        .allMatch(held -> entered.stream()
+                                .anyMatch(known -> System.identityHashCode(known) == held.getIdentityHashCode()));
     }
 
     /** Suspends this thread until control is handed to it. */
@@ -170,18 +194,19 @@ final class SimulatedThread {
 
     /**
      * Blocks in mid-turn while other turns run. Returns true when the condition holds, or false at the deadline or when
-     * the simulation has no more work.
+     * the simulation has no more work. {@code isTimeout} is false if the deadline is the normal end, as in a sleep.
      */
-    boolean await(BooleanSupplier done, long deadline) {
+    boolean await(BooleanSupplier done, long deadline, boolean isTimeout) {
         while (!done.getAsBoolean()) {
-            if (world.clock.nanos() >= deadline || !awaitTurn(new Wait(done), deadline)) {
+            if (world.clock.nanos() >= deadline || !awaitTurn(new Wait(done), deadline, isTimeout && !isPolling)) {
+                isPolling |= isTimeout;
                 return false;
             }
         }
         return true;
     }
 
-    private boolean awaitTurn(Wait awaited, long deadline) {
+    private boolean awaitTurn(Wait awaited, long deadline, boolean isTimeout) {
         if (world.threads.isClosed()) {
             throw unwind();
         }
@@ -189,6 +214,12 @@ final class SimulatedThread {
                 ? null
                 : world.events.schedule(
                         deadline - world.clock.nanos(), 0, () -> wake(awaited), null, awaited.process, false);
+        if (timer != null) {
+            world.track(timer, deadline - world.clock.nanos(), isTimeout);
+        }
+        if (world.delays != null) {
+            world.delays.onBlocked(awaited);
+        }
         wait = awaited;
         try {
             world.threads.suspendBlocked(this);
@@ -217,6 +248,7 @@ final class SimulatedThread {
     /** Notes that the thread's task has ended. The thread is reused, and its next task may have to be unwound too. */
     void taskEnded() {
         unwindAttempts = 0;
+        isPolling = false;
     }
 
     // ---- called on other threads while this thread is suspended

@@ -25,6 +25,7 @@ final class TaskThreads {
     private final ArrayDeque<TaskThread> idle = new ArrayDeque<>();
     private final List<SimulatedThread> waiting = new ArrayList<>(); // in the order in which they blocked
     private final Set<Thread> permits = new LinkedHashSet<>();
+    private @Nullable SimulatedThread submitter; // suspended while a nested task runs
     private boolean closed;
 
     TaskThreads(World world, Thread driver) {
@@ -40,7 +41,7 @@ final class TaskThreads {
 
     /** Schedules a task in the calling process. */
     void execute(Runnable task) {
-        world.loop.ready(turnOf(world.process(), task));
+        world.submit(turnOf(world.process(), task));
     }
 
     /** Creates a turn that runs a task of the given process on a separate thread. */
@@ -70,7 +71,29 @@ final class TaskThreads {
 
     /** Runs a task on a separate thread until it finishes or blocks, and rethrows its exception. */
     void run(Runnable task) {
-        handOverTo(ready(task).simulatedThread());
+        if (submitter == null) {
+            handOverTo(ready(task).simulatedThread());
+        } else {
+            task.run(); // a nested task already has its own thread
+        }
+    }
+
+    /**
+     * Runs a task on a separate thread until it finishes or blocks, and then returns to the calling code rather than to
+     * the event loop. The task thus shares neither locks nor thread-locals with the caller.
+     */
+    void runNested(Runnable task) {
+        var caller = current();
+        submitter = caller;
+        try {
+            caller.switchTo(ready(task).simulatedThread());
+        } finally {
+            submitter = null;
+        }
+    }
+
+    boolean isInNestedTask() {
+        return submitter != null;
     }
 
     private TaskThread ready(Runnable task) {
@@ -87,15 +110,21 @@ final class TaskThreads {
 
     /** Hands control to another thread until that thread finishes its turn or blocks. */
     void handOverTo(SimulatedThread other) {
+        world.loop.charge(BusyPeriod.THREAD_SWITCH);
         loopThread.switchTo(other);
     }
 
     // ---- called on the running thread
 
     void ended(TaskThread thread, @Nullable Throwable thrown) {
-        loopThread.throwOnResume(thrown instanceof SimulatedThread.Unwind ? null : thrown);
+        var failure = thrown instanceof SimulatedThread.Unwind ? null : thrown;
+        if (submitter == null) {
+            loopThread.throwOnResume(failure);
+        } else if (failure != null) { // the failure ends the run, and the submitter must not see it
+            world.pendingErrors.throwLater(failure);
+        }
         idle.push(thread);
-        thread.simulatedThread().switchTo(loopThread);
+        thread.simulatedThread().switchTo(submitter == null ? loopThread : submitter);
     }
 
     /**
@@ -108,7 +137,7 @@ final class TaskThreads {
             var substitute = ready(this::runEventLoop);
             loopThread = substitute.simulatedThread();
         }
-        waiter.switchTo(loopThread);
+        waiter.switchTo(submitter == null ? loopThread : submitter);
     }
 
     void addWaiter(SimulatedThread waiter) {

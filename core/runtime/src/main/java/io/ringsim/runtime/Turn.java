@@ -1,5 +1,7 @@
 package io.ringsim.runtime;
 
+import akka.actor.ActorCell;
+import akka.dispatch.Envelope;
 import org.jspecify.annotations.Nullable;
 
 /** A unit of work that the event loop schedules: an actor processing one message, or a task. */
@@ -14,6 +16,16 @@ interface Turn {
     /** Returns the hash of the actor's name, or 0 for a task. */
     default long actor() {
         return 0;
+    }
+
+    /** Returns the actor, or null for a task. */
+    default @Nullable ActorCell cell() {
+        return null;
+    }
+
+    /** Returns the message at the head of the actor's mailbox, or null if there is none or the mailbox hides it. */
+    default @Nullable Envelope nextMessage() {
+        return null;
     }
 
     /** Returns whether the work belongs to one of Akka's internal actors. */

@@ -38,12 +38,18 @@ final class Watchdog {
     private synchronized void watch() {
         long interval = Math.max(1, timeout.toMillis() / POLLS_PER_TIMEOUT);
         long seen = EventLoop.NO_TURN;
+        long steps = 0;
         int polls = 0;
         try {
             while (!stopped) {
                 wait(interval);
                 long turn = world.loop.currentStep();
                 polls = turn != EventLoop.NO_TURN && turn == seen ? polls + 1 : 0;
+                var busy = world.loop.busyPeriod();
+                if (busy != null && world.loop.steps() != steps) {
+                    busy.onPoll(POLLS_PER_TIMEOUT);
+                }
+                steps = world.loop.steps();
                 seen = turn;
                 if (polls > 0 && polls % POLLS_PER_TIMEOUT == 0) {
                     reportStuckTurn(turn, timeout.multipliedBy(polls / POLLS_PER_TIMEOUT));

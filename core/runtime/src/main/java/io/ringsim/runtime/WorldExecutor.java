@@ -105,7 +105,7 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
             return;
         }
         if (taken < policy.maximum()) {
-            begin(task);
+            world.submit(assign(task));
         } else {
             policy.reject(task);
         }
@@ -116,10 +116,10 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
         return ready.size() + busy.size();
     }
 
-    private void begin(Runnable task) {
+    private Turn assign(Runnable task) {
         var turn = new ReadyTask(task);
         ready.add(turn);
-        world.loop.ready(turn);
+        return turn;
     }
 
     /** A task that is assigned to a thread and is in the run queue. */
@@ -160,7 +160,7 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
                 busy.remove(Thread.currentThread());
                 var next = policy.queue().poll();
                 if (next != null) {
-                    begin(next);
+                    world.loop.ready(assign(next));
                 }
             }
         }

@@ -1,0 +1,77 @@
+package io.ringsim.runtime;
+
+import akka.actor.ActorCell;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A possible target of delays: one actor, the tasks of one actor, or the test. */
+final class Party {
+    /** Determines which delays a party may get. */
+    enum Kind {
+        /** The test, its threads and the actors of its test kit, which are never delayed. */
+        TEST,
+        /** Akka's internal actors, which get only short delays. */
+        INTERNAL,
+        /** A persistence plugin, which may be paused, but not until its own circuit breaker times out. */
+        PLUGIN,
+        APPLICATION
+    }
+
+    private static final String TEST_KIT = AkkaNames.PACKAGE + "actor.testkit.";
+    private static final Pattern PROBE = Pattern.compile("/system/[^/]+-\\d+"); // the kits number all their probes
+    private static final Pattern PLUGIN = Pattern.compile("/system/[^/]*(journal|snapshot)[^/]*");
+    private static final Pattern SERIAL = Pattern.compile("\\$[^/]*|[\\da-f]*\\d[\\da-f]*");
+
+    final String name;
+    /** A hash of the name that ignores serial numbers, so that all workers of a pool have the same role. */
+    final long role;
+
+    final DelayedTime delayed = new DelayedTime();
+    private Kind kind;
+    private @Nullable Party tasks;
+
+    Party(String name, Kind kind) {
+        this.name = name;
+        this.role = StableNames.hash(SERIAL.matcher(name).replaceAll(""));
+        this.kind = kind;
+    }
+
+    static Party of(ActorCell actor) {
+        return new Party(StableNames.of(actor), kindOf(actor));
+    }
+
+    private static Kind kindOf(ActorCell actor) {
+        if (actor.dispatcher() instanceof VirtualDispatcher dispatcher && dispatcher.isAkkaInternal()) {
+            return Kind.INTERNAL;
+        }
+        var path = actor.self().path().toStringWithoutAddress();
+        if (PROBE.matcher(path).matches()) {
+            return Kind.TEST;
+        }
+        return PLUGIN.matcher(path).matches() ? Kind.PLUGIN : Kind.APPLICATION;
+    }
+
+    /** Recognizes the guardian of a test kit, which has an ordinary path, by a message that is sent to it. */
+    void onMessage(Object message) {
+        if (message.getClass().getName().startsWith(TEST_KIT)) {
+            kind = Kind.TEST;
+        }
+    }
+
+    Kind kind() {
+        return kind;
+    }
+
+    boolean mayPause() {
+        return kind == Kind.APPLICATION || kind == Kind.PLUGIN;
+    }
+
+    /** Returns the party of the tasks that this party submits, and of the tasks that those submit. */
+    Party tasks() {
+        if (tasks == null) {
+            tasks = new Party("a task of " + name, kind == Kind.TEST ? Kind.APPLICATION : kind);
+            tasks.tasks = tasks;
+        }
+        return tasks;
+    }
+}
