@@ -826,7 +826,7 @@
                 <exclude>io/ringsim/runtime/Stages.java</exclude>
                 <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
                 <exclude>io/ringsim/runtime/BuildTool.java</exclude>
-                <exclude>io/ringsim/runtime/Coverage.java</exclude>
+                <exclude>io/ringsim/runtime/SweepCoverage.java</exclude>
                 <exclude>io/ringsim/runtime/SeedRun.java</exclude>
                 <exclude>io/ringsim/runtime/Sublists.java</exclude>
                 <exclude>io/ringsim/runtime/Sweep.java</exclude>

@@ -17,7 +17,7 @@ final class EventLoop {
     private final TaskThreads threads;
     private final PendingErrors pendingErrors;
     private @Nullable Turn turn;
-    private @Nullable Conditions conditions;
+    private @Nullable StepAssertions conditions;
     private boolean hasBlockedThreads;
     private @Nullable Runnable afterTurn;
     private boolean inTurn;
@@ -132,7 +132,7 @@ final class EventLoop {
         }
     }
 
-    void checkAfterEachStep(Conditions conditions) {
+    void checkAfterEachStep(StepAssertions conditions) {
         this.conditions = conditions;
     }
 

@@ -7,7 +7,6 @@ import akka.pattern.CircuitBreakerOpenException;
 import io.ringsim.runtime.SimulatedJournal.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,9 +106,10 @@ final class FaultSchedule {
     }
 
     /** Records for each requested kind whether this run had an opportunity to inject it. */
-    void addCoverageTo(Coverage<String> coverage) {
+    void addCoverageTo(SweepCoverage<String> coverage) {
         for (var kind : requested) {
-            coverage.add("the fault " + kind + " could never be injected: " + requirement(kind), possible.contains(kind));
+            coverage.add(
+                    "the fault " + kind + " could never be injected: " + requirement(kind), possible.contains(kind));
         }
     }
 
@@ -201,7 +201,7 @@ final class FaultSchedule {
         var failure = PendingErrors.cause(thrown);
         var cause = failure.getCause();
         boolean isExpected = (cause instanceof JournalException journal && journal.isInjected())
- || (hasInjected && isShardingRestart(failure))
+                || (hasInjected && isShardingRestart(failure))
                 || (hasInjected
                         && failure.getClass().getName().equals(JOURNAL_FAILURE)
                         && (cause instanceof JournalException || isTimeout(cause)));
@@ -283,7 +283,8 @@ final class FaultSchedule {
      * fail any application, so partitions and pauses wait until a cluster has recovered from earlier faults.
      */
     private boolean isClusterStable() {
-        return !world.supervisor.hasCluster() || (world.clock.nanos() >= unstableUntilNanos && world.supervisor.isReachable());
+        return !world.supervisor.hasCluster()
+                || (world.clock.nanos() >= unstableUntilNanos && world.supervisor.isReachable());
     }
 
     private static List<String> hosts(List<VirtualProcess> processes) {

@@ -100,7 +100,8 @@ final class ProcessSupervisor {
 
     /** Returns whether no cluster node sees another as unreachable. */
     boolean isReachable() {
-        return world.processes.running().stream().allMatch(system -> !isClusterNode(system) || ClusterNodes.reachesAll(system));
+        return world.processes.running().stream()
+                .allMatch(system -> !isClusterNode(system) || ClusterNodes.reachesAll(system));
     }
 
     void close() {

@@ -209,7 +209,7 @@ public final class SeedRun implements AutoCloseable {
                 .toList();
     }
 
-    void addCoverageTo(Coverage<String> coverage) {
+    void addCoverageTo(SweepCoverage<String> coverage) {
         worlds.forEach(world -> coverage.addAll(world.conditions.coverage));
         worlds.forEach(world -> world.faults.addCoverageTo(coverage));
     }

@@ -23,7 +23,7 @@ public final class Sweep {
     private final long rerunsMax;
     private final PrimitiveIterator.OfLong seeds;
     private final Map<String, FailureReruns> failures = new LinkedHashMap<>();
-    private Coverage<String> coverage = new Coverage<>();
+    private SweepCoverage<String> coverage = new SweepCoverage<>();
     private long concluded;
     private long lastPassed;
     private boolean isStopped;
@@ -136,12 +136,12 @@ public final class Sweep {
     /** Returns a run that fails if a situation was never reached, because test frameworks report failures by run. */
     private Optional<SeedRun> checkCoverage() {
         var uncovered = String.join("; ", coverage.uncovered());
-        coverage = new Coverage<>();
+        coverage = new SweepCoverage<>();
         if (uncovered.isEmpty()) {
             return Optional.empty();
         }
         if (isReplay || isPartial || isStopped || !failures.isEmpty()) {
-            Conditions.printNotChecked(
+            StepAssertions.printNotChecked(
                     uncovered, test.name() + (isReplay ? " replayed only one seed" : " did not complete all seeds"));
             return Optional.empty();
         }

@@ -18,7 +18,7 @@ public record TestIdentity(String name, Class<?> source) {
      * the root cause and the lines of the test that it came from. The message is ignored, because it contains values.
      */
     String kindOf(Throwable thrown) {
-        if (thrown instanceof Conditions.Violated violated) {
+        if (thrown instanceof StepAssertions.Violated violated) {
             return violated.assertion;
         }
         var root = rootCause(thrown);

@@ -30,9 +30,12 @@ import org.junit.jupiter.api.Test;
 class RandomFaultInjectionTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final SimulationSettings CRASHES = SimulationSettings.defaults().faults(CRASH);
+    private static final SimulationSettings CRASHES =
+            SimulationSettings.defaults().faults(CRASH);
 
-    @SimulationTest(seeds = 8, faults = {CRASH, PAUSE, JOURNAL_FAILURE})
+    @SimulationTest(
+            seeds = 8,
+            faults = {CRASH, PAUSE, JOURNAL_FAILURE})
     void faultsEndBeforeRunForReturns(Simulation simulation) {
         var system = simulation.start("desk", Notebook.create(text -> {}));
 
@@ -41,7 +44,9 @@ class RandomFaultInjectionTest {
         assertThat(simulation.isRunning(simulation.current(system))).isTrue();
     }
 
-    @SimulationTest(seeds = 8, faults = {CRASH, PAUSE, JOURNAL_FAILURE, JOURNAL_REJECTION})
+    @SimulationTest(
+            seeds = 8,
+            faults = {CRASH, PAUSE, JOURNAL_FAILURE, JOURNAL_REJECTION})
     void acknowledgedEventsSurviveAllFaults(Simulation simulation) {
         var stored = new ArrayList<String>();
         var system = simulation.start("desk", Notebook.create(stored::add));
@@ -92,7 +97,11 @@ class RandomFaultInjectionTest {
         var faults = faultsThatPreventACommit(failing);
 
         assertThat(faultsThatPreventACommit(failing)).isEqualTo(faults);
-        assertThat(faults).anyMatch(fault -> faultsThatPreventACommit(failing.injections(other -> other.id().equals(fault.id()))).size() == 1);
+        assertThat(faults)
+                .anyMatch(fault -> faultsThatPreventACommit(
+                                        failing.injections(other -> other.id().equals(fault.id())))
+                                .size()
+                        == 1);
     }
 
     private static List<Injection> faultsThatPreventACommit(SimulationSettings settings) {
@@ -118,7 +127,9 @@ class RandomFaultInjectionTest {
         }
     }
 
-    @SimulationTest(seeds = 1, faults = {CRASH, PARTITION, PAUSE})
+    @SimulationTest(
+            seeds = 1,
+            faults = {CRASH, PARTITION, PAUSE})
     void aClusterIsCompleteAgainAfterHealing(Simulation simulation) {
         var nodes = cluster(simulation);
 
@@ -126,12 +137,17 @@ class RandomFaultInjectionTest {
         simulation.runFor(MINUTE);
         simulation.faults().heal();
 
-        assertThat(nodes).allSatisfy(node -> assertThat(Cluster.get(simulation.current(node)).state().getMembers()).hasSize(3));
+        assertThat(nodes)
+                .allSatisfy(node -> assertThat(
+                                Cluster.get(simulation.current(node)).state().getMembers())
+                        .hasSize(3));
     }
 
     @Test
     void aNodeThatIsDownedInAPartitionRestartsAndRejoins() {
-        var settings = SimulationSettings.defaults().faults(PARTITION).injections(fault -> fault.duration().toSeconds() > 30);
+        var settings = SimulationSettings.defaults()
+                .faults(PARTITION)
+                .injections(fault -> fault.duration().toSeconds() > 30);
 
         boolean isAnyRestarted = LongStream.rangeClosed(1, 50).anyMatch(seed -> {
             try (var simulation = Simulation.with(settings.seed(seed))) {
@@ -152,7 +168,9 @@ class RandomFaultInjectionTest {
 
     private static List<ActorSystem<Object>> cluster(Simulation simulation) {
         var config = ConfigFactory.load("cluster");
-        var nodes = Stream.generate(() -> simulation.start("shop", Behaviors.ignore(), config)).limit(3).toList();
+        var nodes = Stream.generate(() -> simulation.start("shop", Behaviors.ignore(), config))
+                .limit(3)
+                .toList();
         nodes.forEach(node -> Cluster.get(node).join(nodes.get(0).address()));
         simulation.faults().heal();
         return nodes;

@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +78,10 @@ class SimulatedJournalTest {
     void aSnapshotReplacesTheDeletedEvents(Simulation simulation) {
         var system = start(simulation, "");
         for (int i = 0; i < 3; i++) {
-            write(simulation, system, Collections.nCopies(Notebook.SNAPSHOT_EVERY, "a").toArray());
+            write(
+                    simulation,
+                    system,
+                    Collections.nCopies(Notebook.SNAPSHOT_EVERY, "a").toArray());
         }
 
         write(simulation, crashAndRestart(simulation, system), "b");
@@ -187,7 +189,9 @@ class SimulatedJournalTest {
 
         @Override
         public Receive createReceive() {
-            return receiveBuilder().match(String.class, note -> persist(note, done -> {})).build();
+            return receiveBuilder()
+                    .match(String.class, note -> persist(note, done -> {}))
+                    .build();
         }
     }
 

@@ -1,6 +1,6 @@
 package io.ringsim.sweep;
 
-import io.ringsim.runtime.Coverage;
+import io.ringsim.runtime.SweepCoverage;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
@@ -20,7 +20,7 @@ public final class SweepResult {
     private final Map<FailurePattern, Failures> failures = new LinkedHashMap<>();
     private final Map<String, RequestCounts> requests = new LinkedHashMap<>();
     private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
-    private final Coverage<CoveragePoint> coverage = new Coverage<>();
+    private final SweepCoverage<CoveragePoint> coverage = new SweepCoverage<>();
     private final Map<String, List<Long>> times = new LinkedHashMap<>();
     private final List<Long> streamed = new ArrayList<>();
     private final List<Long> retries = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code always} and {@code sometimes} assertions of one simulation. */
-final class Conditions {
+final class StepAssertions {
     /** The failure of an assertion. Failures with the same name are of the same kind. */
     static final class Violated extends AssertionError {
         private static final long serialVersionUID = 1;
@@ -23,7 +23,7 @@ final class Conditions {
     private record Watched(String assertion, BooleanSupplier condition) {}
 
     /** The {@code sometimes} assertions, each as the sentence that reports it as not reached. */
-    final Coverage<String> coverage = new Coverage<>();
+    final SweepCoverage<String> coverage = new SweepCoverage<>();
 
     private final World world;
     private final List<Watched> invariants = new ArrayList<>();
@@ -32,7 +32,7 @@ final class Conditions {
     private boolean isEvaluating;
     private boolean hasEnded;
 
-    Conditions(World world) {
+    StepAssertions(World world) {
         this.world = world;
     }
 

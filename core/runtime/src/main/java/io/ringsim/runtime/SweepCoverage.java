@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 
 /** The situations that at least one run of a sweep should reach, and whether a run has reached them. */
 @API(status = API.Status.INTERNAL)
-public final class Coverage<T> {
+public final class SweepCoverage<T> {
     private final Map<T, Boolean> reached = new LinkedHashMap<>();
 
     /** Records one observation. A situation that was reached once stays reached. */
@@ -15,7 +15,7 @@ public final class Coverage<T> {
         reached.merge(situation, isReached, Boolean::logicalOr);
     }
 
-    void addAll(Coverage<T> other) {
+    void addAll(SweepCoverage<T> other) {
         other.reached.forEach(this::add);
     }
 
