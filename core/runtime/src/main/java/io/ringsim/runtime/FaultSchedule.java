@@ -106,7 +106,7 @@ final class FaultSchedule {
     }
 
     /** Records for each requested kind whether this run had an opportunity to inject it. */
-    void addCoverageTo(Coverage<String> coverage) {
+    void addCoverageTo(SweepCoverage<String> coverage) {
         for (var kind : requested) {
             coverage.add(
                     "the fault " + kind + " could never be injected: " + requirement(kind), possible.contains(kind));
