@@ -74,8 +74,7 @@ final class FaultSchedule {
     private boolean isTicking;
     private boolean hasInjected;
     private long unstableUntilNanos;
-    private long callEndNanos;
-    private long quietFromNanos;
+    private long quietFromNanos = Long.MAX_VALUE;
 
     FaultSchedule(World world) {
         this.world = world;
@@ -126,6 +125,11 @@ final class FaultSchedule {
     }
 
     // ---- called by the simulation
+
+    /** Reserves the end of the test's current wait for recovery. */
+    void onWait(long deadline) {
+        quietFromNanos = deadline - Math.min(MAX_RECOVERY.toNanos(), (deadline - world.clock.nanos()) / 3);
+    }
 
     void onStarted(ActorSystem<?> system) {
         if (requested.isEmpty()) {
@@ -239,12 +243,7 @@ final class FaultSchedule {
         if (mode == Mode.CONTINUOUS) {
             return LONGEST;
         }
-        long now = world.clock.nanos();
-        if (callEndNanos != world.until()) {
-            callEndNanos = world.until();
-            quietFromNanos = callEndNanos - Math.min(MAX_RECOVERY.toNanos(), (callEndNanos - now) / 3);
-        }
-        return Duration.ofNanos(Math.min(LONGEST.toNanos(), quietFromNanos - now));
+        return Duration.ofNanos(Math.min(LONGEST.toNanos(), quietFromNanos - world.clock.nanos()));
     }
 
     /** Counts an activity. Returns the random numbers for the fault that follows it, or null for no fault. */

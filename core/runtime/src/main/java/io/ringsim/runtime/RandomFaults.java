@@ -58,7 +58,7 @@ public final class RandomFaults {
         });
         long deadline = world.deadlineAfter(HEAL_TIMEOUT.toNanos());
         while (true) {
-            world.runUntil(() -> false, world.deadlineAfter(HEAL_CHECK_INTERVAL.toNanos()));
+            world.runTo(world.deadlineAfter(HEAL_CHECK_INTERVAL.toNanos()));
             var waiting = world.supervisor.problems();
             if (waiting.isEmpty()) {
                 return;
