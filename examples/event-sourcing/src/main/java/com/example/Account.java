@@ -15,8 +15,8 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.io.Serializable;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A bank account. The payer stores a debit, then sends the credit until the payee confirms it. The payee ignores
@@ -38,7 +38,9 @@ public final class Account extends EventSourcedBehavior<Account.Command, Account
 
     private record Retry(Transfer transfer) implements Command {}
 
-    public sealed interface Event extends Serializable {}
+    public sealed interface Event extends Serializable {
+        Transfer transfer();
+    }
 
     public record Debited(Transfer transfer) implements Event {}
 
@@ -46,23 +48,20 @@ public final class Account extends EventSourcedBehavior<Account.Command, Account
 
     public record Confirmed(Transfer transfer) implements Event {}
 
-    static final class State {
-        private final Set<Transfer> booked = new LinkedHashSet<>();
-        private final Set<Transfer> unconfirmed = new LinkedHashSet<>();
-        private int balance = OPENING_BALANCE;
-
+    record State(int balance, List<Transfer> booked, List<Transfer> unconfirmed) {
         private State apply(Event event) {
-            if (event instanceof Debited debited) {
-                balance -= debited.transfer.amount;
-                booked.add(debited.transfer);
-                unconfirmed.add(debited.transfer);
-            } else if (event instanceof Credited credited) {
-                balance += credited.transfer.amount;
-                booked.add(credited.transfer);
-            } else if (event instanceof Confirmed confirmed) {
-                unconfirmed.remove(confirmed.transfer);
+            var transfer = event.transfer();
+            if (event instanceof Debited) {
+                return new State(balance - transfer.amount, with(booked, transfer), with(unconfirmed, transfer));
             }
-            return this;
+            if (event instanceof Credited) {
+                return new State(balance + transfer.amount, with(booked, transfer), unconfirmed);
+            }
+            return new State(balance, booked, unconfirmed.stream().filter(open -> !open.equals(transfer)).toList());
+        }
+
+        private static List<Transfer> with(List<Transfer> transfers, Transfer added) {
+            return Stream.concat(transfers.stream(), Stream.of(added)).toList();
         }
     }
 
@@ -85,7 +84,7 @@ public final class Account extends EventSourcedBehavior<Account.Command, Account
 
     @Override
     public State emptyState() {
-        return new State();
+        return new State(OPENING_BALANCE, List.of(), List.of());
     }
 
     @Override
