@@ -62,6 +62,7 @@ final class JournalDatabase {
     private final List<String> persistenceIds = new ArrayList<>();
     private final NavigableMap<Long, Event> byOffset = new TreeMap<>();
     private final Set<VirtualProcess> clients = new LinkedHashSet<>();
+    private final Map<String, Map<String, StoredValue>> durableData = new LinkedHashMap<>();
     private long lastOffset;
     private Promise<Long> nextWrite = Promise.apply();
     private ToLongFunction<Randomness> latency = this::defaultLatency;
@@ -190,6 +191,11 @@ final class JournalDatabase {
 
     List<String> persistenceIds() {
         return List.copyOf(persistenceIds);
+    }
+
+    /** Returns the modifiable entries of one node's durable store for Distributed Data. */
+    Map<String, StoredValue> durableData(String store) {
+        return durableData.computeIfAbsent(store, name -> new TreeMap<>());
     }
 
     /** Returns the modifiable snapshots by sequence number. */

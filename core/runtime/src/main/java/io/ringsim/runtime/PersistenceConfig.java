@@ -15,6 +15,7 @@ final class PersistenceConfig {
     private static final String IN_MEMORY = "akka.persistence.journal.inmem";
     private static final String IN_MEMORY_CLASS = "akka.persistence.journal.inmem.InmemJournal";
     private static final String LOCAL_CLASS = "akka.persistence.snapshot.local.LocalSnapshotStore";
+    private static final String LMDB_CLASS = "akka.cluster.ddata.LmdbDurableStore";
     private static final String PACKAGE = PersistenceConfig.class.getPackageName();
     private static final String JOURNAL_CLASS = PACKAGE + ".VirtualJournal";
     private static final String SNAPSHOT_CLASS = PACKAGE + ".VirtualSnapshotStore";
@@ -56,6 +57,8 @@ final class PersistenceConfig {
             define(plugin, JOURNAL_CLASS, overrides);
         } else if (LOCAL_CLASS.equals(className)) {
             define(plugin, SNAPSHOT_CLASS, overrides);
+        } else if (LMDB_CLASS.equals(className)) {
+            overrides.put(plugin + ".store-actor-class", PACKAGE + ".VirtualDurableStore");
         }
     }
 

@@ -159,7 +159,7 @@ final class WorldConfig {
                 replaceComponents(inner, deeper, overrides);
             } else if (key.equals("type") && STOCK_TYPES.contains(String.valueOf(value.unwrapped()))) {
                 overrides.put(inner, VirtualDispatcherConfigurator.class.getName());
-            } else if (key.equals("class")) {
+            } else if (key.equals("class") || key.equals("store-actor-class")) {
                 PersistenceConfig.replace(path, value.unwrapped(), overrides);
             }
         }

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.ActorRef;
 import akka.actor.Props;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import akka.persistence.AbstractPersistentActor;
 import akka.persistence.journal.EventAdapter;
 import akka.persistence.journal.EventSeq;
@@ -177,6 +181,34 @@ class SimulatedJournalTest {
 
         assertThat(stored).containsExactly("v1 <a>");
         assertThat(simulation.journal().events(ID)).containsExactly("<a>", "<b>");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ddata", "eventsourced"})
+    void aRememberedEntityStartsAgainAfterItsWholeClusterCrashes(String store) {
+        var key = EntityTypeKey.create(String.class, "note");
+        var config = ConfigFactory.parseString("""
+                akka.cluster.seed-nodes = ["akka://desk@10.0.0.1:25520"]
+                akka.cluster.sharding { remember-entities = on, remember-entities-store = %s }
+                """.formatted(store)).withFallback(ConfigFactory.load("cluster"));
+        var guardian = Behaviors.<Void>setup(context -> {
+            ClusterSharding.get(context.getSystem()).init(Entity.of(key, entity -> {
+                stored.add(entity.getEntityId());
+                return Behaviors.ignore();
+            }));
+            return Behaviors.empty();
+        });
+        try (var simulation = Simulation.seeded(1)) {
+            var system = simulation.start("desk", guardian, config);
+            simulation.runFor(WAIT);
+            ClusterSharding.get(system).entityRefFor(key, "a").tell("start");
+            simulation.runFor(WAIT);
+
+            crashAndRestart(simulation, system);
+            simulation.runFor(WAIT);
+
+            assertThat(stored).containsExactly("a", "a");
+        }
     }
 
     private final class Classic extends AbstractPersistentActor {
