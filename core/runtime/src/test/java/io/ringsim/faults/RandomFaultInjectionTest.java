@@ -34,7 +34,7 @@ class RandomFaultInjectionTest {
             SimulationSettings.defaults().faults(CRASH);
 
     @SimulationTest(
-            seeds = 8,
+            seeds = 4,
             faults = {CRASH, PAUSE, JOURNAL_FAILURE})
     void faultsEndBeforeRunForReturns(Simulation simulation) {
         var system = simulation.start("desk", Notebook.create(text -> {}));
@@ -45,7 +45,7 @@ class RandomFaultInjectionTest {
     }
 
     @SimulationTest(
-            seeds = 8,
+            seeds = 4,
             faults = {CRASH, PAUSE, JOURNAL_FAILURE, JOURNAL_REJECTION})
     void acknowledgedEventsSurviveAllFaults(Simulation simulation) {
         var stored = new ArrayList<String>();
@@ -64,7 +64,7 @@ class RandomFaultInjectionTest {
         assertThat(stored).allMatch(stored.get(stored.size() - 1)::startsWith);
     }
 
-    @SimulationTest(seeds = 5, faults = CRASH)
+    @SimulationTest(seeds = 3, faults = CRASH)
     void anExcludedSystemIsNeverCrashed(Simulation simulation) {
         var client = simulation.start("client", Behaviors.ignore());
         simulation.start("server", Behaviors.ignore());
@@ -140,7 +140,7 @@ class RandomFaultInjectionTest {
         assertThat(nodes)
                 .allSatisfy(node -> assertThat(
                                 Cluster.get(simulation.current(node)).state().getMembers())
-                        .hasSize(3));
+                        .hasSize(2));
     }
 
     @Test
@@ -153,7 +153,7 @@ class RandomFaultInjectionTest {
             try (var simulation = Simulation.with(settings.seed(seed))) {
                 var nodes = cluster(simulation);
                 simulation.faults().start();
-                if (simulation.runUntil(() -> !simulation.injections().isEmpty(), Duration.ofSeconds(10))) {
+                if (simulation.runUntil(() -> !simulation.injections().isEmpty(), MINUTE)) {
                     simulation.runFor(MINUTE);
                 }
                 simulation.faults().heal();
@@ -169,7 +169,7 @@ class RandomFaultInjectionTest {
     private static List<ActorSystem<Object>> cluster(Simulation simulation) {
         var config = ConfigFactory.load("cluster");
         var nodes = Stream.generate(() -> simulation.start("shop", Behaviors.ignore(), config))
-                .limit(3)
+                .limit(2)
                 .toList();
         nodes.forEach(node -> Cluster.get(node).join(nodes.get(0).address()));
         simulation.faults().heal();

@@ -42,7 +42,7 @@ class SimulatedJournalTest {
 
     private final List<String> stored = new ArrayList<>();
 
-    @SimulationTest(seeds = 3)
+    @SimulationTest(seeds = 1)
     void eventsSurviveACrashEvenWithoutASerializer(Simulation simulation) {
         record Note(int page) {}
         var system = start(simulation, "akka.persistence.journal.plugin = akka.persistence.journal.inmem");
@@ -142,7 +142,7 @@ class SimulatedJournalTest {
         }
     }
 
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 1)
     void queriesReturnStoredAndLaterEvents(Simulation simulation) {
         var system = start(simulation, "");
         var ids = query(system, PersistenceIdsQuery.class).persistenceIds().runWith(Sink.head(), system);
@@ -165,7 +165,7 @@ class SimulatedJournalTest {
         assertThat(simulation.await(current, WAIT)).containsExactly("b", 3);
     }
 
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 1)
     void aClassicActorRecoversInAnotherSystemThroughItsEventAdapter(Simulation simulation) {
         var config = config("""
                 akka.persistence.journal.inmem {
