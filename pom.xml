@@ -30,6 +30,7 @@
 
     <!-- Never name these "akka" or "akka.version": Surefire hands -D properties to the test JVM, where Akka reads them. -->
     <ringsim.akka.version>2.6.21</ringsim.akka.version>
+    <ringsim.pekko.version>1.7.0</ringsim.pekko.version>
     <ringsim.scala.binary>2.13</ringsim.scala.binary>
     <!-- so that "mvn test -Dtest=NAME" works here: only one module has that test -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -534,6 +535,10 @@
           </configuration>
         </plugin>
         <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
@@ -817,9 +822,16 @@
                 <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
                 <exclude>io/ringsim/runtime/BusyTime.java</exclude>
                 <exclude>io/ringsim/runtime/DurationText.java</exclude>
+                <exclude>io/ringsim/runtime/SeedFailureReport.java</exclude>
                 <exclude>io/ringsim/runtime/Stages.java</exclude>
                 <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
-                <exclude>io/ringsim/runtime/TestSeed.java</exclude>
+                <exclude>io/ringsim/runtime/BuildTool.java</exclude>
+                <exclude>io/ringsim/runtime/Coverage.java</exclude>
+                <exclude>io/ringsim/runtime/SeedRun.java</exclude>
+                <exclude>io/ringsim/runtime/Sublists.java</exclude>
+                <exclude>io/ringsim/runtime/Sweep.java</exclude>
+                <exclude>io/ringsim/runtime/SweepProperties.java</exclude>
+                <exclude>io/ringsim/runtime/TestIdentity.java</exclude>
                 <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
                 <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
                 <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>

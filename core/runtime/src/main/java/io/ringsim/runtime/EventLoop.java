@@ -19,6 +19,7 @@ final class EventLoop {
     private final TaskThreads threads;
     private final PendingErrors pendingErrors;
     private @Nullable Turn turn;
+    private @Nullable Conditions conditions;
     private boolean hasBlockedThreads;
     private boolean inTurn;
     private long mark;
@@ -130,6 +131,13 @@ final class EventLoop {
         }
         steps++;
         pendingErrors.throwFirst();
+        if (conditions != null) {
+            conditions.check();
+        }
+    }
+
+    void checkAfterEachStep(Conditions conditions) {
+        this.conditions = conditions;
     }
 
     /** Runs a task on another thread, in the middle of the running code, until the task finishes or blocks. */
