@@ -24,7 +24,10 @@ final class BusyPeriod {
     static final int STRIDE = 1_021;
 
     /** The work of running a turn on another thread. */
-    static final int THREAD_SWITCH = 20;
+    static final int THREAD_SWITCH = 40;
+
+    /** The work of throwing and logging an exception, and restarting the actor. */
+    static final int FAILURE = 500;
 
     private static final int CATCH_UP_STRIDE = 7; // while timers are overdue
     private static final long FREE_WORK = 1_000_000;
@@ -34,12 +37,38 @@ final class BusyPeriod {
     private static final long PATIENT_COST = 11_000_000;
     private static final long LIVELOCK_COST = 12_000_000;
     private static final long MAX_NANOS_WITHOUT_TIMER = Duration.ofMinutes(10).toNanos();
-    private static final int STREAM_BATCH_WORK = 1_000; // a fused stream resumes itself after this many events
-    private static final int STREAM_BATCH_COST = 64;
-    private static final int SYSTEM_MESSAGE_COST = 8;
-    private static final String STREAM_BATCH = AkkaNames.PACKAGE + "stream.impl.fusing.";
+    private static final String STREAMS = AkkaNames.PACKAGE + "stream.impl.fusing.";
     private static final int NAMED_STEPS = 3_000; // more than one actor can take in a row under PRIORITIES
     private static final int NAMES = 8;
+
+    /** How much a step advances the time, and how much it counts towards a livelock. */
+    private enum Weight {
+        PLAIN(1, 1),
+        SYSTEM_MESSAGE(1, 8),
+        STREAM_SIGNAL(8, 1),
+        /** A fused stream resumes itself after 1,000 events. */
+        STREAM_BATCH(1_000, 64);
+
+        private final long work;
+        private final long cost;
+
+        Weight(long work, long cost) {
+            this.work = work;
+            this.cost = cost;
+        }
+
+        static Weight of(@Nullable Turn turn) {
+            var envelope = turn == null ? null : turn.nextMessage();
+            if (envelope == null) {
+                return turn == null || turn.cell() == null ? PLAIN : SYSTEM_MESSAGE;
+            }
+            var type = envelope.message().getClass().getName();
+            if (!type.startsWith(STREAMS)) {
+                return PLAIN;
+            }
+            return type.contains("Resume") ? STREAM_BATCH : STREAM_SIGNAL;
+        }
+    }
 
     private record Spinner(String message, int steps) {}
 
@@ -56,7 +85,7 @@ final class BusyPeriod {
     private long lastDeadline;
     private int stride = STRIDE;
     private int named;
-    private int polls; // an approximate count is enough
+    private long progress;
     private volatile boolean isOverdue;
 
     BusyPeriod(World world) {
@@ -86,18 +115,18 @@ final class BusyPeriod {
         lastDeadline = deadline;
         cost = 0;
         nextScan = 0;
-        polls = 0;
+        progress++;
         forgetNames();
     }
 
-    /**
-     * Counts a poll of the {@link Watchdog}, on its thread. This catches loops whose turns are too slow to reach the
-     * limit on work.
-     */
-    void onPoll(int pollsPerTimeout) {
-        if (++polls % pollsPerTimeout == 0) {
-            isOverdue = true;
-        }
+    /** Returns the number of the test's waits that have succeeded. Other threads may see a stale value. */
+    long progress() {
+        return progress;
+    }
+
+    /** Notes that the period has used more CPU time than the turn timeout. Thread-safe. */
+    void onOverdue() {
+        isOverdue = true;
     }
 
     /**
@@ -112,13 +141,10 @@ final class BusyPeriod {
             stride = 1;
             return stride;
         }
-        var envelope = turn == null ? null : turn.nextMessage();
-        var type = envelope == null ? "" : envelope.message().getClass().getName();
-        boolean isStreamBatch = type.startsWith(STREAM_BATCH) && type.contains("Resume");
-        boolean isSystemMessage = envelope == null && turn != null && turn.cell() != null;
+        var weight = Weight.of(turn);
         long before = Math.max(counted, FREE_WORK);
-        work += (long) stride * (isStreamBatch ? STREAM_BATCH_WORK : 1);
-        cost += (long) stride * (isStreamBatch ? STREAM_BATCH_COST : isSystemMessage ? SYSTEM_MESSAGE_COST : 1);
+        work += stride * weight.work;
+        cost += stride * weight.cost;
         counted = work;
         if (work > before) {
             advance(work - before);

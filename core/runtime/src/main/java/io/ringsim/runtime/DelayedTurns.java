@@ -81,9 +81,21 @@ final class DelayedTurns implements ReadyTurns {
     // ---- turns
 
     void onSent(ActorCell recipient, Envelope envelope) {
+ if (isSaturated()) {
+ return;
+}
         var party = partyOf(recipient);
         party.onMessage(envelope.message());
         messages.put(envelope, events.cause().delayedBy(-party.delayed.at(now())));
+    }
+
+    /**
+     * Returns whether the loop is so busy that tracking each message costs too much. A turn then inherits the cause of
+     * the code that made it ready.
+     */
+    private boolean isSaturated() {
+        var busy = world.loop.busyPeriod();
+        return busy != null && busy.takesTime();
     }
 
     /** Notes that the running code blocks, and will continue as the given turn. */
@@ -108,9 +120,10 @@ final class DelayedTurns implements ReadyTurns {
                 return next.turn;
             }
             var envelope = next.turn.nextMessage();
+ var sent = envelope == null || isSaturated() ? null : messages.get(envelope);
             work = envelope != null ? kindOf(envelope.message()) : kindWithoutMessage(next);
-            if (!delay(next, envelope)) {
-                var sent = envelope == null ? null : messages.remove(envelope);
+if (!delay(next, envelope, sent == null ? next.origin : sent)) {
+ if (sent != null) { messages.remove(envelope); }
                 long lag = sent == null ? next.origin.lag() : sent.lag() + next.party.delayed.at(now());
                 events.setCause(new Cause(next.party, lag));
                 return next.turn;
@@ -130,14 +143,13 @@ final class DelayedTurns implements ReadyTurns {
     }
 
     /** Delays the turn and returns true, or returns false if the turn is to run now. */
-    private boolean delay(Queued next, @Nullable Envelope envelope) {
+    private boolean delay(Queued next, @Nullable Envelope envelope, Cause sender) {
         if (suspended
                 || next.resumption != null
                 || next.party.kind() == Party.Kind.TEST
                 || (envelope != null && envelope.message().getClass().getName().startsWith(GUARDIAN_START))) {
             return false;
         }
-        var sender = envelope == null ? next.origin : messages.getOrDefault(envelope, next.origin);
         next.delay = jitter.turnDelay(next.party, sender.party(), work);
         long nanos = next.delay.nanos();
         if (nanos == 0) {

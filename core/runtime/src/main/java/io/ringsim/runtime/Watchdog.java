@@ -3,6 +3,8 @@ package io.ringsim.runtime;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
+import java.lang.management.ManagementFactory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +23,9 @@ final class Watchdog {
     private final World world;
     private final Duration timeout;
     private final Thread thread = new Thread(this::watch, "ringsim-watchdog");
+    private @Nullable BusyPeriod busy;
+    private long progress;
+    private long busySince; // in CPU time of the driver thread
     private boolean stopped;
 
     private Watchdog(World world, Duration timeout) {
@@ -38,18 +43,13 @@ final class Watchdog {
     private synchronized void watch() {
         long interval = Math.max(1, timeout.toMillis() / POLLS_PER_TIMEOUT);
         long seen = EventLoop.NO_TURN;
-        long steps = 0;
         int polls = 0;
         try {
             while (!stopped) {
                 wait(interval);
                 long turn = world.loop.currentStep();
                 polls = turn != EventLoop.NO_TURN && turn == seen ? polls + 1 : 0;
-                var busy = world.loop.busyPeriod();
-                if (busy != null && world.loop.steps() != steps) {
-                    busy.onPoll(POLLS_PER_TIMEOUT);
-                }
-                steps = world.loop.steps();
+                checkBusyPeriod();
                 seen = turn;
                 if (polls > 0 && polls % POLLS_PER_TIMEOUT == 0) {
                     reportStuckTurn(turn, timeout.multipliedBy(polls / POLLS_PER_TIMEOUT));
@@ -57,6 +57,27 @@ final class Watchdog {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Catches a loop whose turns are too slow to reach the limit on work soon. It measures CPU time, so that an
+     * overloaded machine does not turn a finite burst into a livelock.
+     */
+    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
+    private void checkBusyPeriod() {
+        var current = world.loop.busyPeriod();
+        if (current == null) {
+            return;
+        }
+        long cpu = ManagementFactory.getThreadMXBean().getThreadCpuTime(world.driver().getId());
+        if (current != busy || current.progress() != progress) {
+            busy = current;
+            progress = current.progress();
+            busySince = cpu;
+        } else if (Duration.ofNanos(cpu - busySince).compareTo(timeout) > 0) {
+            current.onOverdue();
+            busySince = cpu;
         }
     }
 
