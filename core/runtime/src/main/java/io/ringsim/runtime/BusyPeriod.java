@@ -44,7 +44,8 @@ final class BusyPeriod {
     /** How much a step advances the time, and how much it counts towards a livelock. */
     private enum Weight {
         PLAIN(1, 1),
-        SYSTEM_MESSAGE(1, 8),
+        SYSTEM_MESSAGE(1, 16),
+        TIMER(1, 8),
         STREAM_SIGNAL(8, 1),
         /** A fused stream resumes itself after 1,000 events. */
         STREAM_BATCH(1_000, 64);
@@ -64,7 +65,7 @@ final class BusyPeriod {
             }
             var type = envelope.message().getClass().getName();
             if (!type.startsWith(STREAMS)) {
-                return PLAIN;
+                return type.startsWith(AkkaNames.PACKAGE) && type.endsWith("TimerMsg") ? TIMER : PLAIN;
             }
             return type.contains("Resume") ? STREAM_BATCH : STREAM_SIGNAL;
         }

@@ -18,6 +18,7 @@ final class Jitter {
     private static final int SHORTEST_PAUSE = 20; // 2^20 ns, about 1 ms
     private static final long TIMER_STEP = 10_000_000; // the tick duration of Akka's default scheduler
     private static final int SHORT_DELAYS_PER_BUDGET = 16; // so that short delays leave room for pauses
+    private static final int REPEATS_PER_BUDGET = 4; // so that pauses at known sites leave room for new sites
     private static final int DELAYED_VISITS = 32; // the visits to a site after which short delays become rarer
     private static final int IMMEDIATE_VISITS = 4; // the same for tasks that start at once
     private static final double FIRST_VISIT = 0.7; // the probability of a pause at a site that the seed has chosen
@@ -72,14 +73,15 @@ final class Jitter {
     /** Returns the delay of a turn that is about to run. {@code work} is a hash of the kind of message or task. */
     Delay turnDelay(Party party, Party sender, long work) {
         var timer = timers.newest();
-        int pending = timer == null ? 0 : timer.cause.party() == sender ? 1 : 2;
+        boolean isAwaited = timer != null && timer.cause.party() == sender; // such as the request of an ask
+ int pending = timer == null ? 0 : isAwaited ? 1 : 2;
         var site = visit(party, 31 * (31 * sender.role + work) + pending);
         var random = Randomness.of(site.visit());
         long brief = isDelayed(site, random) ? logUniform(random, MIN_MAGNITUDE, magnitude) : 0;
         if (party.mayPause()
                 && random.withProbability(site.visitsInWait == 1 ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
-                && Randomness.of(site.key).withProbability(pausedShare)) {
-            long pause = pause(random);
+                && Randomness.of(site.key).withProbability(isAwaited ? 2 * pausedShare : pausedShare)) {
+            long pause = pause(random, site.visitsInWait == 1 ? waits.room() : waits.room() / REPEATS_PER_BUDGET);
             if (pause > 0 && world.injections.admit(Injection.Kind.PAUSE, party.name, site.visit(), pause)) {
                 return new Delay(Injection.Kind.PAUSE, site.visit(), pause);
             }
@@ -130,9 +132,8 @@ final class Jitter {
      * Returns the length of a pause. Most pauses end near the time when a timer is due, because that is where a slow
      * actor changes the outcome. The newest timer is preferred, since it most likely waits for this turn.
      */
-    private long pause(Randomness random) {
+    private long pause(Randomness random, long room) {
         long now = world.clock.nanos();
-        long room = waits.room();
         long most = Math.min(room, maxPause);
         long off = logUniform(random, MIN_MAGNITUDE, magnitude);
         long unaimed = logUniform(random, SHORTEST_PAUSE, Long.SIZE - Long.numberOfLeadingZeros(maxPause));

@@ -27,6 +27,7 @@ final class Party {
     final long role;
 
     final DelayedTime delayed = new DelayedTime();
+    long lastWork; // the kind of its last turn
     private Kind kind;
     private @Nullable Party tasks;
 
