@@ -822,7 +822,6 @@
                 <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
                 <exclude>io/ringsim/runtime/BusyTime.java</exclude>
                 <exclude>io/ringsim/runtime/DurationText.java</exclude>
-                <exclude>io/ringsim/runtime/SeedFailureReport.java</exclude>
                 <exclude>io/ringsim/runtime/Stages.java</exclude>
                 <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
                 <exclude>io/ringsim/runtime/BuildTool.java</exclude>

@@ -23,6 +23,8 @@ public final class Agent {
 
     private static void install(String arguments, Instrumentation instrumentation) {
         if (System.getProperty(PRESENT) == null) {
+            // This transformer runs first, because it classifies calls by their original targets.
+            instrumentation.addTransformer(new ObservingTransformer(RewrittenClasses.parse(arguments)));
             instrumentation.addTransformer(new CallSiteTransformer(RewrittenClasses.parse(arguments)));
             System.setProperty(PRESENT, "true");
         }

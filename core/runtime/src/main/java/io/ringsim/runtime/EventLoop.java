@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import akka.actor.ActorCell;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ final class EventLoop {
     }
 
     void ready(Turn turn) {
+        world.observe(turn);
         ready.add(turn);
     }
 
@@ -57,6 +59,11 @@ final class EventLoop {
     @Nullable
     Turn turn() {
         return inTurn ? turn : null;
+    }
+
+    /** Returns the running actor, or null while a task, an event or the test is running. */
+    @Nullable ActorCell actor() {
+        return inTurn && turn != null ? turn.origin().cell() : null;
     }
 
     boolean isInAkkaTurn() {
@@ -123,6 +130,7 @@ final class EventLoop {
         inTurn = true;
         try {
             if (next != null) {
+                recordStart(next);
                 next.take();
             } else if (delays == null) {
                 events.runNext();
@@ -153,6 +161,8 @@ final class EventLoop {
 
     /** Runs a task on another thread, in the middle of the running code, until the task finishes or blocks. */
     void runNested(Turn task) {
+        world.observe(task);
+        recordStart(task);
         var outer = turn;
         boolean wasInTurn = inTurn;
         turn = task;
@@ -164,6 +174,12 @@ final class EventLoop {
             inTurn = wasInTurn;
         }
         steps++;
+    }
+
+    private void recordStart(Turn next) {
+        if (world.recording != null) {
+            world.recording.started(next);
+        }
     }
 
     private void sample(@Nullable Turn next) {

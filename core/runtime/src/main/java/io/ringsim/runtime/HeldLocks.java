@@ -29,6 +29,10 @@ final class HeldLocks {
         return isTaken;
     }
 
+    boolean isAnyHeld() {
+ return !held.isEmpty();
+}
+
     void release(Lock lock) {
         lock.unlock();
         int last = held.lastIndexOf(lock);

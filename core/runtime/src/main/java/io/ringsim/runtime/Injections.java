@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,9 +11,11 @@ import java.util.function.Predicate;
 final class Injections {
     private final VirtualClock clock;
     private final Predicate<Injection> filter;
+    private final @Nullable Recorder recorder;
     private final Map<String, Injection> admitted = new LinkedHashMap<>();
 
-    Injections(VirtualClock clock, Predicate<Injection> filter) {
+    Injections(VirtualClock clock, Predicate<Injection> filter, @Nullable Recorder recorder) {
+this.recorder = recorder;
         this.clock = clock;
         this.filter = filter;
     }
@@ -26,18 +29,23 @@ final class Injections {
         if (!filter.test(injection)) {
             return false;
         }
-        admitted.putIfAbsent(injection.id(), injection);
+        if (admitted.putIfAbsent(injection.id(), injection) == null && recorder != null) {
+recorder.injected(injection);
+}
         return true;
     }
 
     /** Corrects the log for an injection that ends earlier than planned. */
     void endBy(Injection.Kind kind, String target, long number, long endNanos) {
         var id = new Injection(kind, target, number, Duration.ZERO, Duration.ZERO).id();
-        admitted.computeIfPresent(id, (same, planned) -> {
+        var corrected = admitted.computeIfPresent(id, (same, planned) -> {
             long nanos = Math.min(
                     planned.duration().toNanos(), endNanos - planned.at().toNanos());
             return new Injection(kind, target, number, planned.at(), Duration.ofNanos(nanos));
         });
+if (corrected != null && recorder != null) {
+recorder.injected(corrected);
+}
     }
 
     List<Injection> list() {

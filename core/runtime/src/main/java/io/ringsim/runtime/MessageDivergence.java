@@ -27,17 +27,20 @@ record MessageDivergence(
         return first(
                         run,
                         other,
-                        message -> message.from() + " " + message.kind() + (message.mark() == Mark.DEAD_LETTER))
+                        message -> sender(message) + " " + message.kind() + isReceived(message))
                 .or(() -> first(run, other, message -> message.from() + " " + message.content()));
     }
 
     private static Optional<MessageDivergence> first(
             List<Message> run, List<Message> other, Function<Message, String> comparisonKey) {
         Map<String, Queue<Message>> others = new HashMap<>(); // never iterated, so its order does not matter
-        other.forEach(message ->
+        other.stream().filter(message -> !message.isEvent()).forEach(message ->
                 others.computeIfAbsent(message.to(), any -> new ArrayDeque<>()).add(message));
         for (int i = 0; i < run.size(); i++) {
             var message = run.get(i);
+            if (message.isEvent()) {
+continue;
+}
             var instead = others.getOrDefault(message.to(), new ArrayDeque<>()).poll();
             if (instead == null || !comparisonKey.apply(instead).equals(comparisonKey.apply(message))) {
                 return Optional.of(new MessageDivergence(i, message, instead));
@@ -46,11 +49,22 @@ record MessageDivergence(
         return Optional.empty();
     }
 
-    String describe(long passing) {
-        var before = "Diverges from passing seed " + passing + " here: " + message.to() + " receives "
-                + message.content() + " from " + message.from();
-        return instead == null
-                ? before + "; in the passing run it receives no more messages."
-                : before + "; in the passing run it receives " + instead.content() + " from " + instead.from() + ".";
+    /** Returns the sender, unless it is a stream as a whole: which stream completes a shared future does not matter. */
+    private static String sender(Message message) {
+        return message.from().replaceFirst("flow-\\d+$", "");
+    }
+
+    private static boolean isReceived(Message message) {
+        return message.mark() != Mark.DEAD_LETTER && message.mark() != Mark.DROPPED && message.mark() != Mark.LOST;
+    }
+
+    /** Describes the divergence from the named passing run. */
+    String describe(String passing) {
+        return "Diverges from " + passing + " here: " + message.to() + " " + receipt(message) + "; in the passing run "
+                + (instead == null ? "there is no such message" : "it " + receipt(instead)) + ".";
+    }
+
+    private static String receipt(Message message) {
+        return (isReceived(message) || message.to().equals(ActorNames.NOBODY) ? "receives " : "misses ") + message.content() + " from " + message.from();
     }
 }

@@ -127,6 +127,7 @@ final class Processes {
                     + " can be restarted");
         }
         clearThreadLocals(started);
+        world.recordFault(started.process.name(), "RESTARTS");
         var restarted = start(started.name, started.guardian, started.config, overrides);
         started.process.restartedAs(process(restarted));
         all.remove(started);
@@ -177,6 +178,7 @@ final class Processes {
     }
 
     private boolean end(VirtualProcess process, boolean isPowerLoss) {
+        world.recordFault(process.name(), isPowerLoss ? "CRASHES" : "KILLED");
         process.crash();
         world.supervisor.cancelRestart(process);
         world.events.cancelAllOf(process, never -> {});
@@ -197,12 +199,17 @@ final class Processes {
     }
 
     boolean pause(ActorSystem<?> system) {
+world.recordFault(process(system).name(), "PAUSED");
         find(system).process.pause();
         return true;
     }
 
     void resume(ActorSystem<?> system) {
-        find(system).process.resume();
+var process = process(system);
+if (!process.isRunning() && !process.hasCrashed()) {
+world.recordFault(process.name(), "RESUMES");
+}
+process.resume();
     }
 
     /** Clears the calling thread's thread-local references to the actor systems. */

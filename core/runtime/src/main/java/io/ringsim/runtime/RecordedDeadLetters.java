@@ -2,36 +2,44 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorRef;
 import akka.actor.ActorRefProvider;
-import akka.actor.DeadLetter;
+import akka.actor.AllDeadLetters;
 import akka.actor.DeadLetterActorRef;
-import akka.actor.InternalActorRef;
 import akka.event.EventStream;
+import akka.event.SubchannelClassification;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A dead letter reference that reports each dead letter to a {@link Recorder}, then forwards it to Akka's own
- * reference.
- */
+/** The subscriber that passes a system's dead letters, dropped messages and unhandled messages to the recorder. */
 final class RecordedDeadLetters extends DeadLetterActorRef {
     private static final long serialVersionUID = 1L;
 
-    private final transient InternalActorRef delegate;
-    private final transient Recorder recorder;
+    private final transient World world;
+    private final String process;
 
-    RecordedDeadLetters(ActorRefProvider provider, InternalActorRef delegate, EventStream events, Recorder recorder) {
-        super(provider, delegate.path(), events);
-        this.delegate = delegate;
-        this.recorder = recorder;
+    private RecordedDeadLetters(ActorRefProvider provider, EventStream events, World world) {
+        super(provider, provider.rootPath().child("recorder"), events);
+        this.world = world;
+        this.process = world.processes.withNumber(provider.settings().config().getInt(WorldConfig.PROCESS)).name();
     }
 
-    /** Records a dead letter. A message that is not wrapped in {@code DeadLetter} is a late reply to an ask. */
-    @Override
-    public void $bang(Object message, @Nullable ActorRef sender) {
-        if (message instanceof DeadLetter dead) {
-            recorder.onDeadLetter(dead.message(), dead.recipient());
-        } else {
-            recorder.onDeadLetter(message, null);
+    /**
+     * Subscribes without adding a message to the run: {@code EventStream.subscribe} would notify an actor, so this calls
+     * the method that it overrides. It subscribes in every run, because the number of subscribers affects their order.
+     */
+    static void subscribe(ActorRefProvider provider, EventStream events, World world) {
+        try {
+            SubchannelClassification.class
+                    .getMethod("subscribe$", SubchannelClassification.class, Object.class, Object.class)
+                    .invoke(null, events, new RecordedDeadLetters(provider, events, world), AllDeadLetters.class);
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException("this Akka version is not supported: cannot subscribe to dead letters", changed);
         }
-        delegate.tell(message, sender);
+    }
+
+    @Override
+    public void $bang(Object event, @Nullable ActorRef sender) {
+        var recording = Recording.of(world);
+        if (recording != null && event instanceof AllDeadLetters letter) {
+            recording.undelivered(letter, process);
+        }
     }
 }

@@ -1,6 +1,8 @@
 package io.ringsim.runtime;
 
-import akka.actor.ActorRef;
+import akka.actor.ActorCell;
+import java.util.EnumMap;
+import java.util.stream.Stream;
 import akka.actor.typed.internal.AdaptMessage;
 import akka.dispatch.Envelope;
 import java.time.Duration;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -30,10 +33,29 @@ public final class Recorder implements Consumer<Trace.Event> {
         TIMEOUT,
         /** A message that could not be delivered. */
         DEAD_LETTER,
-        /** A notification that an actor has terminated. */
+        /** The termination or restart of an actor, or the completion of a stream. */
         END,
-        /** An unsupervised failure of an actor. */
-        FAILURE
+        /** An unsupervised failure of an actor, or the failure of a stream. */
+        FAILURE,
+        /** An exception that a supervisor handled. */
+        SUPERVISED,
+        /** A message that Akka dropped, for example because a buffer was full. */
+        DROPPED,
+        /** A message for which the recipient's behavior has no handler. */
+        UNHANDLED,
+        /** A message to another host that has not arrived. */
+        LOST,
+        /** A pause or fault that the seed or the test injected, or its end. */
+        FAULT,
+        /** The start of a task in a thread pool. */
+        TASK,
+        /** A note of the test, or a custom trace event. */
+        NOTE;
+
+        /** Returns whether a report shows such entries even if they are not among the last. */
+        boolean isNotable() {
+            return this != NONE && this != TIMER && this != END && this != TASK;
+        }
     }
 
     /**
@@ -46,8 +68,31 @@ public final class Recorder implements Consumer<Trace.Event> {
      * @param to the name of the recipient
      * @param content the message as one line of text, abbreviated if it is long
      * @param mark the category of the entry
+     * @param remark further details, such as the reason for a drop; may be empty
      */
-    public record Message(Duration sent, Duration received, String from, String to, String content, Mark mark) {
+    public record Message(Duration sent, Duration received, String from, String to, String content, Mark mark, String remark) {
+        /**
+         * Creates a message without a remark.
+         *
+         * @param sent the virtual time at which the message was sent
+         * @param received the virtual time at which the message was received
+         * @param from the name of the sender
+         * @param to the name of the recipient
+         * @param content the message as one line of text
+         * @param mark the category of the entry
+         */
+        public Message(Duration sent, Duration received, String from, String to, String content, Mark mark) {
+            this(sent, received, from, to, content, mark, "");
+        }
+
+        /** Returns whether the entry is an event of one party, as opposed to a message. */
+        boolean isEvent() {
+            return switch (mark) {
+                case END, FAILURE, SUPERVISED, FAULT, TASK, NOTE -> from.equals(to);
+                default -> false;
+            };
+        }
+
         /** {@return the content up to its first bracket or parenthesis, which for a record is the name of its class} */
         public String kind() {
             int details = content.indexOf('[');
@@ -57,23 +102,17 @@ public final class Recorder implements Consumer<Trace.Event> {
         }
     }
 
-    private record Sent(Object message, Duration at, String from, boolean byTimer) {}
-
-    private static final String TEST = "the test";
-    private static final String NOBODY = "nobody";
+    private static final int MAX_RETAINED = 200; // notable entries of each category that survive discarding
     private static final int MAX_MESSAGES = 20_000;
 
     private final boolean isOrderOnly;
     private final List<Message> messages = new ArrayList<>();
     private final Map<Long, Long> histories = new LinkedHashMap<>();
-    private final IdentityHashMap<Envelope, Sent> inFlight =
-            new IdentityHashMap<>(); // never iterated, so its order does not matter
-    private final IdentityHashMap<Turn, String> causes = new IdentityHashMap<>();
+    private final Map<String, Injection> injections = new LinkedHashMap<>();
     private long discarded;
     private @Nullable World world;
     private Duration at = Duration.ZERO;
-    private @Nullable String timer;
-    private @Nullable String task;
+    private boolean isFormatting;
 
     private Recorder(boolean isOrderOnly) {
         this.isOrderOnly = isOrderOnly;
@@ -81,7 +120,7 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     /**
      * {@return a new recorder that keeps messages with their content} It keeps at most 20,000 messages, and then
-     * discards the older half.
+     * discards the older half, except for the first faults, failures and undelivered messages.
      */
     public static Recorder ofMessages() {
         return new Recorder(false);
@@ -100,21 +139,15 @@ public final class Recorder implements Consumer<Trace.Event> {
      * there is only one.
      */
     public List<Message> messages() {
-        var systems = messages.stream()
-                .flatMap(message -> List.of(message.from, message.to).stream())
-                .filter(name -> name.contains("/"))
-                .map(name -> name.substring(0, name.indexOf('/')))
-                .distinct()
-                .toList();
-        var only = systems.size() == 1 ? systems.get(0) : "";
+        var names = names();
         return messages.stream()
                 .map(message -> new Message(
                         message.sent,
                         message.received,
-                        displayName(message.from, only),
-                        displayName(message.to, only),
+                        names.display(message.from),
+                        names.display(message.to),
                         message.content,
-                        message.mark))
+                        message.mark, message.remark))
                 .toList();
     }
 
@@ -137,187 +170,128 @@ public final class Recorder implements Consumer<Trace.Event> {
      * @param remark the text to show in the failure report
      */
     public void note(String remark) {
-        add(new Message(now(), now(), TEST, TEST, remark, Mark.NONE));
+        event(ActorNames.TEST, remark, Mark.NOTE);
     }
 
     /** Records a custom event that was added with {@link Trace#add(String, String)}. */
     @Override
     public void accept(Trace.Event event) {
         var at = Duration.ofNanos(event.nanos());
-        add(new Message(at, at, event.subject(), event.subject(), event.what(), Mark.NONE));
+        add(new Message(at, at, event.subject(), event.subject(), event.what(), Mark.NOTE));
     }
 
-    private static String displayName(String name, String system) {
-        if (name.equals(system + "/user")) {
-            return system;
-        }
-        var own = !system.isEmpty() && name.startsWith(system + "/") ? name.substring(system.length()) : name;
-        return own.startsWith("/user/") ? own.substring(6) : own.replace("/user/", "/");
+    ActorNames names() {
+        return ActorNames.of(messages.stream().flatMap(message -> Stream.of(message.from, message.to)));
+    }
+
+    List<Injection> injections() {
+        return List.copyOf(injections.values());
+    }
+
+    /** Returns the number of entries that were discarded to limit memory. */
+    long discarded() {
+        return discarded;
     }
 
     // ---- callbacks from the simulation
 
-    void begin(World in) {
+    /** Attaches to a new simulation. Returns the observer of its messages, or null if only their order is kept. */
+    @Nullable Recording begin(World in) {
         world = in;
+        if (isOrderOnly) {
+            return null;
+        }
+        RecorderHooks.ACTIVE.incrementAndGet();
+        return new Recording(in, this);
     }
 
     /** Detaches from a closed simulation. The recorded messages are kept. */
     void end(World which) {
+        if (!isOrderOnly) {
+            RecorderHooks.ACTIVE.decrementAndGet();
+        }
         if (which == world) {
             at = now();
             world = null;
-            inFlight.clear();
-            causes.clear();
         }
     }
 
-    boolean isOrderOnly() {
-        return isOrderOnly;
-    }
-
-    /** Attributes a newly scheduled task to the current actor. */
-    void onScheduled(Turn turn) {
-        if (!(turn instanceof VirtualMailbox)) {
-            causes.put(turn, actor());
+    /** Records a message that an actor is about to process. Returns an equivalent envelope to deliver. */
+    Envelope received(World in, ActorCell actor, Envelope queued, Envelope envelope) {
+        if (!(actor.dispatcher() instanceof VirtualDispatcher dispatcher && dispatcher.isAkkaInternal())) {
+            histories.merge(VirtualActorCell.nameOf(actor), StableNames.hash(envelope.message().getClass()), (before, type) -> 31 * before + type);
         }
+return in.recording == null ? envelope : in.recording.received(actor, queued, envelope);
     }
 
-    void onTurnStart(@Nullable Turn turn) {
-        task = turn == null ? null : causes.remove(turn);
-    }
-
-    /** Wraps a timer task so that its messages are attributed to the actor that is setting the timer. */
-    Runnable timer(Runnable body) {
+    /** Records an injection, or corrects the duration of one that is already recorded. */
+    void injected(Injection injection) {
         if (isOrderOnly) {
-            return body;
-        }
-        var setBy = actor();
-        return () -> {
-            var before = timer;
-            timer = setBy;
-            try {
-                body.run();
-            } finally {
-                timer = before;
-            }
-        };
-    }
-
-    void sent(Envelope envelope) {
-        if (!isOrderOnly) {
-            inFlight.put(envelope, new Sent(envelope.message(), now(), actor(), timer != null));
-        }
-    }
-
-    /** Records a message that an actor is about to process. Returns the envelope to deliver. */
-    Envelope received(VirtualMailbox actor, Envelope sent, Envelope envelope) {
-        var message = envelope.message();
-        if (!actor.isAkkaInternal()) {
-            histories.merge(actor.actor(), StableNames.hash(message.getClass()), (before, type) -> 31 * before + type);
-        }
-        var origin = inFlight.remove(sent);
-        if (isOrderOnly || origin == null) {
-            return envelope;
-        }
-        var to = actor.name();
-        if (!isApplicationMessage(origin.from, to, message)) {
-            return envelope;
-        }
-        var mark = isTimeout(message) ? Mark.TIMEOUT : origin.byTimer ? Mark.TIMER : Mark.NONE;
-        add(new Message(origin.at, now(), origin.from, to, MessageText.of(message), mark));
-        return message instanceof AdaptMessage<?, ?> reply
-                ? new Envelope(recordingAdapter(reply), envelope.sender())
-                : envelope;
-    }
-
-    /**
-     * Wraps the adapter of an ask reply or a piped future, so that the record shows the adapted message that the actor
-     * actually handles.
-     */
-    private <U, T> AdaptMessage<U, T> recordingAdapter(AdaptMessage<U, T> reply) {
-        long number = discarded + messages.size() - 1;
-        return new AdaptMessage<>(reply.message(), value -> {
-            T own = reply.adapter().apply(value);
-            int index = (int) (number - discarded);
-            if (index >= 0) {
-                var old = messages.get(index);
-                messages.set(
-                        index, new Message(old.sent, old.received, old.from, old.to, MessageText.of(own), old.mark));
-            }
-            return own;
-        });
-    }
-
-    void onDeadLetter(Object message, @Nullable ActorRef recipient) {
-        if (isOrderOnly
-                || !(recipient == null
-                        || StableNames.of(recipient.path().toString()).contains("/user"))) {
             return;
         }
-        var sent = inFlight.values().stream()
-                .filter(one -> one.message == message)
-                .findFirst()
-                .orElseGet(() -> new Sent(message, now(), actor(), timer != null));
-        var to = recipient == null
-                ? NOBODY
-                : system(sent.from) + recipient.path().toStringWithoutAddress();
-        if (isApplicationMessage(sent.from, to, message)) {
-            add(new Message(sent.at, now(), sent.from, to, MessageText.of(message), Mark.DEAD_LETTER));
+        var planned = injections.put(injection.id(), injection);
+        if (planned != null) {
+            Collections.replaceAll(messages, entry(planned), entry(injection));
+        } else if (injection.kind() != Injection.Kind.SHORT_DELAYS) { // a delayed message shows its own delay
+            add(entry(injection));
         }
     }
 
-    void onTerminated(String actor, String watcher) {
-        if (!isOrderOnly && watcher.contains("/user") && actor.contains("/user/")) {
-            add(new Message(now(), now(), actor, watcher, "terminated", Mark.END));
+    private static Message entry(Injection one) {
+        return new Message(one.at(), one.at(), one.target(), one.target(), InjectionText.event(one), Mark.FAULT);
+    }
+
+    void event(String subject, String what, Mark mark) {
+        add(new Message(now(), now(), subject, subject, what, mark));
+    }
+
+    /** Formats a message. The accesses of its {@code toString} method are not part of the run. */
+    String text(@Nullable Object message) {
+        isFormatting = true;
+        try {
+            return MessageText.of(message);
+        } finally {
+            isFormatting = false;
         }
     }
 
-    void failed(String actor, Throwable cause) {
-        if (!isOrderOnly) {
-            add(new Message(now(), now(), actor, actor, cause.toString(), Mark.FAILURE));
-        }
+    boolean isFormatting() {
+        return isFormatting;
     }
 
-    private static boolean isApplicationMessage(String from, String to, Object message) {
-        var type = message.getClass().getName();
-        if (type.startsWith(AkkaNames.PACKAGE + "stream.") || type.contains("GuardianStartup")) {
-            return false;
-        }
-        return to.contains("/user") || from.contains("/user") || !type.startsWith(AkkaNames.PACKAGE);
-    }
-
-    private static boolean isTimeout(Object message) {
-        var reply = message instanceof AdaptMessage<?, ?> adapted ? adapted.message() : message;
-        return reply instanceof TimeoutException
-                || (reply instanceof CompletionException failed && failed.getCause() instanceof TimeoutException);
-    }
-
-    private static String system(String name) {
-        int end = name.indexOf('/');
-        return end < 0 ? "" : name.substring(0, end);
-    }
-
-    private Duration now() {
+    Duration now() {
         return world == null ? at : world.clock.now();
     }
 
-    /** Returns the name of the actor to which the running code is attributed. */
-    private String actor() {
-        if (timer != null) {
-            return timer;
-        }
-        var turn = world == null ? null : world.loop.turn();
-        if (turn instanceof VirtualMailbox mailbox) {
-            return mailbox.name();
-        }
-        return task == null || turn == null ? TEST : task;
-    }
-
-    private void add(Message message) {
+    /** Appends an entry, and returns it. */
+    Message add(Message message) {
         if (messages.size() == MAX_MESSAGES) {
-            messages.subList(0, MAX_MESSAGES / 2).clear();
-            discarded += MAX_MESSAGES / 2;
+            var retained = new EnumMap<Mark, Integer>(Mark.class);
+            var older = messages.subList(0, MAX_MESSAGES / 2);
+            var kept = older.stream().filter(one -> one.mark.isNotable() && retained.merge(one.mark, 1, Integer::sum) <= MAX_RETAINED).toList();
+            discarded += older.size() - kept.size();
+            older.clear();
+            older.addAll(kept);
         }
         messages.add(message);
+        return message;
+    }
+
+    boolean isLast(Message entry) {
+        return !messages.isEmpty() && messages.get(messages.size() - 1).equals(entry);
+    }
+
+    /** Replaces an entry, or removes it if the replacement is null. Does nothing if the entry was discarded. */
+    @SuppressWarnings("ReferenceEquality") // equal entries are different messages
+    void replace(Message entry, @Nullable Message replacement) {
+        for (int i = messages.size() - 1; i >= 0; i--) {
+            if (messages.get(i) == entry) {
+                messages.remove(i);
+                if (replacement != null) {
+                    messages.add(i, replacement);
+                }
+                return;
+            }
+        }
     }
 }

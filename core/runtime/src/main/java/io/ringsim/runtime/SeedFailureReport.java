@@ -10,29 +10,29 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Builds the report of a failed run: its last messages, and where it diverges from a passing run. The report is added
+ * Builds the report of a failed run: the injected delays and faults, its messages, and where it diverges from a passing run. The report is added
  * to the test failure as text, and written to a file as a sequence diagram.
  *
  * @param counts the sentence that says how many seeds failed
  * @param passing the seed of the most similar passing run
  * @param other the messages of that run; empty if there is none
  */
-@API(status = API.Status.INTERNAL)
-public record SeedFailureReport(String test, long seed, String counts, long passing, List<Message> other) {
+record SeedFailureReport(String test, long seed, String counts, long passing, List<Message> other) {
     /** Returns the report of the recorded run, and writes its diagram to the directory. */
-    public String text(Recorder recorder, boolean isShrunk, Path directory) {
+    String text(Recorder recorder, boolean isShrunk, Path directory) {
         var messages = recorder.messages();
         var divergence = other.isEmpty()
                 ? null
                 : MessageDivergence.between(messages, other).orElse(null);
         var lines = MessageLine.of(messages, divergence == null ? -1 : divergence.index());
-        var text = new StringBuilder(counts);
+        var text = new StringBuilder(counts).append('\n').append(InjectionText.summary(recorder.injections(), isShrunk, recorder.names())).append("\n\n");
         if (lines.isEmpty()) {
-            text.append(" No application actor received a message.");
+            text.append("No application actor received a message.");
         } else {
-            text.append(" Last messages (virtual time in seconds):\n\n").append(table(lines));
+            var discarded = recorder.discarded() == 0 ? "" : "; " + recorder.discarded() + " early messages were discarded";
+text.append("Timeline (virtual time in seconds" + discarded + "):\n\n").append(table(lines));
             if (divergence != null) {
-                text.append("\n> ").append(divergence.describe(passing)).append('\n');
+                text.append("\n> ").append(divergence.describe(passing == seed ? "a passing run of the same seed" : "passing seed " + passing)).append('\n');
             }
             text.append("\nDiagram: ").append(save(diagram(lines).toSvg(), directory));
         }
@@ -41,26 +41,22 @@ public record SeedFailureReport(String test, long seed, String counts, long pass
 
     private static String table(List<MessageLine> lines) {
         int times = widest(lines.stream().map(MessageLine::time).toList());
-        int senders = widest(lines.stream().map(line -> line.message().from()).toList());
-        int receivers = widest(lines.stream().map(line -> line.message().to()).toList());
+        var arrows = lines.stream().filter(line -> !line.isGap() && !line.message().isEvent()).map(MessageLine::message).toList();
+        int senders = widest(arrows.stream().map(Message::from).toList());
+        int receivers = widest(arrows.stream().map(Message::to).toList());
         var table = new StringBuilder();
         for (var line : lines) {
-            if (line.times() == 0) {
-                table.append("  ...\n");
+            table.append(line.isDivergence() ? "> " : "  ");
+            if (line.isGap()) {
+                table.append(line.omitted()).append('\n');
                 continue;
             }
             var message = line.message();
             var remark = line.remark();
-            table.append(line.isDivergence() ? "> " : "  ")
-                    .append(" ".repeat(times - line.time().length()))
+            table.append(" ".repeat(times - line.time().length()))
                     .append(line.time())
                     .append("  ")
-                    .append(message.from())
-                    .append(" ".repeat(senders - message.from().length()))
-                    .append(" -> ")
-                    .append(message.to())
-                    .append(" ".repeat(receivers - message.to().length()))
-                    .append("  ")
+                    .append(message.isEvent() ? message.from() + ": " : padded(message.from(), senders) + " -> " + padded(message.to(), receivers) + "  ")
                     .append(message.content())
                     .append(remark.isEmpty() ? "" : "  (" + remark + ")")
                     .append('\n');
@@ -68,10 +64,14 @@ public record SeedFailureReport(String test, long seed, String counts, long pass
         return table.toString();
     }
 
+    private static String padded(String text, int width) {
+        return text + " ".repeat(width - text.length());
+    }
+
     private SequenceDiagram diagram(List<MessageLine> lines) {
         var rows = lines.stream().map(MessageLine::toRow).toList();
         var actors = rows.stream()
-                .filter(row -> row.style() != SequenceDiagram.Style.GAP)
+                .filter(row -> row.style() != SequenceDiagram.Style.SECTION)
                 .flatMap(row -> Stream.of(row.from(), row.to()))
                 .distinct()
                 .toList();
@@ -92,10 +92,5 @@ public record SeedFailureReport(String test, long seed, String counts, long pass
         } catch (IOException failed) {
             return "none, because " + file + " could not be written: " + failed.getMessage();
         }
-    }
-
-    /** Creates the report for a seed that was run on its own. */
-    public static SeedFailureReport forSingleSeed(String test, long seed) {
-        return new SeedFailureReport(test, seed, "Seed " + seed + " failed.", 0, List.of());
     }
 }

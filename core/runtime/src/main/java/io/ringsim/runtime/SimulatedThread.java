@@ -38,6 +38,7 @@ final class SimulatedThread {
         private final BooleanSupplier done;
         private final @Nullable Turn waiting = world.loop.turn();
         private final VirtualProcess process = world.process();
+        private final Turn origin = waiting == null ? this : waiting.origin();
         private boolean hasFailed;
 
         private Wait(BooleanSupplier done) {
@@ -57,6 +58,11 @@ final class SimulatedThread {
         @Override
         public @Nullable VirtualProcess process() {
             return process.hasCrashed() ? null : process; // after a crash the turn must still run, to unwind the thread
+        }
+
+        @Override
+        public Turn origin() {
+            return origin;
         }
 
         private boolean isOver() {
@@ -181,6 +187,10 @@ final class SimulatedThread {
 
     boolean isWaitingOnMonitor() {
         return waitMonitor != null;
+    }
+
+    boolean holdsMonitor() {
+        return entered.stream().anyMatch(Thread::holdsLock);
     }
 
     void enters(Object monitor) {

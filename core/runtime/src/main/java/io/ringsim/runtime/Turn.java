@@ -28,6 +28,11 @@ interface Turn {
         return null;
     }
 
+    /** Returns the turn that this turn continues after a blocking call, or else this turn. */
+    default Turn origin() {
+        return this;
+    }
+
     /** Returns whether the work belongs to one of Akka's internal actors. */
     default boolean isAkkaInternal() {
         return false;

@@ -58,6 +58,18 @@ final class VirtualActorCell extends ActorCell {
         }
     }
 
+    /** Records the messages from other mailboxes than {@link VirtualMailbox}. Akka calls this before each message. */
+    @Override
+    public void currentMessage_$eq(@Nullable Envelope envelope) {
+        super.currentMessage_$eq(envelope);
+        if (queue == null && envelope != null) {
+            var world = ((VirtualScheduler) system().scheduler()).world();
+            if (world.recorder != null && world.isRunningThread()) {
+                world.recorder.received(world, this, envelope, envelope);
+            }
+        }
+    }
+
     /** Lets Akka name and register the reference, then returns a copy with a seeded UID. */
     @Override
     public FunctionRef addFunctionRef(Function2<ActorRef, Object, BoxedUnit> receive, String name) {

@@ -28,7 +28,6 @@ final class VirtualActorRefProvider extends LocalActorRefProvider {
 
     private final World world;
     private @Nullable LocalActorRef guardian;
-    private @Nullable InternalActorRef deadLetters;
 
     VirtualActorRefProvider(
             String systemName, ActorSystem.Settings settings, EventStream eventStream, DynamicAccess dynamicAccess) {
@@ -48,21 +47,10 @@ final class VirtualActorRefProvider extends LocalActorRefProvider {
         this.world = World.withId(settings.config().getLong(World.CONFIG_KEY));
     }
 
-    /**
-     * Returns the dead letter reference. Akka also calls this from the superclass constructor, when {@code world} is
-     * still null.
-     */
     @Override
-    @SuppressWarnings("NullAway")
-    public InternalActorRef deadLetters() {
-        var original = super.deadLetters();
-        if (world == null || world.recorder == null || original == null) {
-            return original;
-        }
-        if (deadLetters == null) {
-            deadLetters = new RecordedDeadLetters(this, original, eventStream(), world.recorder);
-        }
-        return deadLetters;
+    public void init(ActorSystemImpl system) {
+        RecordedDeadLetters.subscribe(this, eventStream(), world);
+        super.init(system);
     }
 
     @Override

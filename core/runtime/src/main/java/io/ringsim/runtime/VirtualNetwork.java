@@ -146,6 +146,7 @@ public final class VirtualNetwork {
      * @param to the address of the receiving host
      */
     public void cut(String from, String to) {
+world.recordFault("network", "CUT from " + from + " to " + to);
         linkStates.put(new Link(from, to), State.CUT);
     }
 
@@ -156,6 +157,7 @@ public final class VirtualNetwork {
      * @param other the address of another host
      */
     public void hold(String one, String other) {
+world.recordFault("network", "HELD between " + one + " and " + other);
         linkStates.put(new Link(one, other), State.HELD);
         linkStates.put(new Link(other, one), State.HELD);
     }
@@ -167,6 +169,7 @@ public final class VirtualNetwork {
      * @param other the address of another host
      */
     public void release(String one, String other) {
+world.recordFault("network", "RELEASED between " + one + " and " + other);
         linkStates.remove(new Link(one, other), State.HELD);
         linkStates.remove(new Link(other, one), State.HELD);
         resumeHeld();
@@ -174,6 +177,7 @@ public final class VirtualNetwork {
 
     /** Removes all partitions, cuts and holds. Latency and packet loss settings are not changed. */
     public void heal() {
+world.recordFault("network", "HEALED");
         linkStates.clear();
         resumeHeld();
     }
@@ -206,7 +210,9 @@ public final class VirtualNetwork {
             }
         }
         randomCuts.addAll(cuts);
-        return () -> cuts.forEach(randomCuts::remove);
+        return () -> {
+world.recordFault("network", "HEALED between " + split.some() + " and " + split.others());
+cuts.forEach(randomCuts::remove);};
     }
 
     private void resumeHeld() {

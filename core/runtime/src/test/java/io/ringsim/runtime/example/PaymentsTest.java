@@ -8,6 +8,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import com.example.reports.DocumentedReports;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.io.IOException;
@@ -82,27 +83,16 @@ class PaymentsTest {
 
     @Test
     void theGuidePrintsATestAndTheReportOfItsFailure() throws IOException {
-        var summary = new SummaryGeneratingListener();
-        LauncherFactory.create()
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(PaymentTest.class))
-                                .build(),
-                        summary);
-        var failures = summary.getSummary().getFailures();
+        var message = DocumentedReports.of(PaymentTest.class, "everythingIsChargedOnce");
         var source = Files.readString(MODULE.resolve("src/test/java/io/ringsim/runtime/example/PaymentsTest.java"));
         var test = source.substring(source.indexOf("        record Charge"), source.indexOf("\n    }\n\n    @Test"))
                 .lines()
                 .map(line -> line.isEmpty() ? line : line.substring(8))
                 .collect(joining("\n", "```java\n", "\n```\n"));
 
-        assertThat(failures).hasSize(1);
-        var message = String.valueOf(failures.get(0).getException().getMessage());
-        var report = message.substring(message.indexOf(" seeds failed") - "00 of 100".length())
-                .strip()
-                .replace("PaymentsTest$", "");
-        assertThat(Files.readString(MODULE.resolve("../../docs/guides/test-akka-actors.md")))
-                .contains(test)
-                .contains("```text\n" + report + "\n```\n");
+        var report = message.substring(message.lastIndexOf('\n', message.indexOf(" seeds failed")));
+        assertThat(report).contains("It fails with one pause: ", "(timeout");
+        assertThat(Files.readString(MODULE.resolve("../../docs/guides/test-akka-actors.md"))).contains(test);
+        DocumentedReports.check("docs/guides/test-akka-actors.md", "## Read a failure report", report);
     }
 }

@@ -1,0 +1,80 @@
+package io.ringsim.agent;
+
+import java.lang.instrument.ClassFileTransformer;
+import java.security.ProtectionDomain;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+
+/**
+ * Adds the hooks that only observe a run: {@link RecordedMethods} to Akka, and {@link StateAccesses} to the
+ * application. Application classes are those in directories, as opposed to jars, and those in the packages that the
+ * system property {@value #PACKAGES} lists.
+ */
+final class ObservingTransformer implements ClassFileTransformer {
+    private static final String PACKAGES = "ringsim.callbacks.packages";
+    private static final String CHECK = "ringsim.callbacks.check";
+    private static final List<String> NEVER_APPLICATION = List.of("io/ringsim/", "akka/", "scala/");
+
+    private final RewrittenClasses scope;
+    private final boolean checksCallbacks;
+    private final List<String> packages = Arrays.stream(System.getProperty(PACKAGES, "").split(","))
+            .filter(name -> !name.isBlank())
+            .map(name -> name.strip().replace('.', '/') + "/")
+            .toList();
+
+    ObservingTransformer(RewrittenClasses scope) {
+        var check = System.getProperty(CHECK, "true");
+        if (!check.equals("true") && !check.equals("false")) {
+            throw new IllegalArgumentException("ringsim agent: " + CHECK + " must be true or false, not \"" + check + "\"");
+        }
+        this.scope = scope;
+        this.checksCallbacks = check.equals("true");
+    }
+
+    @Override
+    public byte @Nullable [] transform(
+            @Nullable ClassLoader loader,
+            @Nullable String className,
+            @Nullable Class<?> redefined,
+            @Nullable ProtectionDomain domain,
+            byte[] bytes) {
+        if (loader == null || className == null || redefined != null || !scope.includes(loader, className)) {
+            return null;
+        }
+        boolean isRecorded = RecordedMethods.appliesTo(className);
+        if (!isRecorded && !(checksCallbacks && isApplication(className, domain))) {
+            return null;
+        }
+        try {
+            var reader = new ClassReader(bytes);
+            var writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+            reader.accept(isRecorded ? new RecordedMethods(writer, className) : new StateAccesses(writer, reader), 0);
+            return writer.toByteArray();
+        } catch (RuntimeException unreadable) {
+            System.err.println("ringsim agent: " + className + " is simulated, but cannot be observed: " + unreadable);
+            return null;
+        }
+    }
+
+    private boolean isApplication(String className, @Nullable ProtectionDomain domain) {
+        if (startsWithAny(className, NEVER_APPLICATION)) {
+            return false;
+        }
+        var source = domain == null ? null : domain.getCodeSource();
+        var location = source == null ? null : source.getLocation();
+        return startsWithAny(className, packages)
+                || (location != null && location.getProtocol().equals("file") && location.getPath().endsWith("/"));
+    }
+
+    private static boolean startsWithAny(String className, List<String> prefixes) {
+        for (var prefix : prefixes) {
+            if (className.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,64 @@
+package io.ringsim.agent;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Calls {@code RecorderHooks} at the start of the Akka methods whose events pass through no mailbox. */
+final class RecordedMethods extends ClassVisitor {
+    /** A method with {@code arity} parameters. The hook receives the local variables {@code slots}; 0 is the receiver. */
+    private record Rule(String owner, String method, int arity, String hook, List<Integer> slots) {}
+
+    private static final String INTERPRETER = "akka/stream/impl/fusing/GraphInterpreter";
+    private static final List<Rule> RULES = List.of(
+            new Rule(INTERPRETER, "processPush", 1, "push", List.of(1)),
+            new Rule(INTERPRETER, "processPull", 1, "pull", List.of(1)),
+            new Rule(INTERPRETER, "complete", 1, "complete", List.of(1)),
+            new Rule(INTERPRETER, "fail", 2, "fail", List.of(1, 2)),
+            new Rule(INTERPRETER, "cancel", 2, "cancel", List.of(1)),
+            new Rule(INTERPRETER, "runAsyncInput", 4, "asyncInput", List.of(1, 2)),
+new Rule(INTERPRETER, "finalizeStage", 1, "stopped", List.of(1)),
+            new Rule("akka/actor/typed/internal/AbstractSupervisor", "log", 3, "supervised", List.of(0, 2)),
+            new Rule("akka/pattern/PromiseActorRef", "$bang", 2, "replied", List.of(1)),
+            new Rule("akka/remote/RemoteActorRef", "$bang", 2, "outbound", List.of(0, 1)),
+            new Rule("akka/remote/artery/MessageDispatcher", "dispatch", 1, "inbound", List.of(1)));
+    private static final List<String> OWNERS = RULES.stream().map(Rule::owner).distinct().toList();
+
+    private final String owner;
+
+    RecordedMethods(ClassVisitor next, String owner) {
+        super(Opcodes.ASM9, next);
+        this.owner = owner;
+    }
+
+    static boolean appliesTo(String className) {
+        return OWNERS.contains(className);
+    }
+
+    @Override
+    public MethodVisitor visitMethod(
+            int access, String name, String descriptor, @Nullable String signature, String @Nullable [] exceptions) {
+        var next = super.visitMethod(access, name, descriptor, signature, exceptions);
+        for (var rule : RULES) {
+            if (rule.owner.equals(owner) && rule.method.equals(name) && rule.arity == Type.getArgumentCount(descriptor)) {
+                return callingHook(rule, next);
+            }
+        }
+        return next;
+    }
+
+    private static MethodVisitor callingHook(Rule rule, MethodVisitor next) {
+        return new MethodVisitor(Opcodes.ASM9, next) {
+            @Override
+            public void visitCode() {
+                super.visitCode();
+                rule.slots.forEach(slot -> next.visitVarInsn(Opcodes.ALOAD, slot));
+                var descriptor = "(" + "Ljava/lang/Object;".repeat(rule.slots.size()) + ")V";
+                next.visitMethodInsn(Opcodes.INVOKESTATIC, TypeNames.RUNTIME + "RecorderHooks", rule.hook, descriptor, false);
+            }
+        };
+    }
+}

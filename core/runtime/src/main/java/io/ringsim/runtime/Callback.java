@@ -1,0 +1,36 @@
+package io.ringsim.runtime;
+
+import java.lang.StackWalker.StackFrame;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The application code that is calling a hook, read from the stack.
+ *
+ * @param entry the application's method that the JDK, Scala or Akka called
+ * @param writer the name of the class that contains the instrumented instruction
+ * @param isRunByFuture whether a future called the entry
+ */
+record Callback(StackFrame entry, String writer, boolean isRunByFuture) {
+    private static final int MAX_FRAMES = 12;
+
+    static Optional<Callback> current() {
+        List<StackFrame> frames = StackWalker.getInstance().walk(stack -> stack
+                .dropWhile(frame -> !ActorState.isApplication(frame.getClassName()))
+                .limit(MAX_FRAMES)
+                .toList());
+        var own = frames.stream().takeWhile(frame -> ActorState.isApplication(frame.getClassName())).toList();
+        boolean isRunByFuture = frames.stream()
+                .skip(own.size())
+                .map(StackFrame::getClassName)
+                .anyMatch(name -> name.startsWith("java.util.concurrent.CompletableFuture")
+                        || name.startsWith("scala.concurrent.impl."));
+        return own.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Callback(own.get(own.size() - 1), own.get(0).getClassName(), isRunByFuture));
+    }
+
+    String place() {
+        return entry.getFileName() + ":" + entry.getLineNumber();
+    }
+}

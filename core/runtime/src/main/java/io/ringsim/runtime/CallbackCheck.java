@@ -1,0 +1,204 @@
+package io.ringsim.runtime;
+
+import akka.actor.ActorCell;
+import akka.actor.typed.internal.AdaptMessage;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Fails a run in which a callback modifies an actor's state without synchronization. The simulation runs one thread at
+ * a time, so the data race itself never shows.
+ *
+ * <p>A write to a field of the actor's own class is reported at once. Other {@link ActorState} may have been lent to the
+ * callback, or may only collect results for the test. It is reported if two accesses are unordered, and the actor or a
+ * callback also reads it. Any operation that might order two accesses is assumed to do so.
+ */
+final class CallbackCheck {
+    /** An object of an actor that a callback has modified, with its variables by field name or array index. */
+    private record Shared(ActorState state, Map<Object, Variable> variables) {}
+
+    /** The accesses to one variable. Times are values of {@link #now}. */
+    private static final class Variable {
+        private Object writer = this;
+        private String place = "";
+        private long writtenAt = -1;
+        private long usedByActorAt = -1;
+        private boolean isRead;
+        private boolean hasRace;
+    }
+
+    private static final int MAX_ENTRIES = 50_000; // the history is discarded at this size
+    private static final int MAX_VARIABLES = 64; // per object
+
+    private final World world;
+    private final IdentityHashMap<String, long[]> writesBySite = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Shared> shared = new IdentityHashMap<>();
+
+    /** The time before which all accesses are ordered before the next access of an actor or task. */
+    private final IdentityHashMap<Object, Long> acquiredAt = new IdentityHashMap<>();
+
+    /** The time at which a task last sent a message or submitted another task. */
+    private final IdentityHashMap<Object, Long> releasedAt = new IdentityHashMap<>();
+
+    private long now;
+    private boolean isTracking;
+    private boolean isEnabled = true;
+
+    CallbackCheck(World world) {
+        this.world = world;
+    }
+
+    void disable() {
+        isEnabled = false;
+        forget();
+    }
+
+    private void forget() {
+        isTracking = false;
+        shared.clear();
+        acquiredAt.clear();
+        releasedAt.clear();
+    }
+
+    /** Returns whether a callback has modified any actor's state. Until then, only writes need to be reported. */
+    boolean isTracking() {
+        return isTracking;
+    }
+
+    /**
+     * Returns whether to examine a write. The search for an owner is expensive, so an instruction that finds none is
+     * examined at exponentially growing intervals.
+     */
+    boolean isSampled(Object target, String site) {
+        if (!isEnabled) {
+            return false;
+        }
+        var writes = writesBySite.computeIfAbsent(site, first -> new long[2]);
+        return Long.bitCount(++writes[isInTask() ? 1 : 0]) == 1 || (isTracking && shared.containsKey(target));
+    }
+
+    void write(Object target, Object part, String site) {
+        var known = shared.get(target);
+        if (known != null && known.state.actor() == world.loop.actor()) {
+            access(target, part, false);
+            return;
+        }
+        if (isLocked() || (part.equals("") ? !ActorState.isUnsafeCollection(target) : ActorState.isVolatile(target, part))) {
+            return;
+        }
+        if (known != null && known.variables.size() >= MAX_VARIABLES && !known.variables.containsKey(part)) {
+            return;
+        }
+        var callback = Callback.current().filter(code -> isInTask() || code.isRunByFuture()).orElse(null);
+        if (callback == null) {
+            return;
+        }
+        var state = known != null ? known.state : ActorState.find(world, target, callback).orElse(null);
+        if (state == null || state.actor() == world.loop.actor()) {
+            return;
+        }
+        writesBySite.remove(site);
+        isTracking = true;
+        var variable = shared.computeIfAbsent(target, first -> new Shared(state, new LinkedHashMap<>()))
+                .variables.computeIfAbsent(part, first -> new Variable());
+        var writer = running();
+        long ordered = writer instanceof Turn ? acquiredAt.getOrDefault(writer, 0L) : now;
+        variable.hasRace |= variable.usedByActorAt > ordered || (variable.writer != writer && variable.writtenAt > ordered);
+        variable.writer = writer;
+        variable.writtenAt = ++now;
+        variable.place = callback.place();
+        if (ActorState.isActor(target)) {
+            variable.isRead = true;
+            // An actor in mid-turn may be waiting for this task.
+            variable.hasRace |= !ActorState.hasSynchronizer(target) && !VirtualMailbox.isInTurn(state.actor());
+        }
+        judge(state, target, part, variable);
+    }
+
+    void read(Object target, Object part) {
+        if (part.equals("") ? target.getClass().getName().startsWith("java.util.concurrent.") : ActorState.isVolatile(target, part)) {
+            synchronize();
+        } else {
+            access(target, part, true);
+        }
+    }
+
+    private void access(Object target, Object part, boolean isRead) {
+        var known = shared.get(target);
+        var variable = known == null ? null : known.variables.get(part);
+        if (known == null || variable == null) {
+            return;
+        }
+        var actor = known.state.actor();
+        if (actor == world.loop.actor()) {
+            variable.hasRace |= variable.writtenAt > acquiredAt.getOrDefault(actor, 0L)
+                    && variable.writtenAt > releasedAt.getOrDefault(variable.writer, 0L)
+                    && !isLocked();
+            variable.usedByActorAt = ++now;
+            variable.isRead |= isRead;
+        } else {
+            variable.isRead |= isInTask() && known.state.isDirect();
+        }
+        judge(known.state, target, part, variable);
+    }
+
+    private void judge(ActorState state, Object target, Object part, Variable variable) {
+        if (variable.hasRace && variable.isRead) {
+            var what = state.describe(target, part);
+            disable();
+            if (world.recorder != null) {
+                world.recorder.event(StableNames.of(state.actor()), "a callback at " + variable.place + " modified " + what, Recorder.Mark.FAILURE);
+            }
+            var unused = world.pendingErrors.violation("a callback at " + variable.place + " modifies the state of actor "
+                    + state.actor().self().path() + ": " + what
+                    + ". Callbacks of futures and scheduled tasks run on other threads, concurrently with the actor and"
+                    + " with each other. Send the result to the actor with pipeToSelf (classic actors: pipe), and modify"
+                    + " the state when the message arrives. If the access is safe, call"
+                    + " simulation.allowStateChangesInCallbacks().");
+        }
+    }
+
+    void synchronize() {
+        acquire(running());
+    }
+
+    /** Orders a task after everything that happened before it became ready. */
+    void submitted(Turn turn) {
+        if (turn.cell() == null) {
+            releasedAt.put(running(), ++now);
+            acquire(turn);
+        }
+    }
+
+    /** Notes a message that may tell an actor that a future has completed. */
+    void sent(ActorCell recipient, Object message) {
+        if (isInTask() || message instanceof AdaptMessage<?, ?>) {
+            acquire(recipient);
+        }
+        if (!ActorNames.isProbe(recipient.self().path().name())) {
+            releasedAt.put(running(), ++now);
+        }
+    }
+
+    private void acquire(Object party) {
+        acquiredAt.put(party, ++now);
+        if (acquiredAt.size() > MAX_ENTRIES) {
+            forget();
+        }
+    }
+
+    /** Returns the running actor or task. Events and the test are represented by the world. */
+    private Object running() {
+        Object party = isInTask() ? world.loop.turn() : world.loop.actor();
+        return party == null ? world : party;
+    }
+
+    private boolean isInTask() {
+        return world.loop.isInTurn() && world.loop.actor() == null;
+    }
+
+    private boolean isLocked() {
+        return world.locks.isAnyHeld() || world.threads.current().holdsMonitor();
+    }
+}

@@ -1,0 +1,74 @@
+package io.ringsim.runtime;
+
+import static java.util.stream.Collectors.joining;
+
+import io.ringsim.runtime.Injection.Kind;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes injected delays and faults for a failure report. */
+final class InjectionText {
+    private static final int MAX_LISTED = 6; // per kind
+    private static final MathContext DIGITS = new MathContext(4);
+
+    private InjectionText() {}
+
+    /** Returns the first sentence of a report. If the run is shrunk, the failure needs each of the injections. */
+    static String summary(List<Injection> injections, boolean isShrunk, ActorNames names) {
+        if (injections.isEmpty()) {
+            return "It fails with no delay or fault from the seed: the order of events alone is enough.";
+        }
+        var groups = new ArrayList<String>();
+        for (var kind : Kind.values()) {
+            var group = injections.stream().filter(one -> one.kind() == kind).toList();
+            if (!group.isEmpty()) {
+                groups.add(count(kind, group.size()) + ": "
+                        + group.stream().limit(MAX_LISTED).map(one -> item(one, names)).collect(joining("; "))
+                        + (group.size() > MAX_LISTED ? "; and " + (group.size() - MAX_LISTED) + " more" : ""));
+            }
+        }
+        return "It fails with " + String.join(",\nand ", groups) + "." + (isShrunk ? "" : "\nThis list is not shrunk, so fewer may be enough.");
+    }
+
+    private static String count(Kind kind, int count) {
+        return switch (kind) {
+            case SHORT_DELAYS -> "short delays";
+            case PAUSE -> count(count, "pause", "pauses");
+            case IMMEDIATE_START -> count(count, "task that starts before its submitter continues", "tasks that start before their submitters continue");
+            case CRASH -> count(count, "crash", "crashes");
+            case PROCESS_PAUSE -> count(count, "process pause", "process pauses");
+            case PARTITION -> count(count, "partition", "partitions");
+            case JOURNAL_FAILURE -> count(count, "journal failure", "journal failures");
+        };
+    }
+
+    private static String count(int count, String singular, String plural) {
+        return count == 1 ? "one " + singular : count + " " + plural;
+    }
+
+    private static String item(Injection injection, ActorNames names) {
+        boolean hasLength = injection.kind() != Kind.SHORT_DELAYS && !injection.duration().isZero();
+        return names.display(injection.target()) + (hasLength ? ", " + length(injection.duration()) : "");
+    }
+
+    /** Returns what happens to the target of an injection. */
+    static String event(Injection injection) {
+        var length = injection.duration().isZero() ? "" : " for " + length(injection.duration());
+        return switch (injection.kind()) {
+            case PAUSE, PROCESS_PAUSE -> "PAUSED" + length;
+            case SHORT_DELAYS -> "delayed" + length;
+            case IMMEDIATE_START -> "its task STARTS AT ONCE, before its next statement";
+            case CRASH -> "chosen to be down" + length;
+            case PARTITION -> "PARTITIONED" + length;
+            case JOURNAL_FAILURE -> "FAILS in the journal";
+        };
+    }
+
+    static String length(Duration duration) {
+        boolean isShort = duration.toSeconds() == 0;
+        return BigDecimal.valueOf(duration.toNanos(), isShort ? 6 : 9).round(DIGITS).stripTrailingZeros().toPlainString() + (isShort ? " ms" : " s");
+    }
+}

@@ -1,0 +1,106 @@
+package io.ringsim.runtime;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hooks that the Java agent calls for the events of streams, supervision and remoting. Parameters are objects, because
+ * those modules are optional. Only instrumented code may call these methods.
+ */
+@API(status = API.Status.INTERNAL)
+public final class RecorderHooks {
+    /** The number of simulations that record messages. While it is zero, a hook does not look up its simulation. */
+    static final AtomicInteger ACTIVE = new AtomicInteger();
+
+    /** The cost of logging an exception, in turns. It lets a restart loop be recognized as a livelock quickly. */
+    private static final int EXCEPTION_COST = 1_000;
+
+    private RecorderHooks() {}
+
+    public static void push(Object connection) {
+        var streams = streams();
+        if (streams != null) {
+            streams.push(connection);
+        }
+    }
+
+    public static void pull(Object connection) {
+        var streams = streams();
+        if (streams != null) {
+            streams.upstream(connection, "pull");
+        }
+    }
+
+    public static void cancel(Object connection) {
+        var streams = streams();
+        if (streams != null) {
+            streams.upstream(connection, "cancel");
+        }
+    }
+
+    public static void complete(Object connection) {
+        fail(connection, null);
+    }
+
+    public static void fail(Object connection, @Nullable Object cause) {
+        var streams = streams();
+        if (streams != null) {
+            streams.close(connection, cause);
+        }
+    }
+
+    public static void asyncInput(Object stage, @Nullable Object event) {
+        var streams = streams();
+        if (streams != null) {
+            streams.asyncInput(stage, event);
+        }
+    }
+
+    public static void stopped(Object stage) {
+        var streams = streams();
+        if (streams != null) {
+            streams.stopped(stage);
+        }
+    }
+
+    public static void supervised(Object supervisor, Object cause) {
+        var world = World.current();
+        if (world != null && world.isRunningThread()) {
+            world.loop.charge(EXCEPTION_COST);
+            if (world.recording != null) {
+                world.recording.supervised(supervisor, (Throwable) cause);
+            }
+        }
+    }
+
+    public static void replied(@Nullable Object message) {
+        var recording = recording();
+        if (recording != null && message != null) {
+            recording.replied(message);
+        }
+    }
+
+    public static void outbound(Object recipient, @Nullable Object message) {
+        var recording = recording();
+        if (recording != null && message != null) {
+            recording.remote().outbound((akka.actor.ActorRef) recipient, message);
+        }
+    }
+
+    public static void inbound(Object envelope) {
+        var recording = recording();
+        if (recording != null) {
+            recording.remote().inbound(envelope);
+        }
+    }
+
+    private static @Nullable RecordedStreams streams() {
+        var recording = recording();
+        return recording == null ? null : recording.streams();
+    }
+
+    private static @Nullable Recording recording() {
+        return ACTIVE.get() == 0 ? null : Recording.of(World.current());
+    }
+}

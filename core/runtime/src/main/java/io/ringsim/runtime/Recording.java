@@ -1,0 +1,343 @@
+package io.ringsim.runtime;
+
+import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.AllDeadLetters;
+import akka.actor.Dropped;
+import akka.actor.SuppressedDeadLetter;
+import akka.actor.Terminated;
+import akka.actor.UnhandledMessage;
+import akka.actor.typed.internal.AdaptMessage;
+import akka.dispatch.Envelope;
+import akka.dispatch.sysmsg.DeathWatchNotification;
+import akka.dispatch.sysmsg.Failed;
+import akka.dispatch.sysmsg.Recreate;
+import akka.dispatch.sysmsg.SystemMessage;
+import io.ringsim.runtime.Recorder.Mark;
+import io.ringsim.runtime.Recorder.Message;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import scala.Product;
+
+/**
+ * Observes one simulation for a {@link Recorder}: finds the real sender of each message, and selects the messages that
+ * concern the application.
+ */
+final class Recording {
+    /** The origin of a message or task. */
+    record Sent(Duration at, String from, Mark mark) {}
+
+    /** The origin of what the code of one step sends, in place of the running actor. */
+    private record Proxy(Sent sent, long step, @Nullable Turn turn) {}
+
+    /** The groups of message classes. */
+    private enum Kind {
+        APPLICATION,
+        /** Shown if the application sends or receives it. */
+        TOOLKIT,
+        HIDDEN
+    }
+
+    private static final Pattern HIDDEN = Pattern.compile("io\\.ringsim\\.runtime\\.(ChannelInterest|(Virtual|World|Simulated)\\w*\\$.*)|"
+            + Pattern.quote(AkkaNames.PACKAGE)
+            + "(stream\\.(impl|Materializer).*|event\\..*|remote\\..*|actor\\.testkit\\..*|io\\.SelectionHandler.*|.*(GuardianStartup"
+            + "|RecoveryPermitter|WriteMessagesSuccessful|ClusterShardingGuardian|ClusterEvent\\$ClusterShuttingDown"
+            + "|InternalClusterAction|LoadSnapshot$|ReplayMessages|StopChild|EventStream\\$Publish).*)");
+    private static final ClassValue<Kind> KINDS = new ClassValue<>() {
+        @Override
+        protected Kind computeValue(Class<?> type) {
+            var name = type.getName();
+            if (HIDDEN.matcher(name).matches()) {
+                return Kind.HIDDEN;
+            }
+            return ActorRef.class.isAssignableFrom(type) || name.startsWith(AkkaNames.PACKAGE) || name.startsWith("scala.") || name.startsWith("java.") ? Kind.TOOLKIT : Kind.APPLICATION;
+        }
+    };
+
+    private final World world;
+    private final Recorder recorder;
+    private final RecentMap<Envelope, Sent> envelopes = new RecentMap<>();
+    private final RecentMap<Envelope, Boolean> delivered = new RecentMap<>();
+    private final RecentMap<Sent, Boolean> accepted = new RecentMap<>();
+    private final RecentMap<Object, Sent> payloads = new RecentMap<>();
+    private final RecentMap<Object, Message> replies = new RecentMap<>();
+    private final RecentMap<Turn, Sent> tasks = new RecentMap<>();
+    private final RecentMap<ActorCell, String> names = new RecentMap<>();
+    private final Map<String, Boolean> isApplication = new LinkedHashMap<>();
+    private @Nullable RecordedStreams streams;
+    private @Nullable RecordedRemoting remote;
+    private @Nullable Proxy proxy;
+    private @Nullable Message lastReceived;
+
+    Recording(World world, Recorder recorder) {
+        this.world = world;
+        this.recorder = recorder;
+    }
+
+    /** Returns the recording of a simulation, or null if it has none or the calling thread is external. */
+    static @Nullable Recording of(@Nullable World world) {
+        return world == null || !world.isRunningThread() ? null : world.recording;
+    }
+
+    /** Returns the recorder of streams, or null if the running stream is internal to Akka. */
+    @Nullable RecordedStreams streams() {
+        if (streams == null) {
+            streams = new RecordedStreams(this, recorder);
+        }
+        return world.loop.actor() != null && isApplication(actor()) ? streams : null;
+    }
+
+    RecordedRemoting remote() {
+        if (remote == null) {
+            remote = new RecordedRemoting(this, recorder, world);
+        }
+        return remote;
+    }
+
+    // ---- senders
+
+    /** Attributes a new task to the running code. */
+    void submitted(Turn turn) {
+        if (turn.cell() == null && tasks.get(turn) == null) {
+            tasks.put(turn, new Sent(recorder.now(), origin().from, Mark.NONE));
+        }
+    }
+
+    /** Records the start of a task that the application submitted to a thread pool. */
+    void started(Turn turn) {
+        var sent = tasks.get(turn.origin());
+        if (sent != null && turn == turn.origin() && turn.mayWaitForever() && isApplication(sent.from)) {
+            recorder.add(new Message(sent.at, recorder.now(), sent.from, sent.from, "its task runs", Mark.TASK));
+        }
+    }
+
+    /** Wraps a timer task so that its messages are attributed to the code that is setting the timer. */
+    Runnable timer(Runnable body) {
+        var setBy = origin().from;
+        return () -> {
+            actAs(new Sent(recorder.now(), setBy, Mark.TIMER));
+            body.run();
+        };
+    }
+
+    /** Attributes the rest of the current step to the given origin. */
+    void actAs(Sent sent) {
+        proxy = new Proxy(sent, world.loop.currentStep(), world.loop.turn());
+    }
+
+    /** Returns the name of the running actor, or of the actor that submitted the running task. */
+    String actor() {
+        var cell = world.loop.actor();
+        if (cell != null) {
+            return name(cell);
+        }
+        var turn = world.loop.turn();
+        var sent = turn == null ? null : tasks.get(turn.origin());
+        if (sent != null) {
+            return sent.from;
+        }
+        return world.isInDriverProcess() ? ActorNames.TEST : world.process().name() + "/system";
+    }
+
+    private Sent origin() {
+        return proxy != null && world.loop.isInTurn() && proxy.step == world.loop.currentStep() && proxy.turn == world.loop.turn()
+                ? proxy.sent
+                : new Sent(recorder.now(), actor(), Mark.NONE);
+    }
+
+    /** Returns the origin of a message that is being sent. Akka's forwarders, such as shard regions, are skipped. */
+    Sent originOf(Object message) {
+        var origin = origin();
+        var type = message.getClass().getName();
+        if (type.startsWith(AkkaNames.PACKAGE + "persistence.") && origin.from.endsWith("/system")) { // sent by an event of the simulated store
+            return new Sent(origin.at, origin.from + (type.contains("Snapshot") ? "/snapshot-store" : "/journal"), Mark.NONE);
+        }
+        if (!isForwarder(origin.from)) {
+            return origin;
+        }
+        var payload = MessageText.payload(message);
+        var current = currentEnvelope();
+        var earlier = current != null && MessageText.payload(current.message()) == payload ? envelopes.get(current) : payloads.get(payload);
+        return earlier == null || payload.getClass().getName().startsWith(AkkaNames.PACKAGE) ? origin : earlier;
+    }
+
+    /** Returns the origin of the running actor's message if it contains the value, and otherwise the running code. */
+    Sent carrierOf(@Nullable Object value) {
+        var current = currentEnvelope();
+        var sent = envelopes.get(current);
+        return sent != null && current != null && current.message() instanceof Product parts && parts.productIterator().exists(part -> part == value)
+                ? sent
+                : new Sent(recorder.now(), actor(), Mark.NONE);
+    }
+
+    private @Nullable Envelope currentEnvelope() {
+        var cell = world.loop.actor();
+        return cell == null ? null : cell.currentMessage();
+    }
+
+    // ---- messages
+
+    void sent(Envelope envelope) {
+        var sent = originOf(envelope.message());
+        envelopes.put(envelope, sent);
+        payloads.put(MessageText.payload(envelope.message()), sent);
+    }
+
+    /** Records a message that an actor is about to process. Returns an equivalent envelope to deliver. */
+    Envelope received(ActorCell actor, Envelope queued, Envelope envelope) {
+        var message = envelope.message();
+        // A CallingThreadDispatcher, as in the classic test kit, delivers while the sender is running.
+        var sent = actor.dispatcher() instanceof VirtualDispatcher ? envelopes.get(queued) : originOf(message);
+        var to = name(actor);
+        lastReceived = null;
+        if (sent == null || ActorNames.isStream(to) || isForwarded(sent, to) || !isShown(sent.from, to, message)) {
+            return envelope;
+        }
+        var from = message instanceof Terminated end ? ActorNames.of(end.actor(), ActorNames.process(to)) : sent.from;
+        var remark = delivered.get(queued) == null ? "" : "unstashed";
+        delivered.put(queued, true);
+        if (message instanceof AdaptMessage<?, ?>) {
+            withdrawReply(message);
+        }
+        var entry = recorder.add(new Message(sent.at, recorder.now(), from, to, recorder.text(message), isTimeout(message) ? Mark.TIMEOUT : sent.mark, remark));
+        lastReceived = entry;
+        return message instanceof AdaptMessage<?, ?> reply ? new Envelope(recordingAdapter(reply, entry), envelope.sender()) : envelope;
+    }
+
+    /** Returns whether Akka is passing a message from one of its actors to the next, such as from a region to a shard. */
+    private boolean isForwarded(Sent sent, String to) {
+        if (!isForwarder(to)) {
+            return false;
+        }
+        boolean isKnown = accepted.get(sent) != null;
+        accepted.put(sent, true);
+        return isKnown;
+    }
+
+    /** Wraps the adapter of an ask or a piped future, so that the entry shows the message that the actor handles. */
+    private <U, T> AdaptMessage<U, T> recordingAdapter(AdaptMessage<U, T> reply, Message entry) {
+        return new AdaptMessage<>(reply.message(), value -> {
+            T own = reply.adapter().apply(value);
+            lastReceived = new Message(entry.sent(), entry.received(), entry.from(), entry.to(), recorder.text(own), entry.mark());
+            recorder.replace(entry, lastReceived);
+            return own;
+        });
+    }
+
+    /** Records the reply to an ask. The entry is withdrawn if the reply reaches an actor or becomes a dead letter. */
+    void replied(Object message) {
+        var sent = origin();
+        if (isShown(sent.from, ActorNames.ASK, message) && !(message instanceof akka.actor.typed.ActorRef<?>)) {
+            replies.put(message, recorder.add(new Message(sent.at, recorder.now(), sent.from, ActorNames.ASK, recorder.text(message), sent.mark)));
+        }
+    }
+
+    private void withdrawReply(Object message) {
+        var entry = replies.get(MessageText.payload(message));
+        if (entry != null) {
+            recorder.replace(entry, null);
+        }
+    }
+
+    void undelivered(AllDeadLetters letter, String process) {
+        var message = letter.message();
+        if (message instanceof AllDeadLetters inner) {
+            undelivered(inner, process);
+            return;
+        }
+        var recipient = letter.recipient() == null ? "/deadLetters" : ActorNames.of(letter.recipient(), process);
+        var to = recipient.endsWith("/deadLetters") || recipient.contains("/temp/") ? ActorNames.NOBODY : recipient;
+        boolean wasReceived = to.equals(actor()) || actor().endsWith("/system/eventstream");
+var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
+        var outbound = remote == null || letter.recipient() == null ? null : remote.dropped(process, letter.recipient(), message);
+        var sent = outbound != null ? outbound : queued != null ? queued : originOf(message);
+        if (message instanceof Product input && input.productPrefix().equals("AsyncInput") && ActorNames.isStream(to) && isApplication(to)) {
+            message = input.productElement(2); // the event for a stage that has stopped
+        } else if (!isShown(sent.from, to, message)
+                || message instanceof SystemMessage
+                || (letter instanceof SuppressedDeadLetter && kind(message) != Kind.APPLICATION)) {
+            return;
+        } else if (to.equals(ActorNames.NOBODY)) {
+            withdrawReply(message);
+        }
+        var content = recorder.text(message);
+        var mark = letter instanceof Dropped ? Mark.DROPPED : letter instanceof UnhandledMessage ? Mark.UNHANDLED : Mark.DEAD_LETTER;
+        if (mark == Mark.UNHANDLED && lastReceived != null && lastReceived.to().equals(to) && lastReceived.content().equals(content)) {
+            sent = new Sent(lastReceived.sent(), lastReceived.from(), mark);
+            recorder.replace(lastReceived, null);
+        }
+        recorder.add(new Message(sent.at, recorder.now(), sent.from, to, content, mark, letter instanceof Dropped dropped ? recorder.text(dropped.reason()) : ""));
+    }
+
+    // ---- lifecycle
+
+    void systemMessage(ActorCell receiver, SystemMessage message) {
+        var process = ActorNames.process(name(receiver));
+        if (message instanceof DeathWatchNotification end && end.actor().path().parent().equals(receiver.self().path())) {
+            lifecycle(ActorNames.of(end.actor(), process), "stops");
+        } else if (message instanceof Recreate) {
+            lifecycle(name(receiver), "restarts");
+        } else if (message instanceof Failed failed && !(receiver.actor() instanceof VirtualSelectionHandler)) {
+            recorder.event(ActorNames.of(failed.child(), process), thrown(PendingErrors.cause(failed.cause())),
+                    VirtualDispatcher.supervises(receiver) ? Mark.SUPERVISED : Mark.FAILURE);
+        }
+    }
+
+    private void lifecycle(String actor, String event) {
+        if (isApplication(actor) && !ActorNames.isStream(actor)) {
+            recorder.event(actor, event, Mark.END);
+        }
+    }
+
+    void supervised(Object supervisor, Throwable cause) {
+        var directive = supervisor.getClass().getSimpleName().replace("Supervisor", "").toLowerCase(Locale.ROOT);
+        recorder.add(new Message(recorder.now(), recorder.now(), actor(), actor(), thrown(cause), Mark.SUPERVISED, directive));
+    }
+
+    private String thrown(Throwable cause) {
+        var frames = cause.getStackTrace();
+        return "throws " + recorder.text(cause) + (frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber());
+    }
+
+    // ---- selection
+
+    boolean isShown(String from, String to, Object message) {
+        return switch (kind(message)) {
+            case APPLICATION -> true;
+            case TOOLKIT -> isApplication(from) || isApplication(to);
+            case HIDDEN -> false;
+        };
+    }
+
+    private static Kind kind(Object message) {
+        return KINDS.get(MessageText.payload(message).getClass());
+    }
+
+    private boolean isApplication(String name) {
+        return isApplication.computeIfAbsent(name, ActorNames::isApplication);
+    }
+
+    private boolean isForwarder(String name) {
+        return (name.contains("/system/sharding/") || name.contains("/system/singletonProxy")) && !isApplication(name);
+    }
+
+    private String name(ActorCell actor) {
+        var name = names.get(actor);
+        if (name == null) {
+            name = StableNames.of(actor);
+            names.put(actor, name);
+        }
+        return name;
+    }
+
+    private static boolean isTimeout(Object message) {
+        var reply = MessageText.payload(message);
+        return reply instanceof TimeoutException || (reply instanceof CompletionException failed && failed.getCause() instanceof TimeoutException);
+    }
+}
