@@ -2,6 +2,9 @@ package io.ringsim.agent;
 
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -13,10 +16,12 @@ import org.objectweb.asm.Opcodes;
  * Instruments classes as they are loaded. Classes that are excluded, or have no calls to redirect, are left unchanged.
  */
 final class CallSiteTransformer implements ClassFileTransformer {
+    private static final int UTF8 = 1;
     private static final int METHOD = 10;
     private static final int INTERFACE_METHOD = 11;
 
     private final RewrittenClasses scope;
+    private final Map<ClassLoader, ClassHierarchy> hierarchies = Collections.synchronizedMap(new WeakHashMap<>());
 
     CallSiteTransformer(RewrittenClasses scope) {
         this.scope = scope;
@@ -33,7 +38,7 @@ final class CallSiteTransformer implements ClassFileTransformer {
             return null;
         }
         try {
-            return rewrite(bytes, new ClassHierarchy(loader));
+            return rewrite(bytes, hierarchies.computeIfAbsent(loader, ClassHierarchy::new));
         } catch (RuntimeException unreadable) {
             System.err.println("ringsim agent: " + className + " could not be instrumented: " + unreadable);
             return null;
@@ -42,17 +47,18 @@ final class CallSiteTransformer implements ClassFileTransformer {
 
     private static byte @Nullable [] rewrite(byte[] bytes, ClassHierarchy hierarchy) {
         var reader = new ClassReader(bytes);
-        if (!mayNeedRewriting(reader, bytes.length)) {
+        boolean hasRedirections = mayNeedRewriting(reader, bytes.length, hierarchy);
+        if (!hasRedirections && !hasStaticInitializer(reader)) {
             return null;
         }
         var writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        var rewriter = new ClassRewriter(writer, hierarchy);
+        var rewriter = new ClassRewriter(writer, hierarchy, hasRedirections);
         reader.accept(rewriter, 0);
         return rewriter.hasChanged() ? writer.toByteArray() : null;
     }
 
     /** Scans the constant pool for calls to redirect, so that most classes need not be parsed in full. */
-    private static boolean mayNeedRewriting(ClassReader reader, int length) {
+    private static boolean mayNeedRewriting(ClassReader reader, int length, ClassHierarchy hierarchy) {
         if (Rules.hasGlobalCounter(reader.getClassName()) || Rules.needsFixedHash(reader.getClassName())) {
             return true;
         }
@@ -70,7 +76,7 @@ final class CallSiteTransformer implements ClassFileTransformer {
         for (int i = 1; i < reader.getItemCount(); i++) {
             int item = reader.getItem(i); // The offset is 0 for the second slot of a long or double constant.
             int tag = item == 0 ? 0 : reader.readByte(item - 1);
-            if ((tag == METHOD || tag == INTERFACE_METHOD) && isRedirected(reader, item, buffer)) {
+            if ((tag == METHOD || tag == INTERFACE_METHOD) && isRedirected(reader, item, buffer, hierarchy)) {
                 return true;
             }
         }
@@ -105,17 +111,32 @@ final class CallSiteTransformer implements ClassFileTransformer {
         return synchronizes[0];
     }
 
-    private static boolean isRedirected(ClassReader reader, int method, char[] buffer) {
+    private static boolean isRedirected(ClassReader reader, int method, char[] buffer, ClassHierarchy hierarchy) {
         var owner = reader.readClass(method, buffer);
         int nameAndType = reader.getItem(reader.readUnsignedShort(method + 2));
         var name = reader.readUTF8(nameAndType, buffer);
         var descriptor = reader.readUTF8(nameAndType + 2, buffer);
         if (!Rules.mayRedirect(owner)) {
-            return Rules.declaring(name, descriptor) != null;
+            return Rules.mayBeInherited(owner, name, descriptor) && hierarchy.find(owner, name, descriptor) != null;
         }
         return name.equals("<init>")
                 || Rules.isForbidden(owner, name)
+                || Rules.unsupported(owner, name) != null
+                || Rules.isReflectiveCall(owner, name)
                 || Rules.find(owner, name, descriptor) != null
                 || Rules.needsExecutor(owner, name, descriptor);
+    }
+
+    private static boolean hasStaticInitializer(ClassReader reader) {
+        for (int i = 1; i < reader.getItemCount(); i++) {
+            int item = reader.getItem(i);
+            if (item != 0
+                    && reader.readByte(item - 1) == UTF8
+                    && reader.readUnsignedShort(item) == StaticInitializer.NAME.length()
+                    && reader.readByte(item + 2) == '<') {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -18,11 +18,15 @@ final class ClassRewriter extends ClassVisitor {
     private boolean overridesStart;
     private boolean overridesHashCode;
     private boolean changed;
+    private int version;
+    private final boolean hasRedirections;
     private final ClassHierarchy hierarchy;
 
-    ClassRewriter(ClassVisitor next, ClassHierarchy hierarchy) {
+    /** Without redirections only the static initializer is parsed, and the other methods are copied. */
+    ClassRewriter(ClassVisitor next, ClassHierarchy hierarchy, boolean hasRedirections) {
         super(Opcodes.ASM9, next);
         this.hierarchy = hierarchy;
+        this.hasRedirections = hasRedirections;
     }
 
     /**
@@ -30,11 +34,7 @@ final class ClassRewriter extends ClassVisitor {
      * redirected.
      */
     Rules.@Nullable Target find(String type, String method, String descriptor) {
-        var target = Rules.find(type, method, descriptor);
-        var declaring = target == null ? Rules.declaring(method, descriptor) : null;
-        return declaring != null && hierarchy.isSubclassOf(type, declaring)
-                ? Rules.find(declaring, method, descriptor)
-                : target;
+        return hierarchy.find(type, method, descriptor);
     }
 
     boolean hasChanged() {
@@ -58,6 +58,7 @@ final class ClassRewriter extends ClassVisitor {
             @Nullable String superName,
             String @Nullable [] interfaces) {
         this.name = name;
+        this.version = version;
         this.superName = superName == null ? "" : superName;
         var parent = Rules.parent(this.superName);
         changed |= !parent.equals(this.superName);
@@ -81,7 +82,11 @@ final class ClassRewriter extends ClassVisitor {
         var next = isGuarded
                 ? GuardedMethod.of(cv, this.name, access, name, descriptor, signature, exceptions)
                 : super.visitMethod(access, name, descriptor, signature, exceptions);
-        return new MethodRewriter(next, this, superName, name.equals("<init>"));
+        if (name.equals(StaticInitializer.NAME)) {
+            changed = true;
+            next = new StaticInitializer(next, this.name, version);
+        }
+        return hasRedirections ? new MethodRewriter(next, this, superName, name.equals("<init>")) : next;
     }
 
     /**

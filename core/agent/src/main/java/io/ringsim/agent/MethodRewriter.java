@@ -53,6 +53,16 @@ final class MethodRewriter extends MethodVisitor {
             }
             return;
         }
+        var unsupported = Rules.unsupported(type, name);
+        if (unsupported != null) {
+            owner.markChanged();
+            super.visitLdcInsn(unsupported);
+            super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, TypeNames.THREAD_HOOKS, "unsupported", "(Ljava/lang/String;)V", false);
+        }
+        if (Rules.isReflectiveCall(type, name)) {
+            emitMethodReplacement();
+        }
         var counted = Rules.counterHook(owner.name(), type, name, descriptor);
         var target = counted == null ? owner.find(type, name, descriptor) : counted;
         if (target != null) {
@@ -97,6 +107,24 @@ final class MethodRewriter extends MethodVisitor {
      */
     static void emitMonitorHook(MethodVisitor method) {
         method.visitMethodInsn(Opcodes.INVOKESTATIC, TypeNames.MONITOR_HOOKS, "enter", "(Ljava/lang/Object;)V", false);
+    }
+
+    /**
+     * Emits a call that replaces the {@code Method} below the two arguments of {@code invoke}. The call of {@code invoke}
+     * stays in place, because it checks the permissions of its caller.
+     */
+    private void emitMethodReplacement() {
+        owner.markChanged();
+        super.visitInsn(Opcodes.DUP2_X1);
+        super.visitInsn(Opcodes.POP2);
+        super.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                TypeNames.THREAD_HOOKS,
+                "reflected",
+                "(Ljava/lang/reflect/Method;)Ljava/lang/reflect/Method;",
+                false);
+        super.visitInsn(Opcodes.DUP_X2);
+        super.visitInsn(Opcodes.POP);
     }
 
     /** Emits a check that rejects the following call if a simulated actor or task makes it. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class RedirectedCalls {
     private final Map<String, Rules.Target> targets = new LinkedHashMap<>();
     private final Set<String> owners = new HashSet<>();
-    private final Map<String, String> inherited = new LinkedHashMap<>();
+    private final Set<String> inheritable = new HashSet<>();
 
     void statics(String hooks, String owner, String name, String descriptor) {
         put(hooks, owner, name, descriptor, name, descriptor);
@@ -44,14 +44,16 @@ final class RedirectedCalls {
     void put(String hooks, String owner, String name, String descriptor, String hook, String hookDescriptor) {
         targets.put(owner + "." + name + descriptor, new Rules.Target(hooks, hook, hookDescriptor));
         owners.add(owner);
+        if (owner.equals(TypeNames.THREAD)
+                ? !name.equals("start")
+                : isExtended(owner)) { // subclasses get their own start
+            inheritable.add(name + descriptor);
+        }
     }
 
-    /**
-     * Registers a JDK method that is also redirected when it is called on an application subclass of the declaring
-     * type.
-     */
-    void includeSubclasses(String method, String declaring) {
-        inherited.put(method, declaring);
+    private static boolean isExtended(String owner) {
+        return owner.equals("java/util/TimerTask")
+                || (owner.startsWith(TypeNames.CONCURRENT) && !owner.endsWith("Random"));
     }
 
     /** Marks a type whose call sites have to be inspected. */
@@ -67,9 +69,9 @@ final class RedirectedCalls {
         return targets.get(owner + "." + name + descriptor);
     }
 
-    @Nullable
-    String declaring(String name, String descriptor) {
-        return inherited.get(name + descriptor);
+    /** Returns whether the method is also redirected when it is called on a subtype of its JDK type. */
+    boolean isInheritable(String name, String descriptor) {
+        return inheritable.contains(name + descriptor);
     }
 
     Map<String, String> all() {

@@ -34,12 +34,21 @@ final class RewrittenClasses {
             "org/apache/maven/",
             "org/gradle/",
             "com/intellij/",
-            "org/eclipse/",
+            "org/eclipse/jdt/",
             "org/jacoco/",
             // lz4-java tests itself with random data once per JVM, which would shift one run's random numbers.
             "net/jpountz/",
             "ch/qos/logback/",
+            "org/apache/logging/",
+            "org/apache/log4j/",
             "org/slf4j/");
+
+    /** The classes in which excluded test tools wait for the code under test. */
+    private static final List<String> WAITING = List.of(
+            "org/assertj/core/internal/Futures",
+            "org/mockito/internal/stubbing/answers/AnswersWithDelay",
+            "org/mockito/internal/util/Timer",
+            "org/mockito/internal/verification/VerificationOverTimeImpl");
 
     private final List<String> excluded;
     private final Map<ClassLoader, Boolean> seesHooks = Collections.synchronizedMap(new WeakHashMap<>());
@@ -64,7 +73,7 @@ final class RewrittenClasses {
 
     boolean includes(@Nullable ClassLoader loader, String className) {
         for (String prefix : excluded) {
-            if (className.startsWith(prefix)) {
+            if (className.startsWith(prefix) && !WAITING.contains(className)) {
                 return false;
             }
         }

@@ -19,9 +19,14 @@ import org.jspecify.annotations.Nullable;
  * the receiver, if any, as its first argument. {@link #find} is called for every call site of every instrumented class.
  */
 public final class Rules {
+    private static final String METHOD = "java/lang/reflect/Method";
 
     /** Akka classes that generate actor names from a JVM-wide counter. */
     private static final List<String> WITH_GLOBAL_COUNTER = List.of(
+            "akka/actor/testkit/typed/internal/TestProbeImpl",
+            "akka/actor/testkit/typed/scaladsl/ActorTestKit$",
+            "akka/testkit/TestActorRef$",
+            "akka/testkit/TestKitBase",
             "akka/stream/impl/SeqActorNameImpl",
             "akka/event/EventStreamUnsubscriber$",
             "akka/event/ActorClassificationUnsubscriber$",
@@ -39,6 +44,12 @@ public final class Rules {
             "java/nio/channels/AsynchronousSocketChannel.open",
             "java/nio/channels/DatagramChannel.open",
             "java/nio/channels/Selector.open",
+            "java/nio/channels/Selector.select",
+            "java/nio/channels/spi/SelectorProvider.openSelector",
+            "java/nio/channels/spi/SelectorProvider.openSocketChannel",
+            "java/nio/channels/spi/SelectorProvider.openServerSocketChannel",
+            "io/netty/channel/epoll/Native.epollWait",
+            "io/netty/channel/kqueue/Native.keventWait",
             "javax/net/SocketFactory.createSocket",
             "javax/net/ssl/SSLSocketFactory.createSocket",
             "java/lang/ProcessBuilder.start",
@@ -57,6 +68,7 @@ public final class Rules {
         sockets(CALLS);
         FORBIDDEN.forEach(call -> CALLS.inspect(call.substring(0, call.indexOf('.'))));
         CALLS.inspect(COMPLETION_STAGE);
+        CALLS.inspect(METHOD);
     }
 
     private static void sockets(RedirectedCalls calls) {
@@ -89,12 +101,38 @@ public final class Rules {
         return !className.startsWith("akka/") && !className.startsWith("scala/");
     }
 
-    /**
-     * Returns the JDK type from which an application class may inherit this redirected method, or null if there is
-     * none.
-     */
-    static @Nullable String declaring(String name, String descriptor) {
-        return CALLS.declaring(name, descriptor);
+    /** Returns whether the type may inherit a redirected method with this signature from the JDK. */
+    static boolean mayBeInherited(String type, String name, String descriptor) {
+        return !type.startsWith("java/")
+                && !type.startsWith("[")
+                && !type.startsWith("scala/")
+                && (CALLS.isInheritable(name, descriptor)
+                        || (name.equals("parallelStream") && descriptor.equals("()Ljava/util/stream/Stream;")));
+    }
+
+    static boolean isReflectiveCall(String owner, String name) {
+        return owner.equals(METHOD) && name.equals("invoke");
+    }
+
+    /** Returns the error message for a call that would stall or leave a simulation, or null for any other call. */
+    static @Nullable String unsupported(String owner, String name) {
+        if (!owner.startsWith(TypeNames.CONCURRENT)) {
+            return null;
+        }
+        var call = owner.substring(TypeNames.CONCURRENT.length()) + "." + name;
+        return switch (call) {
+            case "TransferQueue.transfer",
+                    "TransferQueue.tryTransfer",
+                    "LinkedTransferQueue.transfer",
+                    "LinkedTransferQueue.tryTransfer" -> call + " is not simulated: use put, or a SynchronousQueue";
+            case "ForkJoinPool.lazySubmit",
+                    "ForkJoinPool.externalSubmit",
+                    "ForkJoinPool.submitWithTimeout",
+                    "ForkJoinPool.invokeAllUninterruptibly" -> call + " is not simulated: use submit or invokeAll";
+            case "StructuredTaskScope.open" ->
+                call + " is not simulated: use Executors.newVirtualThreadPerTaskExecutor";
+            default -> null;
+        };
     }
 
     /** Returns the hook for an increment of one of Akka's JVM-wide name counters, or null for any other call. */
@@ -124,6 +162,12 @@ public final class Rules {
             case "akka/actor/ActorSystemImpl" -> RUNTIME + "WorldActorSystem";
             case "java/util/Timer" -> RUNTIME + "WorldTimer";
             case "java/util/concurrent/ThreadPoolExecutor" -> RUNTIME + "WorldThreadPool";
+            case "java/util/concurrent/ScheduledThreadPoolExecutor" -> RUNTIME + "WorldScheduledPool";
+            case "java/util/concurrent/ForkJoinPool" -> RUNTIME + "WorldForkJoinPool";
+            case "java/util/concurrent/ExecutorCompletionService" -> RUNTIME + "WorldCompletionService";
+            case "java/util/concurrent/SubmissionPublisher" -> RUNTIME + "WorldPublisher";
+            case "java/util/concurrent/SynchronousQueue" -> RUNTIME + "WorldSynchronousQueue";
+            case "java/util/concurrent/CyclicBarrier" -> RUNTIME + "WorldBarrier";
             case "java/util/Random" -> RUNTIME + "WorldRandom";
             case "java/security/SecureRandom" -> RUNTIME + "WorldSecureRandom";
             default -> null;

@@ -3,9 +3,11 @@ package io.ringsim.agent;
 import static io.ringsim.agent.TypeNames.COMPLETABLE_FUTURE;
 import static io.ringsim.agent.TypeNames.CONCURRENT;
 import static io.ringsim.agent.TypeNames.EXECUTOR;
+import static io.ringsim.agent.TypeNames.FORK_JOIN_HOOKS;
 import static io.ringsim.agent.TypeNames.FUTURE_HOOKS;
 import static io.ringsim.agent.TypeNames.LOCK_HOOKS;
 import static io.ringsim.agent.TypeNames.MONITOR_HOOKS;
+import static io.ringsim.agent.TypeNames.SYNCHRONIZER_HOOKS;
 import static io.ringsim.agent.TypeNames.THREAD;
 import static io.ringsim.agent.TypeNames.THREAD_HOOKS;
 import static io.ringsim.agent.TypeNames.TIME_HOOKS;
@@ -18,6 +20,9 @@ final class ThreadRules {
 
     static void addTo(RedirectedCalls calls) {
         waiting(calls);
+        queues(calls);
+        synchronizers(calls);
+        forkJoin(calls);
         locks(calls);
         monitors(calls);
         futures(calls);
@@ -34,7 +39,19 @@ final class ThreadRules {
         calls.virtual(WAIT_HOOKS, "java/util/concurrent/TimeUnit", "sleep", "(J)V");
         calls.virtual(WAIT_HOOKS, "java/util/concurrent/CountDownLatch", "await", "()V");
         calls.virtual(WAIT_HOOKS, "java/util/concurrent/CountDownLatch", "await", "(J" + UNIT + ")Z");
-        for (String owner : new String[] {COMPLETABLE_FUTURE, CONCURRENT + "Future"}) {
+        for (String type : new String[] {
+            "Future",
+            "CompletableFuture",
+            "FutureTask",
+            "RunnableFuture",
+            "ScheduledFuture",
+            "RunnableScheduledFuture",
+            "ForkJoinTask",
+            "RecursiveTask",
+            "RecursiveAction",
+            "CountedCompleter"
+        }) {
+            String owner = CONCURRENT + type;
             calls.put(
                     WAIT_HOOKS,
                     owner,
@@ -54,13 +71,22 @@ final class ThreadRules {
             String receiver = RedirectedCalls.receiver("java/lang/Object", descriptor);
             calls.put(WAIT_HOOKS, "scala/concurrent/Await$", method, descriptor, method, receiver);
         }
+    }
+
+    private static void queues(RedirectedCalls calls) {
+        String delayed = "L" + CONCURRENT + "Delayed;";
+        methods(calls, WAIT_HOOKS, CONCURRENT + "DelayQueue", "take()" + delayed, "poll(J" + UNIT + ")" + delayed);
+        String reference = "Ljava/lang/ref/Reference;";
+        methods(calls, WAIT_HOOKS, "java/lang/ref/ReferenceQueue", "remove()" + reference, "remove(J)" + reference);
         for (String type : new String[] {
             "BlockingQueue",
             "BlockingDeque",
             "LinkedBlockingQueue",
             "LinkedBlockingDeque",
             "ArrayBlockingQueue",
-            "PriorityBlockingQueue"
+            "PriorityBlockingQueue",
+            "TransferQueue",
+            "LinkedTransferQueue"
         }) {
             String timed = "(J" + UNIT + ")Ljava/lang/Object;";
             String queue = CONCURRENT + "BlockingQueue";
@@ -75,6 +101,21 @@ final class ThreadRules {
             calls.inherited(WAIT_HOOKS, CONCURRENT + type, queue, "put(Ljava/lang/Object;)V");
             calls.inherited(WAIT_HOOKS, CONCURRENT + type, queue, "offer(Ljava/lang/Object;J" + UNIT + ")Z");
             if (type.endsWith("Deque")) {
+                String put = "(Ljava/lang/Object;)V";
+                String offer = "(Ljava/lang/Object;J" + UNIT + ")Z";
+                for (String method : new String[] {
+                    "takeLast()Ljava/lang/Object;", "pollLast" + timed, "putFirst" + put, "offerFirst" + offer
+                }) {
+                    calls.inherited(WAIT_HOOKS, CONCURRENT + type, CONCURRENT + "BlockingDeque", method);
+                }
+                calls.put(WAIT_HOOKS, CONCURRENT + type, "putLast", put, "put", RedirectedCalls.receiver(queue, put));
+                calls.put(
+                        WAIT_HOOKS,
+                        CONCURRENT + type,
+                        "offerLast",
+                        offer,
+                        "offer",
+                        RedirectedCalls.receiver(queue, offer));
                 calls.put(
                         WAIT_HOOKS,
                         CONCURRENT + type,
@@ -109,6 +150,15 @@ final class ThreadRules {
                 calls.inherited(LOCK_HOOKS, CONCURRENT + "locks/" + type, lock, method);
             }
         }
+        String condition = "(L" + CONCURRENT + "locks/Condition;)";
+        for (String type : new String[] {"ReentrantLock", "ReentrantReadWriteLock"}) {
+            methods(
+                    calls,
+                    LOCK_HOOKS,
+                    CONCURRENT + "locks/" + type,
+                    "hasWaiters" + condition + "Z",
+                    "getWaitQueueLength" + condition + "I");
+        }
         String semaphore = CONCURRENT + "Semaphore";
         for (String method : new String[] {
             "acquire()V",
@@ -125,11 +175,14 @@ final class ThreadRules {
         calls.statics(LOCK_HOOKS, support, "park", "(Ljava/lang/Object;)V");
         calls.statics(LOCK_HOOKS, support, "parkNanos", "(J)V");
         calls.statics(LOCK_HOOKS, support, "parkNanos", "(Ljava/lang/Object;J)V");
+        calls.statics(LOCK_HOOKS, support, "parkUntil", "(J)V");
+        calls.statics(LOCK_HOOKS, support, "parkUntil", "(Ljava/lang/Object;J)V");
         calls.statics(LOCK_HOOKS, support, "unpark", "(L" + THREAD + ";)V");
     }
 
     private static void monitors(RedirectedCalls calls) {
-        for (String method : new String[] {"wait()V", "wait(J)V", "notify()V", "notifyAll()V"}) {
+        calls.virtual(MONITOR_HOOKS, CONCURRENT + "TimeUnit", "timedWait", "(Ljava/lang/Object;J)V");
+        for (String method : new String[] {"wait()V", "wait(J)V", "wait(JI)V", "notify()V", "notifyAll()V"}) {
             calls.inherited(MONITOR_HOOKS, "java/lang/Object", "java/lang/Object", method);
         }
     }
@@ -195,13 +248,21 @@ final class ThreadRules {
 
     private static void threads(RedirectedCalls calls) {
         calls.virtual(THREAD_HOOKS, THREAD, "start", "()V");
-        for (String method : new String[] {"join()V", "join(J)V", "isAlive()Z", "interrupt()V"}) {
+        for (String method : new String[] {
+            "join()V",
+            "join(J)V",
+            "join(JI)V",
+            "join(Ljava/time/Duration;)Z",
+            "isInterrupted()Z",
+            "isAlive()Z",
+            "interrupt()V"
+        }) {
             calls.inherited(THREAD_HOOKS, THREAD, THREAD, method);
-            calls.includeSubclasses(method, THREAD);
         }
+        calls.statics(THREAD_HOOKS, THREAD, "currentThread", "()L" + THREAD + ";");
+        calls.virtual(THREAD_HOOKS, CONCURRENT + "TimeUnit", "timedJoin", "(L" + THREAD + ";J)V");
         String timerTask = "java/util/TimerTask";
         calls.inherited(THREAD_HOOKS, timerTask, timerTask, "cancel()Z");
-        calls.includeSubclasses("cancel()Z", timerTask);
         String started = "(Ljava/lang/Runnable;)L" + THREAD + ";";
         String factory = "()Ljava/util/concurrent/ThreadFactory;";
         calls.statics(THREAD_HOOKS, THREAD, "startVirtualThread", started);
@@ -209,6 +270,59 @@ final class ThreadRules {
             for (String method : new String[] {"start" + started, "unstarted" + started, "factory" + factory}) {
                 calls.inherited(THREAD_HOOKS, THREAD + builder, "java/lang/Object", method);
             }
+        }
+    }
+
+    private static void synchronizers(RedirectedCalls calls) {
+        methods(
+                calls,
+                SYNCHRONIZER_HOOKS,
+                CONCURRENT + "Phaser",
+                "arriveAndAwaitAdvance()I",
+                "awaitAdvance(I)I",
+                "awaitAdvanceInterruptibly(I)I",
+                "awaitAdvanceInterruptibly(IJ" + UNIT + ")I");
+        methods(
+                calls,
+                SYNCHRONIZER_HOOKS,
+                CONCURRENT + "Exchanger",
+                "exchange(Ljava/lang/Object;)Ljava/lang/Object;",
+                "exchange(Ljava/lang/Object;J" + UNIT + ")Ljava/lang/Object;");
+        methods(
+                calls,
+                SYNCHRONIZER_HOOKS,
+                CONCURRENT + "locks/StampedLock",
+                "readLock()J",
+                "writeLock()J",
+                "readLockInterruptibly()J",
+                "writeLockInterruptibly()J",
+                "tryReadLock(J" + UNIT + ")J",
+                "tryWriteLock(J" + UNIT + ")J");
+    }
+
+    private static void forkJoin(RedirectedCalls calls) {
+        String pool = CONCURRENT + "ForkJoinPool";
+        calls.statics(FORK_JOIN_HOOKS, pool, "commonPool", "()L" + pool + ";");
+        calls.statics(FORK_JOIN_HOOKS, pool, "getCommonPoolParallelism", "()I");
+        calls.statics(FORK_JOIN_HOOKS, pool, "managedBlock", "(L" + pool + "$ManagedBlocker;)V");
+        String task = "L" + CONCURRENT + "ForkJoinTask;";
+        for (String type : new String[] {"ForkJoinTask", "RecursiveTask", "RecursiveAction", "CountedCompleter"}) {
+            for (String method : new String[] {
+                "fork()" + task, "join()Ljava/lang/Object;", "quietlyJoin()V", "invoke()Ljava/lang/Object;"
+            }) {
+                calls.inherited(FORK_JOIN_HOOKS, CONCURRENT + type, CONCURRENT + "ForkJoinTask", method);
+            }
+            for (String descriptor : new String[] {
+                "(" + task + task + ")V", "([" + task + ")V", "(Ljava/util/Collection;)Ljava/util/Collection;"
+            }) {
+                calls.statics(FORK_JOIN_HOOKS, CONCURRENT + type, "invokeAll", descriptor);
+            }
+        }
+    }
+
+    private static void methods(RedirectedCalls calls, String hooks, String owner, String... methods) {
+        for (String method : methods) {
+            calls.inherited(hooks, owner, owner, method);
         }
     }
 }

@@ -13,6 +13,9 @@ final class TypeNames {
     static final String SOCKET_HOOKS = RUNTIME + "SocketHooks";
     static final String MONITOR_HOOKS = RUNTIME + "MonitorHooks";
     static final String COUNTER_HOOKS = RUNTIME + "CounterHooks";
+    static final String FORK_JOIN_HOOKS = RUNTIME + "ForkJoinHooks";
+    static final String SYNCHRONIZER_HOOKS = RUNTIME + "SynchronizerHooks";
+    static final String INITIALIZER_HOOKS = RUNTIME + "InitializerHooks";
     static final String THREAD = "java/lang/Thread";
     static final String COMPLETABLE_FUTURE = "java/util/concurrent/CompletableFuture";
     static final String COMPLETION_STAGE = "java/util/concurrent/CompletionStage";

@@ -63,10 +63,9 @@ public final class FutureHooks {
     }
 
     public static Executor delayedExecutor(long delay, TimeUnit unit, Executor executor) {
-        var world = World.current();
-        return world == null
-                ? CompletableFuture.delayedExecutor(delay, unit, executor)
-                : task -> world.timer(unit.toNanos(delay), () -> executor.execute(task));
+        return new DelegatingExecutor(
+                CompletableFuture.delayedExecutor(delay, unit, executor),
+                (world, task) -> world.timer(unit.toNanos(delay), () -> executor.execute(task)));
     }
 
     public static <T extends @Nullable Object> CompletableFuture<T> orTimeout(

@@ -2,10 +2,13 @@ package io.ringsim.runtime;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +74,27 @@ public final class LockHooks {
     }
 
     public static Condition newCondition(Lock lock) {
-        var world = World.current();
-        return world == null ? lock.newCondition() : new WorldCondition(world, lock);
+        var real = lock.newCondition();
+        return real instanceof AbstractQueuedSynchronizer.ConditionObject
+                        || real instanceof AbstractQueuedLongSynchronizer.ConditionObject
+                ? new WorldCondition(lock, real)
+                : real;
+    }
+
+    public static boolean hasWaiters(ReentrantLock lock, Condition condition) {
+        return getWaitQueueLength(lock, condition) > 0;
+    }
+
+    public static int getWaitQueueLength(ReentrantLock lock, Condition condition) {
+        return WorldCondition.waiters(condition, lock::getWaitQueueLength);
+    }
+
+    public static boolean hasWaiters(ReentrantReadWriteLock lock, Condition condition) {
+        return getWaitQueueLength(lock, condition) > 0;
+    }
+
+    public static int getWaitQueueLength(ReentrantReadWriteLock lock, Condition condition) {
+        return WorldCondition.waiters(condition, lock::getWaitQueueLength);
     }
 
     /** Returns whether the lock is free. Locks other than {@code ReentrantLock} are probed with {@code tryLock}. */
@@ -167,6 +189,19 @@ public final class LockHooks {
         }
     }
 
+    public static void parkUntil(long millis) {
+        parkUntil(null, millis);
+    }
+
+    public static void parkUntil(@Nullable Object blocker, long millis) {
+        var world = World.current();
+        if (world == null) {
+            LockSupport.parkUntil(blocker, millis);
+        } else {
+            parkFor(world, TimeUnit.MILLISECONDS.toNanos(millis - TimeHooks.currentTimeMillis()));
+        }
+    }
+
     private static void parkFor(World world, long nanos) {
         var parked = Thread.currentThread();
         if (nanos == Long.MAX_VALUE) {
@@ -179,10 +214,10 @@ public final class LockHooks {
 
     public static void unpark(@Nullable Thread thread) {
         var world = World.current();
-        if (world == null || thread == null || !world.threads.contains(thread)) {
+        if (world == null || thread == null) {
             LockSupport.unpark(thread);
         } else {
-            world.threads.givePermit(thread);
+            world.started.unpark(thread);
         }
     }
 }

@@ -34,6 +34,21 @@ public final class MonitorHooks {
         }
     }
 
+    public static void wait(Object monitor, long millis, int nanos) throws InterruptedException {
+        var world = World.current();
+        if (world == null) {
+            monitor.wait(millis, nanos);
+        } else {
+            wait(monitor, nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
+        }
+    }
+
+    public static void timedWait(TimeUnit unit, Object monitor, long timeout) throws InterruptedException {
+        if (timeout > 0) {
+            wait(monitor, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % 1_000_000));
+        }
+    }
+
     public static void notify(Object monitor) {
         var world = World.current();
         if (world == null) {

@@ -27,7 +27,7 @@ public final class RandomHooks {
 
     public static double random() {
         var world = World.current();
-        return world == null ? Math.random() : world.unseededRandom.nextDouble();
+        return world == null ? Math.random() : world.unseededRandom().nextDouble();
     }
 
     /** Returns a version 4 UUID. */
@@ -36,8 +36,8 @@ public final class RandomHooks {
         if (world == null) {
             return UUID.randomUUID();
         }
-        long high = (world.unseededRandom.nextLong() & 0xFFFF_FFFF_FFFF_0FFFL) | 0x4000L;
-        long low = (world.unseededRandom.nextLong() & 0x3FFF_FFFF_FFFF_FFFFL) | 0x8000_0000_0000_0000L;
+        long high = (world.unseededRandom().nextLong() & 0xFFFF_FFFF_FFFF_0FFFL) | 0x4000L;
+        long low = (world.unseededRandom().nextLong() & 0x3FFF_FFFF_FFFF_FFFFL) | 0x8000_0000_0000_0000L;
         return new UUID(high, low);
     }
 
@@ -52,7 +52,9 @@ public final class RandomHooks {
     /** Returns a seed for a generator that was created without one. */
     public static long seed() {
         var world = World.current();
-        return world == null ? new SplittableRandom().nextLong() : world.unseededRandom.nextLong();
+        return world == null
+                ? new SplittableRandom().nextLong()
+                : world.unseededRandom().nextLong();
     }
 
     public static RandomGenerator randomGenerator() {
@@ -81,7 +83,7 @@ public final class RandomHooks {
     private static RandomGenerator source(Random random) {
         if (random instanceof ThreadLocalRandom) {
             var world = World.current();
-            return world == null ? random : world.unseededRandom;
+            return world == null ? random : world.unseededRandom();
         }
         return random;
     }

@@ -1,6 +1,7 @@
 package io.ringsim.runtime;
 
 import java.util.IdentityHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class StartedThreads {
     private final World world;
     private final IdentityHashMap<Thread, Work> all = new IdentityHashMap<>();
+    private final IdentityHashMap<Thread, Thread> byWorker = new IdentityHashMap<>();
 
     StartedThreads(World world) {
         this.world = world;
@@ -20,6 +22,7 @@ final class StartedThreads {
     private static final class Work {
         private @Nullable Thread worker;
         private boolean isInterrupted;
+        private boolean hasPermit;
         private boolean hasEnded;
     }
 
@@ -31,11 +34,15 @@ final class StartedThreads {
         world.threads.execute(() -> run(thread, work));
     }
 
-    private static void run(Thread thread, Work work) {
+    private void run(Thread thread, Work work) {
         var worker = Thread.currentThread();
         var name = worker.getName();
         worker.setName(thread.getName());
         work.worker = worker;
+        byWorker.put(worker, thread);
+        if (work.hasPermit) {
+            world.threads.givePermit(worker);
+        }
         if (work.isInterrupted) {
             worker.interrupt();
         }
@@ -50,6 +57,7 @@ final class StartedThreads {
         } finally {
             worker.setName(name);
             work.worker = null;
+            byWorker.remove(worker);
             work.hasEnded = true;
         }
     }
@@ -70,6 +78,29 @@ final class StartedThreads {
             work.worker.interrupt();
         } else if (work != null) {
             work.isInterrupted = true;
+        }
+    }
+
+    /** Returns the application's thread that a worker is running, or else the worker. */
+    Thread runBy(Thread worker) {
+        return byWorker.getOrDefault(worker, worker);
+    }
+
+    /** Returns the worker that is running an application's thread, or else that thread. */
+    Thread workerOf(Thread thread) {
+        var work = all.get(thread);
+        return work == null || work.worker == null ? thread : work.worker;
+    }
+
+    /** Implements {@code LockSupport.unpark}. */
+    void unpark(Thread thread) {
+        var work = all.get(thread);
+        if (work != null && work.worker == null) {
+            work.hasPermit = true;
+        } else if (world.threads.contains(workerOf(thread))) {
+            world.threads.givePermit(workerOf(thread));
+        } else {
+            LockSupport.unpark(thread);
         }
     }
 }

@@ -3,13 +3,18 @@ package io.ringsim.runtime;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Spliterator;
 import java.util.TimerTask;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.BaseStream;
@@ -32,6 +37,14 @@ public final class ThreadHooks {
     private static final int UNBOUNDED = Integer.MAX_VALUE;
 
     private ThreadHooks() {}
+
+    /** Rejects a call that no simulation supports, if the calling thread belongs to one. */
+    public static void unsupported(String message) {
+        var world = World.current();
+        if (world != null) {
+            throw world.violation(message);
+        }
+    }
 
     // ---- streams
 
@@ -62,91 +75,81 @@ public final class ThreadHooks {
     // ---- executors; thread factories are ignored in a simulation
 
     public static ExecutorService newFixedThreadPool(int threads) {
-        var world = World.current();
-        return world == null ? Executors.newFixedThreadPool(threads) : pool(threads);
+        return newFixedThreadPool(threads, Executors.defaultThreadFactory());
     }
 
     public static ExecutorService newFixedThreadPool(int threads, ThreadFactory factory) {
-        var world = World.current();
-        return world == null ? Executors.newFixedThreadPool(threads, factory) : pool(threads);
-    }
-
-    /** Returns a {@code ThreadPoolExecutor}, because callers often cast the result to that class. */
-    private static ExecutorService pool(int threads) {
-        return new WorldThreadPool(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
-    }
-
-    public static ExecutorService newWorkStealingPool() {
-        var world = World.current();
-        return world == null
-                ? Executors.newWorkStealingPool()
-                : new WorldExecutor(world, RandomHooks.availableProcessors(Runtime.getRuntime()));
-    }
-
-    public static ExecutorService newWorkStealingPool(int parallelism) {
-        var world = World.current();
-        return world == null ? Executors.newWorkStealingPool(parallelism) : new WorldExecutor(world, parallelism);
-    }
-
-    public static ExecutorService newSingleThreadExecutor() {
-        var world = World.current();
-        return world == null ? Executors.newSingleThreadExecutor() : new WorldExecutor(world, 1);
-    }
-
-    public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
-        var world = World.current();
-        return world == null ? Executors.newSingleThreadExecutor(factory) : new WorldExecutor(world, 1);
+        return new WorldThreadPool(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
     }
 
     public static ExecutorService newCachedThreadPool() {
-        var world = World.current();
-        return world == null ? Executors.newCachedThreadPool() : pool(UNBOUNDED);
+        return newCachedThreadPool(Executors.defaultThreadFactory());
     }
 
     public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
-        var world = World.current();
-        return world == null ? Executors.newCachedThreadPool(factory) : pool(UNBOUNDED);
+        return new WorldThreadPool(0, UNBOUNDED, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), factory);
+    }
+
+    public static ExecutorService newSingleThreadExecutor() {
+        return newSingleThreadExecutor(Executors.defaultThreadFactory());
+    }
+
+    public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
+        return new WorldExecutorService(Executors.newSingleThreadExecutor(factory), 1);
+    }
+
+    public static ExecutorService newWorkStealingPool() {
+        return newWorkStealingPool(RandomHooks.availableProcessors(Runtime.getRuntime()));
+    }
+
+    public static ExecutorService newWorkStealingPool(int parallelism) {
+        return new WorldForkJoinPool(parallelism, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
     }
 
     public static ExecutorService newThreadPerTaskExecutor(ThreadFactory factory) {
-        var world = World.current();
-        return world == null
-                ? (ExecutorService) invokeNewerJdkMethod(
-                        Executors.class, null, "newThreadPerTaskExecutor", ThreadFactory.class, factory)
-                : new WorldExecutor(world, UNBOUNDED);
+        return new WorldExecutorService(
+                (ExecutorService) invokeNewerJdkMethod(
+                        Executors.class, null, "newThreadPerTaskExecutor", ThreadFactory.class, factory),
+                UNBOUNDED);
     }
 
     public static ExecutorService newVirtualThreadPerTaskExecutor() {
-        var world = World.current();
-        return world == null
-                ? (ExecutorService)
-                        invokeNewerJdkMethod(Executors.class, null, "newVirtualThreadPerTaskExecutor", null, null)
-                : new WorldExecutor(world, UNBOUNDED);
+        return new WorldExecutorService(
+                (ExecutorService)
+                        invokeNewerJdkMethod(Executors.class, null, "newVirtualThreadPerTaskExecutor", null, null),
+                UNBOUNDED);
     }
 
     public static ScheduledExecutorService newSingleThreadScheduledExecutor() {
-        var world = World.current();
-        return world == null ? Executors.newSingleThreadScheduledExecutor() : new WorldExecutor(world, 1);
+        return newSingleThreadScheduledExecutor(Executors.defaultThreadFactory());
     }
 
     public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory factory) {
-        var world = World.current();
-        return world == null ? Executors.newSingleThreadScheduledExecutor(factory) : new WorldExecutor(world, 1);
+        return Executors.unconfigurableScheduledExecutorService(new WorldScheduledPool(1, factory));
     }
 
     public static ScheduledExecutorService newScheduledThreadPool(int threads) {
-        var world = World.current();
-        return world == null ? Executors.newScheduledThreadPool(threads) : scheduled(world, threads);
+        return newScheduledThreadPool(threads, Executors.defaultThreadFactory());
     }
 
     public static ScheduledExecutorService newScheduledThreadPool(int threads, ThreadFactory factory) {
-        var world = World.current();
-        return world == null ? Executors.newScheduledThreadPool(threads, factory) : scheduled(world, threads);
+        return new WorldScheduledPool(threads, factory);
     }
 
-    /** Creates a scheduled executor. As in the JDK, a core size of zero still gets one thread. */
-    private static WorldExecutor scheduled(World world, int threads) {
-        return new WorldExecutor(world, threads == 0 ? 1 : threads);
+    /**
+     * Returns the method that {@code Method.invoke} is to call. Libraries that also run on older JDKs create their executors
+     * and virtual threads reflectively.
+     */
+    public static Method reflected(Method method) {
+        var type = method.getDeclaringClass();
+        if ((type != Executors.class && type != Thread.class) || !Modifier.isStatic(method.getModifiers())) {
+            return method;
+        }
+        try {
+            return ThreadHooks.class.getMethod(method.getName(), method.getParameterTypes());
+        } catch (NoSuchMethodException notRedirected) {
+            return method;
+        }
     }
 
     // ---- threads
@@ -157,6 +160,17 @@ public final class ThreadHooks {
      */
     public static void start(Thread thread) {
         var world = World.current();
+        // Log4j, which is not instrumented, has its thread started by the Disruptor library, which is.
+        if (thread.getClass().getName().startsWith("org.apache.logging.")) {
+            thread.start();
+            return;
+        }
+        StaticWork.starts("a thread");
+        if (world != null && thread.getClass().getName().equals("java.lang.VirtualThread")) {
+            throw world.violation(
+                    "a virtual thread that was created reflectively or before the simulation cannot be simulated:"
+                            + " use Thread.ofVirtual() directly, or configure the library to use platform threads");
+        }
         if (world == null || overridesStart(thread)) {
             thread.start();
         } else {
@@ -174,6 +188,7 @@ public final class ThreadHooks {
 
     /** Replaces {@code super.start()} in the given {@code Thread} subclass. */
     public static void start(Thread thread, Class<?> kind) throws Throwable {
+        StaticWork.starts("a thread");
         var world = World.current();
         if (world == null) {
             MethodHandles.privateLookupIn(kind, MethodHandles.lookup())
@@ -201,6 +216,33 @@ public final class ThreadHooks {
         }
     }
 
+    public static void join(Thread thread, long millis, int nanos) throws InterruptedException {
+        join(thread, nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
+    }
+
+    public static boolean join(Thread thread, Duration timeout) throws InterruptedException {
+        timedJoin(TimeUnit.NANOSECONDS, thread, TimeUnit.NANOSECONDS.convert(timeout));
+        return !isAlive(thread);
+    }
+
+    public static void timedJoin(TimeUnit unit, Thread thread, long timeout) throws InterruptedException {
+        if (timeout > 0) {
+            join(thread, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % 1_000_000));
+        }
+    }
+
+    /** Returns the thread that the application started, rather than the simulation's thread that stands in for it. */
+    public static Thread currentThread() {
+        var thread = Thread.currentThread();
+        var world = thread instanceof TaskThread ? World.current() : null;
+        return world == null ? thread : world.started.runBy(thread);
+    }
+
+    public static boolean isInterrupted(Thread thread) {
+        var world = World.current();
+        return (world == null ? thread : world.started.workerOf(thread)).isInterrupted();
+    }
+
     public static boolean isAlive(Thread thread) {
         var world = World.current();
         return world == null ? thread.isAlive() : world.started.isAlive(thread);
@@ -220,35 +262,34 @@ public final class ThreadHooks {
     }
 
     public static Thread startVirtualThread(Runnable task) {
-        var world = World.current();
-        return world == null
-                ? (Thread) invokeNewerJdkMethod(Thread.class, null, "startVirtualThread", Runnable.class, task)
-                : started(world, task);
+        return start(invokeNewerJdkMethod(Thread.class, null, "ofVirtual", null, null), task);
     }
 
     public static Thread start(Object builder, Runnable task) {
-        var world = World.current();
-        return world == null
-                ? (Thread) invokeNewerJdkMethod(threadBuilder(), builder, "start", Runnable.class, task)
-                : started(world, task);
-    }
-
-    private static Thread started(World world, Runnable task) {
-        var thread = new Thread(task);
-        world.started.start(thread);
+        var thread = unstarted(builder, task);
+        start(thread);
         return thread;
     }
 
     public static Thread unstarted(Object builder, Runnable task) {
-        return World.current() == null
-                ? (Thread) invokeNewerJdkMethod(threadBuilder(), builder, "unstarted", Runnable.class, task)
-                : new Thread(task);
+        return runnable(
+                (Thread) invokeNewerJdkMethod(threadBuilder(), builder, "unstarted", Runnable.class, task), task);
     }
 
     public static ThreadFactory factory(Object builder) {
-        return World.current() == null
-                ? (ThreadFactory) invokeNewerJdkMethod(threadBuilder(), builder, "factory", null, null)
-                : Thread::new;
+        var real = (ThreadFactory) invokeNewerJdkMethod(threadBuilder(), builder, "factory", null, null);
+        return task -> runnable(real.newThread(task), task);
+    }
+
+    /** Returns a platform thread in a simulation, because the {@code run} method of a virtual thread does nothing. */
+    private static Thread runnable(Thread built, Runnable task) {
+        if (World.current() == null) {
+            return built;
+        }
+        var thread = new Thread(task, built.getName());
+        thread.setDaemon(built.isDaemon());
+        thread.setUncaughtExceptionHandler(built.getUncaughtExceptionHandler());
+        return thread;
     }
 
     private static Class<?> threadBuilder() {

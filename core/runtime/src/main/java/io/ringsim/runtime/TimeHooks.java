@@ -35,19 +35,21 @@ public final class TimeHooks {
 
     public static long nanoTime() {
         var world = World.current();
-        return world == null ? System.nanoTime() : world.clock.nanos();
+        return world == null ? System.nanoTime() : world.clock.nanos() - world.initializers.startNanos();
     }
 
     public static long currentTimeMillis() {
         var world = World.current();
-        return world == null
-                ? System.currentTimeMillis()
-                : world.clock.instant().toEpochMilli();
+        return world == null ? System.currentTimeMillis() : instant(world).toEpochMilli();
     }
 
     public static Instant instant() {
         var world = World.current();
-        return world == null ? Instant.now() : world.clock.instant();
+        return world == null ? Instant.now() : instant(world);
+    }
+
+    private static Instant instant(World world) {
+        return world.clock.instant().minusNanos(world.initializers.startNanos());
     }
 
     public static Clock clock() {

@@ -30,6 +30,9 @@ public final class VirtualNetwork {
     private static final Duration DEFAULT_MINIMUM = Duration.ofNanos(200_000);
     private static final Duration DEFAULT_MEAN_EXTRA = Duration.ofNanos(300_000);
     private static final int FIRST_PORT = 32_768; // the start of Linux's ephemeral port range
+    // Tests and static initializers look for free ports on behalf of other hosts, so they have separate ranges.
+    private static final int FIRST_STATIC_PORT = 50_000;
+    private static final int FIRST_TEST_PORT = 55_000;
 
     private static final Pattern IP = Pattern.compile("[0-9.]+|.*:.*");
 
@@ -288,7 +291,11 @@ public final class VirtualNetwork {
 
     /** Allocates an unused ephemeral port on the host. */
     int ephemeralPort(String host) {
-        return ports.merge(host, FIRST_PORT, (last, first) -> last + 1);
+        var initializer = world.initializers.running();
+        if (initializer != null) {
+            return initializer.random().nextInt(FIRST_STATIC_PORT, FIRST_TEST_PORT);
+        }
+        return ports.merge(host, host.equals(LOCALHOST) ? FIRST_TEST_PORT : FIRST_PORT, (last, first) -> last + 1);
     }
 
     /** Resolves a host name. An unknown name is assigned a new address, so lookups do not fail. */

@@ -2,8 +2,13 @@ package io.ringsim.runtime;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketAddress;
+import java.nio.channels.IllegalBlockingModeException;
+import java.nio.channels.ServerSocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code ServerSocket} adapter of a {@link VirtualServerSocketChannel}, which Akka uses to bind the channel. */
@@ -30,6 +35,42 @@ final class VirtualServerSocket extends ServerSocket {
     @Override
     public @Nullable SocketAddress getLocalSocketAddress() {
         return channel.getLocalAddress();
+    }
+
+    @Override
+    public int getLocalPort() {
+        return channel.getLocalAddress() instanceof InetSocketAddress bound ? bound.getPort() : -1;
+    }
+
+    @Override
+    public @Nullable InetAddress getInetAddress() {
+        return channel.getLocalAddress() instanceof InetSocketAddress bound
+                ? channel.resolved(bound).getAddress()
+                : null;
+    }
+
+    @Override
+    public boolean isBound() {
+        return channel.getLocalAddress() != null;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return !channel.isOpen();
+    }
+
+    @Override
+    public ServerSocketChannel getChannel() {
+        return channel;
+    }
+
+    @Override
+    public Socket accept() throws IOException {
+        var accepted = channel.accept();
+        if (accepted == null) {
+            throw new IllegalBlockingModeException();
+        }
+        return accepted.socket();
     }
 
     @Override

@@ -32,6 +32,10 @@ final class VirtualServerSocketChannel extends ServerSocketChannel implements Vi
         this.process = process;
     }
 
+    InetSocketAddress resolved(InetSocketAddress bound) {
+        return network.resolved(bound);
+    }
+
     VirtualProcess process() {
         return process;
     }

@@ -1,16 +1,25 @@
 package io.ringsim.runtime;
 
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.DelayQueue;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.Await$;
@@ -49,7 +58,7 @@ public final class WaitHooks {
     public static @Nullable Object get(Future<?> future) throws InterruptedException, ExecutionException {
         var world = World.current();
         if (world != null && mayBeCompletedBy(world, future)) {
-            await(world, future::isDone, Long.MAX_VALUE, "Future.get");
+            awaitTasks(world, future::isDone, Long.MAX_VALUE, "Future.get");
         }
         return future.get();
     }
@@ -60,7 +69,7 @@ public final class WaitHooks {
         if (world == null || !mayBeCompletedBy(world, future)) {
             return future.get(timeout, unit);
         }
-        if (!await(world, future::isDone, unit.toNanos(timeout), "Future.get")) {
+        if (!awaitTasks(world, future::isDone, unit.toNanos(timeout), "Future.get")) {
             throw new TimeoutException("timed out after " + timeout + " " + unit + " of virtual time");
         }
         return future.get();
@@ -69,9 +78,36 @@ public final class WaitHooks {
     public static @Nullable Object join(CompletableFuture<?> future) {
         var world = World.current();
         if (world != null) {
-            world.await(future::isDone, "CompletableFuture.join");
+            join(world, future, "CompletableFuture.join");
         }
         return future.join();
+    }
+
+    /** Waits uninterruptibly for a future. A fork-join pool lets another task run in the meantime. */
+    static void join(World world, Future<?> future, String operation) {
+        if (future.isDone()) {
+            return;
+        }
+        WorldExecutor.setJoining(true);
+        try {
+            world.await(future::isDone, operation);
+        } finally {
+            WorldExecutor.setJoining(false);
+        }
+    }
+
+    /** Waits for the result of other tasks. A fork-join pool lets another task run in the meantime. */
+    static boolean awaitTasks(World world, BooleanSupplier done, long nanos, String operation)
+            throws InterruptedException {
+        if (done.getAsBoolean()) {
+            return true;
+        }
+        WorldExecutor.setJoining(true);
+        try {
+            return await(world, done, nanos, operation);
+        } finally {
+            WorldExecutor.setJoining(false);
+        }
     }
 
     // ---- queues
@@ -91,12 +127,24 @@ public final class WaitHooks {
 
     private static @Nullable Object pollFor(World world, BlockingQueue<?> queue, long nanos, String operation)
             throws InterruptedException {
+        if (queue instanceof WorldSynchronousQueue) {
+            return queue.poll(nanos, TimeUnit.NANOSECONDS);
+        }
         requireSimulated(world, queue);
+        if (queue instanceof DelayQueue<?> delays) {
+            return pollExpired(world, delays, nanos, operation);
+        }
+        return pollWith(world, queue, queue::poll, nanos, operation);
+    }
+
+    private static @Nullable Object pollWith(
+            World world, BlockingQueue<?> queue, Supplier<@Nullable Object> poll, long nanos, String operation)
+            throws InterruptedException {
         var taken = new AtomicReference<@Nullable Object>();
         tryFor(
                 world,
                 () -> {
-                    taken.set(queue.poll());
+                    taken.set(poll.get());
                     return taken.get() != null;
                 },
                 () -> !queue.isEmpty(),
@@ -105,17 +153,39 @@ public final class WaitHooks {
         return taken.get();
     }
 
-    /** Rejects queue types whose readiness cannot be observed without blocking. */
+    private static @Nullable Object pollExpired(World world, DelayQueue<?> queue, long nanos, String operation)
+            throws InterruptedException {
+        long deadline = world.deadlineAfter(nanos);
+        while (true) {
+            var expired = queue.poll();
+            if (expired != null || world.clock.nanos() >= deadline) {
+                return expired;
+            }
+            var head = queue.peek();
+            long left = deadline == Long.MAX_VALUE ? deadline : deadline - world.clock.nanos();
+            await(
+                    world,
+                    () -> queue.peek() != head,
+                    head == null ? left : Math.min(left, head.getDelay(TimeUnit.NANOSECONDS)),
+                    operation);
+        }
+    }
+
+    /** Rejects a queue whose readiness cannot be observed without blocking. */
     private static void requireSimulated(World world, BlockingQueue<?> queue) {
-        if (queue instanceof SynchronousQueue || queue instanceof DelayQueue) {
-            throw world.violation("waiting for a " + queue.getClass().getSimpleName()
-                    + " is not simulated: use a LinkedBlockingQueue, or a scheduled executor for delays");
+        if (queue instanceof SynchronousQueue) {
+            throw world.violation(
+                    "waiting for a SynchronousQueue that uninstrumented code created is not simulated: use a LinkedBlockingQueue");
         }
     }
 
     public static <T> void put(BlockingQueue<T> queue, T element) throws InterruptedException {
         var world = World.current();
         if (world == null) {
+            queue.put(element);
+        } else if (queue instanceof LinkedBlockingQueue || queue instanceof ArrayBlockingQueue) {
+            // Subclasses often implement offer with put, to make a pool block its callers.
+            await(world, () -> queue.remainingCapacity() > 0, Long.MAX_VALUE, "BlockingQueue.put");
             queue.put(element);
         } else {
             offerFor(world, queue, element, Long.MAX_VALUE, "BlockingQueue.put");
@@ -132,8 +202,79 @@ public final class WaitHooks {
 
     private static <T> boolean offerFor(World world, BlockingQueue<T> queue, T element, long nanos, String operation)
             throws InterruptedException {
+        if (queue instanceof WorldSynchronousQueue) {
+            return queue.offer(element, nanos, TimeUnit.NANOSECONDS);
+        }
         requireSimulated(world, queue);
         return tryFor(world, () -> queue.offer(element), () -> queue.remainingCapacity() > 0, nanos, operation);
+    }
+
+    public static @Nullable Object takeLast(BlockingDeque<?> deque) throws InterruptedException {
+        var world = World.current();
+        return world == null
+                ? deque.takeLast()
+                : pollWith(world, deque, deque::pollLast, Long.MAX_VALUE, "BlockingDeque.takeLast");
+    }
+
+    public static @Nullable Object pollLast(BlockingDeque<?> deque, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        var world = World.current();
+        return world == null
+                ? deque.pollLast(timeout, unit)
+                : pollWith(world, deque, deque::pollLast, unit.toNanos(timeout), "BlockingDeque.pollLast");
+    }
+
+    public static <T> void putFirst(BlockingDeque<T> deque, T element) throws InterruptedException {
+        var world = World.current();
+        if (world == null) {
+            deque.putFirst(element);
+        } else {
+            tryFor(
+                    world,
+                    () -> deque.offerFirst(element),
+                    () -> deque.remainingCapacity() > 0,
+                    Long.MAX_VALUE,
+                    "BlockingDeque.putFirst");
+        }
+    }
+
+    public static <T> boolean offerFirst(BlockingDeque<T> deque, T element, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        var world = World.current();
+        return world == null
+                ? deque.offerFirst(element, timeout, unit)
+                : tryFor(
+                        world,
+                        () -> deque.offerFirst(element),
+                        () -> deque.remainingCapacity() > 0,
+                        unit.toNanos(timeout),
+                        "BlockingDeque.offerFirst");
+    }
+
+    public static @Nullable Delayed take(DelayQueue<?> queue) throws InterruptedException {
+        return (Delayed) take((BlockingQueue<?>) queue);
+    }
+
+    public static @Nullable Delayed poll(DelayQueue<?> queue, long timeout, TimeUnit unit) throws InterruptedException {
+        return (Delayed) poll((BlockingQueue<?>) queue, timeout, unit);
+    }
+
+    public static @Nullable Reference<?> remove(ReferenceQueue<?> queue) throws InterruptedException {
+        return remove(queue, 0);
+    }
+
+    /** Never delivers a reference in a simulation, because garbage collection is nondeterministic. */
+    public static @Nullable Reference<?> remove(ReferenceQueue<?> queue, long millis) throws InterruptedException {
+        var world = World.current();
+        if (world == null) {
+            return queue.remove(millis);
+        }
+        await(
+                world,
+                () -> false,
+                millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis),
+                "ReferenceQueue.remove");
+        return null;
     }
 
     // ---- Scala's Await
@@ -207,10 +348,13 @@ public final class WaitHooks {
     }
 
     /**
-     * Returns whether to wait in virtual time. The driver thread may wait for real threads through a future other than
-     * {@code CompletableFuture}; an actor or task may not.
+     * Returns whether to wait in virtual time. Other futures wait with instrumented code of their own, or else let the
+     * driver thread wait for real threads; an actor or task may not do that.
      */
     private static boolean mayBeCompletedBy(World world, Future<?> future) {
-        return future instanceof CompletableFuture || world.loop.isInTurn();
+        return future instanceof CompletableFuture
+                || future instanceof FutureTask
+                || future instanceof ForkJoinTask
+                || world.loop.isInTurn();
     }
 }

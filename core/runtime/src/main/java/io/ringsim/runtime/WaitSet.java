@@ -36,4 +36,8 @@ final class WaitSet {
         expected.forEach(signal -> signal.given = true);
         expected.clear();
     }
+
+    int size() {
+        return expected.size();
+    }
 }

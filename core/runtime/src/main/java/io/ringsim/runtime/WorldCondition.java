@@ -6,61 +6,92 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock.WriteLock;
+import java.util.function.ToIntFunction;
 
 /**
- * A simulated lock condition. A waiting thread releases the lock and yields to the event loop until it is signalled.
+ * A lock condition. In a simulation, a waiting thread releases the lock and yields to the event loop until it is
+ * signalled. The simulation is looked up for each call, because applications keep conditions in static fields.
  */
-@SuppressWarnings("JavaUtilDate") // Condition.awaitUntil takes a Date
+@SuppressWarnings({"JavaUtilDate", "WaitNotInLoop"}) // awaitUntil takes a Date; the caller has the loop
 final class WorldCondition implements Condition {
-    private final World world;
     private final Lock lock;
-    private final WaitSet waitSet = new WaitSet();
+    private final Condition real;
 
-    WorldCondition(World world, Lock lock) {
-        this.world = world;
+    WorldCondition(Lock lock, Condition real) {
         this.lock = lock;
+        this.real = real;
+    }
+
+    /** Counts the real and the simulated threads that wait for a condition. */
+    static int waiters(Condition condition, ToIntFunction<Condition> realWaiters) {
+        var world = World.current();
+        return condition instanceof WorldCondition own
+                ? realWaiters.applyAsInt(own.real)
+                        + (world == null ? 0 : own.waitSet(world).size())
+                : realWaiters.applyAsInt(condition);
+    }
+
+    private WaitSet waitSet(World world) {
+        return world.stateOf(this, WaitSet::new);
     }
 
     @Override
     public void await() throws InterruptedException {
-        hasSignalWithin(Long.MAX_VALUE);
+        var world = World.current();
+        if (world == null) {
+            real.await();
+        } else {
+            hasSignalWithin(world, Long.MAX_VALUE);
+        }
     }
 
     @Override
     public boolean await(long time, TimeUnit unit) throws InterruptedException {
-        return hasSignalWithin(unit.toNanos(time));
+        var world = World.current();
+        return world == null ? real.await(time, unit) : hasSignalWithin(world, unit.toNanos(time));
     }
 
     @Override
     public long awaitNanos(long nanos) throws InterruptedException {
+        var world = World.current();
+        if (world == null) {
+            return real.awaitNanos(nanos);
+        }
         long deadline = world.deadlineAfter(nanos);
-        hasSignalWithin(nanos);
+        hasSignalWithin(world, nanos);
         return deadline - world.clock.nanos();
     }
 
     @Override
     public boolean awaitUntil(Date deadline) throws InterruptedException {
-        return hasSignalWithin(TimeUnit.MILLISECONDS.toNanos(
-                deadline.getTime() - world.clock.instant().toEpochMilli()));
+        var world = World.current();
+        return world == null
+                ? real.awaitUntil(deadline)
+                : hasSignalWithin(
+                        world, TimeUnit.MILLISECONDS.toNanos(deadline.getTime() - TimeHooks.currentTimeMillis()));
     }
 
-    private boolean hasSignalWithin(long nanos) throws InterruptedException {
-        var signal = waitSet.expect();
+    private boolean hasSignalWithin(World world, long nanos) throws InterruptedException {
         int holds = releaseAll();
+        var signal = waitSet(world).expect();
         try {
             return WaitHooks.await(world, signal::isGiven, nanos, "Condition.await");
         } finally {
-            waitSet.remove(signal);
+            waitSet(world).remove(signal);
             reacquire(holds);
         }
     }
 
     @Override
     public void awaitUninterruptibly() {
-        var signal = waitSet.expect();
-        int holds = releaseAll();
-        world.await(signal::isGiven, "Condition.awaitUninterruptibly");
-        reacquire(holds);
+        var world = World.current();
+        if (world == null) {
+            real.awaitUninterruptibly();
+        } else {
+            int holds = releaseAll();
+            world.await(waitSet(world).expect()::isGiven, "Condition.awaitUninterruptibly");
+            reacquire(holds);
+        }
     }
 
     private int releaseAll() {
@@ -89,13 +120,19 @@ final class WorldCondition implements Condition {
 
     @Override
     public void signal() {
-        holds();
-        waitSet.signalOne();
+        real.signal();
+        var world = World.current();
+        if (world != null) {
+            waitSet(world).signalOne();
+        }
     }
 
     @Override
     public void signalAll() {
-        holds();
-        waitSet.signalAll();
+        real.signalAll();
+        var world = World.current();
+        if (world != null) {
+            waitSet(world).signalAll();
+        }
     }
 }

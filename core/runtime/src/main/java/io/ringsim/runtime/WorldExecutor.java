@@ -3,89 +3,121 @@ package io.ringsim.runtime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.RunnableScheduledFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The executor that {@link java.util.concurrent.Executors} returns in a simulation. Its tasks run as turns of the event
+ * The executor that stands in for a thread pool in one simulation. Its tasks run as turns of the event
  * loop, and its delays use virtual time.
  *
  * <p>At most as many tasks are active (scheduled or blocked) as the executor has threads. The scheduling policy chooses
  * among the active tasks, so a single-threaded executor keeps submission order. An exception from a task passed to
- * {@code execute} ends the run. An exception from a submitted task is stored in its future.
+ * {@code execute} ends the run. An exception from a submitted task is stored in its future. A task belongs to the
+ * process that submitted it, because hosts share the pools in static fields.
  */
-final class WorldExecutor extends AbstractExecutorService implements ScheduledExecutorService {
-    private final World world;
-    private final VirtualProcess process;
-    private final PoolPolicy policy;
-    private final Set<ReadyTask> ready = new LinkedHashSet<>();
-    private final Set<Task<?>> delayed = new LinkedHashSet<>();
-    private final Set<Thread> busy = new LinkedHashSet<>();
-    private boolean shutdown;
+final class WorldExecutor extends AbstractExecutorService {
+    private static final ThreadLocal<@Nullable WorldExecutor> RUNNING = new ThreadLocal<>();
 
-    /** The pool sizes, the work queue and the rejection policy of an executor. */
+    private final World world;
+    private final PoolPolicy policy;
+    private final Set<ActiveTask> active = new LinkedHashSet<>();
+    private final IdentityHashMap<Runnable, Queue<VirtualProcess>> submitters =
+            new IdentityHashMap<>(); // of queued tasks
+    private final TreeSet<Task<?>> delayed = new TreeSet<>();
+    private long scheduled;
+    private long completed;
+    private int largest;
+    private int compensated; // the number of active tasks that do not count toward the pool size
+    private boolean shutdown;
+    private boolean stopped;
+    private boolean terminated;
+
+    /** The pool sizes, the work queue and the callbacks of an executor. */
     interface PoolPolicy {
         int core();
 
         /** Returns the maximum pool size. Threads beyond the core size are used only when the queue is full. */
-        int maximum();
+        default int maximum() {
+            return core();
+        }
 
-        Queue<Runnable> queue();
+        BlockingQueue<Runnable> queue();
+
+        /** Returns whether the real pool is shut down. */
+        boolean isShutdown();
 
         default void reject(Runnable task) {
             throw new RejectedExecutionException("the executor is shut down");
         }
 
-        default void run(Runnable task) {
-            task.run();
+        default void before(Runnable task) {}
+
+        default void after(Runnable task, @Nullable Throwable thrown) {}
+
+        default void terminated() {}
+
+        default boolean runsAfterShutdown(boolean isPeriodic) {
+            return !isPeriodic;
+        }
+
+        /** Returns whether the pool adds a thread while a task waits for a future, as a fork-join pool does. */
+        default boolean compensates() {
+            return false;
         }
     }
 
-    private record Fixed(int core, Queue<Runnable> queue) implements PoolPolicy {
-        private Fixed {
-            if (core < 1) {
-                throw new IllegalArgumentException("an executor needs at least one thread, but got " + core);
-            }
+    /** The policy of a pool with a fixed size, an unbounded queue and no callbacks. */
+    record Fixed(int core, boolean isShutdown, boolean compensates, BlockingQueue<Runnable> queue)
+            implements PoolPolicy {
+        Fixed(int core, boolean isShutdown, boolean compensates) {
+            this(core, isShutdown, compensates, new LinkedBlockingQueue<>());
         }
-
-        @Override
-        public int maximum() {
-            return core;
-        }
-    }
-
-    WorldExecutor(World world, int threads) {
-        this(world, new Fixed(threads, new ArrayDeque<>()));
     }
 
     WorldExecutor(World world, PoolPolicy policy) {
         this.world = world;
-        this.process = world.process();
         this.policy = policy;
+        this.shutdown = policy.isShutdown();
+        this.terminated = shutdown;
+    }
+
+    World world() {
+        return world;
     }
 
     @Override
     public void execute(Runnable task) {
-        checkCanSubmit(task);
+        checkCanSubmit(Objects.requireNonNull(task));
         if (shutdown) {
             policy.reject(task);
         } else {
-            put(task);
+            put(task, world.process(), world.loop::ready);
         }
     }
 
@@ -99,40 +131,114 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
         }
     }
 
-    private void put(Runnable task) {
-        int taken = active();
-        if (taken >= policy.core() && policy.queue().offer(task)) {
-            return;
+    private void put(Runnable task, VirtualProcess process, Consumer<Turn> start) {
+        if (!hasIdleThread() && active.removeIf(one -> one.process.hasCrashed())) {
+            startQueued();
         }
-        if (taken < policy.maximum()) {
-            begin(task);
+        if (!hasIdleThread() && policy.queue().offer(task)) {
+            submitters.computeIfAbsent(task, first -> new ArrayDeque<>(1)).add(process);
+            startQueued(); // a custom queue may have blocked until the threads were idle
+        } else if (hasIdleThread() || active() < policy.maximum()) {
+            start.accept(activate(task, process));
         } else {
             policy.reject(task);
         }
     }
 
+    /** As in the JDK, a pool with a core size of zero still gets one thread. */
+    private boolean hasIdleThread() {
+        return active() < Math.max(1, policy.core());
+    }
+
+    /** Gives queued tasks to the idle core threads. */
+    void startQueued() {
+        while (hasIdleThread() && !policy.queue().isEmpty()) {
+            startNext();
+        }
+    }
+
+    private void startNext() {
+        var next = policy.queue().poll();
+        if (next != null) {
+            var processes = submitters.get(next); // null if the application has added the task to the queue itself
+            var process = processes == null ? world.process() : processes.remove();
+            if (processes != null && processes.isEmpty()) {
+                submitters.remove(next);
+            }
+            world.loop.ready(activate(next, process));
+        }
+    }
+
+    private Turn activate(Runnable task, VirtualProcess process) {
+        var turn = new ActiveTask(task, process);
+        active.add(turn);
+        largest = Math.max(largest, active());
+        return turn;
+    }
+
+    /** Notes that the calling task starts or stops a wait for which its pool may have to add a thread. */
+    static void setJoining(boolean isJoining) {
+        var executor = RUNNING.get();
+        if (executor != null && executor.policy.compensates()) {
+            executor.compensated += isJoining ? 1 : -1;
+            executor.startQueued();
+        }
+    }
+
     /** Returns the number of threads that have a task. */
     int active() {
-        return ready.size() + busy.size();
+        return active.size() - compensated;
     }
 
-    private void begin(Runnable task) {
-        var turn = new ReadyTask(task);
-        ready.add(turn);
-        world.loop.ready(turn);
+    int largest() {
+        return largest;
     }
 
-    /** A task that is assigned to a thread and is in the run queue. */
-    private final class ReadyTask implements Turn {
+    long completed() {
+        return completed;
+    }
+
+    long taskCount() {
+        return completed + active.size() + policy.queue().size() + delayed.size();
+    }
+
+    boolean isIdle() {
+        return active.isEmpty() && policy.queue().isEmpty();
+    }
+
+    BlockingQueue<Runnable> queue() {
+        return policy.queue();
+    }
+
+    /** Returns a copy of the queued tasks, followed by the delayed tasks. */
+    BlockingQueue<Runnable> waiting() {
+        var all = new LinkedBlockingQueue<>(policy.queue());
+        delayed.forEach(task -> all.add(task.decorated));
+        return all;
+    }
+
+    /** Removes the matching tasks that are queued or delayed. Returns whether there were any. */
+    boolean removeIf(Predicate<Runnable> matches) {
+        var removed =
+                delayed.stream().filter(task -> matches.test(task.decorated)).toList();
+        removed.forEach(Task::cancelTimer);
+        return policy.queue().removeIf(matches) || !removed.isEmpty();
+    }
+
+    /** A task that occupies a thread of the pool: it is in the run queue, running or blocked. */
+    private final class ActiveTask implements Turn {
         private final Runnable task;
+        private final VirtualProcess process;
+        private @Nullable Thread thread;
 
-        private ReadyTask(Runnable task) {
+        private ActiveTask(Runnable task, VirtualProcess process) {
             this.task = task;
+            this.process = process;
         }
 
         @Override
-        public VirtualProcess process() {
-            return process;
+        public @Nullable VirtualProcess process() {
+            return process.hasCrashed() ? null : process; // after a crash the turn must still run, to free the thread
         }
 
         @Override
@@ -147,83 +253,107 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
 
         @Override
         public void take() {
-            if (ready.remove(this)) {
+            if (process.hasCrashed()) {
+                end();
+            } else if (active.contains(this)) {
                 world.threads.run(this::run);
             }
         }
 
         private void run() {
-            busy.add(Thread.currentThread());
+            thread = Thread.currentThread();
+            RUNNING.set(WorldExecutor.this);
             try {
-                policy.run(task);
-            } finally {
-                busy.remove(Thread.currentThread());
-                var next = policy.queue().poll();
-                if (next != null) {
-                    begin(next);
+                policy.before(task);
+                try {
+                    task.run();
+                } catch (Throwable thrown) {
+                    policy.after(task, thrown);
+                    throw thrown;
                 }
+                policy.after(task, null);
+            } finally {
+                RUNNING.remove();
+                completed++;
+                end();
             }
         }
-    }
 
-    @Override
-    public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-        return scheduleTask(new Task<@Nullable Object>(task, null, 0), unit.toNanos(delay));
-    }
-
-    @Override
-    public <V> ScheduledFuture<V> schedule(Callable<V> task, long delay, TimeUnit unit) {
-        return scheduleTask(new Task<>(task, 0), unit.toNanos(delay));
-    }
-
-    @Override
-    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
-        return every(task, delay, period, unit);
-    }
-
-    /** Tasks take no virtual time, so fixed delay and fixed rate are equivalent. */
-    @Override
-    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long pause, TimeUnit unit) {
-        return every(task, delay, pause, unit);
-    }
-
-    private ScheduledFuture<?> every(Runnable task, long delay, long period, TimeUnit unit) {
-        if (period <= 0) {
-            throw new IllegalArgumentException("the period must be positive: " + period + " " + unit);
+        private void end() {
+            if (active.remove(this) && active() < Math.max(1, policy.maximum())) {
+                startNext();
+            }
+            tryTerminate();
         }
-        return scheduleTask(
-                new Task<@Nullable Object>(task, null, Math.max(1, unit.toNanos(period))), unit.toNanos(delay));
     }
 
-    private <V extends @Nullable Object> Task<V> scheduleTask(Task<V> task, long nanos) {
+    /** The start and the repetition of a scheduled task, in nanoseconds. A period of zero means no repetition. */
+    record Timing(long delay, long period, boolean isFixedRate) {
+        static Timing once(long delay, TimeUnit unit) {
+            return new Timing(unit.toNanos(delay), 0, false);
+        }
+
+        static Timing every(long delay, long period, TimeUnit unit, boolean isFixedRate) {
+            if (period <= 0) {
+                throw new IllegalArgumentException("the period must be positive: " + period + " " + unit);
+            }
+            return new Timing(unit.toNanos(delay), unit.toNanos(period), isFixedRate);
+        }
+    }
+
+    /** Schedules a task. The decorator works as {@code ScheduledThreadPoolExecutor#decorateTask} does. */
+    <V> ScheduledFuture<V> schedule(
+            Callable<V> body, Timing timing, UnaryOperator<RunnableScheduledFuture<V>> decorator) {
+        var task = new Task<>(body, timing);
         checkCanSubmit(task);
+        task.due = world.deadlineAfter(timing.delay);
+        var decorated = decorator.apply(task);
+        task.decorated = decorated;
         if (shutdown) {
-            policy.reject(task);
+            policy.reject(decorated);
+        } else if (task.isPeriodic() && StaticWork.starts("a periodic task")) {
+            return decorated; // never runs, as in all later seeds
+        } else if (timing.delay <= 0) {
+            put(decorated, task.process, world.loop::ready);
+        } else {
+            task.startTimer();
         }
-        task.waitFor(nanos);
-        return task;
+        return decorated;
     }
 
-    /** Cancels periodic tasks. Delayed one-shot tasks still run, as in the JDK. */
     @Override
     public void shutdown() {
         shutdown = true;
-        List.copyOf(delayed).stream().filter(Task::isPeriodic).forEach(task -> task.cancel(false));
+        List.copyOf(delayed).stream()
+                .filter(task -> !policy.runsAfterShutdown(task.isPeriodic()))
+                .forEach(task -> task.cancel(false));
+        tryTerminate();
     }
 
     @Override
     public List<Runnable> shutdownNow() {
         shutdown = true;
+        stopped = true;
         var unstarted = new ArrayList<Runnable>();
-        ready.forEach(turn -> unstarted.add(turn.task));
-        unstarted.addAll(policy.queue());
-        unstarted.addAll(delayed);
-        ready.clear();
-        policy.queue().clear();
-        delayed.forEach(Task::cancelTimer);
-        delayed.clear();
-        busy.forEach(Thread::interrupt);
+        for (var one : List.copyOf(active)) {
+            if (one.thread == null) {
+                unstarted.add(one.task);
+                active.remove(one);
+            } else {
+                one.thread.interrupt();
+            }
+        }
+        unstarted.addAll(waiting());
+        removeIf(any -> true);
+        tryTerminate();
         return unstarted;
+    }
+
+    private void tryTerminate() {
+        if (!terminated && isTerminated()) {
+            terminated = true;
+            policy.terminated();
+        }
     }
 
     @Override
@@ -233,7 +363,7 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
 
     @Override
     public boolean isTerminated() {
-        return shutdown && busy.isEmpty() && ready.isEmpty() && policy.queue().isEmpty() && delayed.isEmpty();
+        return shutdown && isIdle() && delayed.isEmpty();
     }
 
     @Override
@@ -241,88 +371,129 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
         return WaitHooks.await(world, this::isTerminated, unit.toNanos(timeout), "ExecutorService.awaitTermination");
     }
 
-    /** Runs the tasks sequentially until one succeeds. */
-    @Override
-    public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
-        ExecutionException last = null;
-        for (var task : tasks) {
-            try {
-                return submit(task).get();
-            } catch (ExecutionException failed) {
-                last = failed;
-            }
+    /** Implements {@code invokeAll}. The tasks are submitted through the pool, whose methods may be overridden. */
+    <T> List<Future<T>> invokeAll(ExecutorService pool, Collection<? extends Callable<T>> tasks, long nanos)
+            throws InterruptedException {
+        var futures = new ArrayList<Future<T>>();
+        try {
+            tasks.forEach(task -> futures.add(pool.submit(task)));
+            var pending = new ArrayDeque<>(futures);
+            WaitHooks.awaitTasks(world, () -> areDone(pending), nanos, "ExecutorService.invokeAll");
+            return futures;
+        } finally {
+            futures.forEach(future -> future.cancel(true));
         }
-        if (last == null) {
-            throw new IllegalArgumentException("invokeAny needs at least one task");
-        }
-        throw last;
     }
 
-    @Override
-    public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
+    /** Drops completed futures from the head of the queue, because this check runs before every step. */
+    private static boolean areDone(Queue<? extends Future<?>> pending) {
+        while (!pending.isEmpty() && pending.element().isDone()) {
+            pending.remove();
+        }
+        return pending.isEmpty();
+    }
+
+    /** Implements {@code invokeAny} without a timeout. */
+    <T> T invokeAny(ExecutorService pool, Collection<? extends Callable<T>> tasks)
             throws InterruptedException, ExecutionException {
-        return invokeAny(tasks);
+        try {
+            return invokeAny(pool, tasks, Long.MAX_VALUE);
+        } catch (TimeoutException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Implements {@code invokeAny}: returns the first successful result, and cancels the other tasks. */
+    <T> T invokeAny(ExecutorService pool, Collection<? extends Callable<T>> tasks, long nanos)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        if (tasks.isEmpty()) {
+            throw new IllegalArgumentException("invokeAny needs at least one task");
+        }
+        var first = new CompletableFuture<T>();
+        var futures = new ArrayList<Future<Boolean>>();
+        try {
+            tasks.forEach(task -> futures.add(pool.submit(() -> first.complete(task.call()))));
+            var pending = new ArrayDeque<>(futures);
+            if (!WaitHooks.awaitTasks(
+                    world, () -> first.isDone() || areDone(pending), nanos, "ExecutorService.invokeAny")) {
+                throw new TimeoutException("no task succeeded in time");
+            }
+            if (!first.isDone()) {
+                futures.get(0).get(); // throws, because all tasks have failed
+            }
+            return first.get();
+        } finally {
+            futures.forEach(future -> future.cancel(true));
+        }
     }
 
     @Override
     protected <T> RunnableFuture<T> newTaskFor(Callable<T> task) {
-        return new Task<>(task, 0);
+        return new Task<>(task, new Timing(0, 0, false));
     }
 
     @Override
+    @RealWorld("Executors.callable starts no thread")
     protected <T extends @Nullable Object> RunnableFuture<T> newTaskFor(Runnable task, T value) {
-        return new Task<>(task, value, 0);
+        return newTaskFor(Executors.callable(task, value));
     }
 
     /** A task and its result. A thread that waits for the result yields to the event loop. */
     private final class Task<V extends @Nullable Object> extends FutureTask<V> implements RunnableScheduledFuture<V> {
-        private final long period;
+        private final Timing timing;
+        private final VirtualProcess process = world.process();
+        private final long sequence = scheduled++;
+        private Runnable decorated = this;
         private long due;
         private EventQueue.@Nullable Event timer;
 
-        private Task(Callable<V> task, long period) {
+        private Task(Callable<V> task, Timing timing) {
             super(task);
-            this.period = period;
+            this.timing = timing;
         }
 
-        private Task(Runnable task, @Nullable V value, long period) {
-            super(task, value);
-            this.period = period;
-        }
-
-        private void waitFor(long nanos) {
-            due = world.deadlineAfter(nanos);
+        private void startTimer() {
             delayed.add(this);
-            timer = world.timer(nanos, () -> {
-                delayed.remove(this);
-                put(this);
-            });
+            timer = world.timer(Math.max(0, due - world.clock.nanos()), this::onDue);
+        }
+
+        /** Releases earlier tasks first: timers get random delays, but the JDK starts tasks in the order they are due. */
+        private void onDue() {
+            for (var task : List.copyOf(delayed.headSet(this, true))) {
+                task.cancelTimer();
+                put(task.decorated, task.process, world.loop::ready);
+            }
         }
 
         private void cancelTimer() {
-            if (timer != null) {
+            if (delayed.remove(this) && timer != null) {
                 timer.cancel();
             }
         }
 
         @Override
         public void run() {
-            if (period == 0) {
+            if (!isPeriodic()) {
                 super.run();
-            } else if (runAndReset()) {
-                if (shutdown) {
-                    cancel(false);
-                } else {
-                    waitFor(period);
-                }
+            } else if (mayRepeat() && runAndReset() && mayRepeat()) {
+                long late = timing.isFixedRate ? world.clock.nanos() - due : 0;
+                due = world.deadlineAfter(timing.period) - late;
+                startTimer();
+            } else {
+                cancel(false);
             }
+        }
+
+        private boolean mayRepeat() {
+            return !shutdown || (!stopped && policy.runsAfterShutdown(true));
         }
 
         @Override
         public boolean cancel(boolean mayInterruptIfRunning) {
             boolean cancelled = super.cancel(mayInterruptIfRunning);
-            if (cancelled && delayed.remove(this)) {
+            if (cancelled) {
                 cancelTimer();
+                tryTerminate();
             }
             return cancelled;
         }
@@ -343,7 +514,7 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
 
         @Override
         public boolean isPeriodic() {
-            return period > 0;
+            return timing.period > 0;
         }
 
         @Override
@@ -353,7 +524,8 @@ final class WorldExecutor extends AbstractExecutorService implements ScheduledEx
 
         @Override
         public int compareTo(Delayed other) {
-            return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+            int order = Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+            return order == 0 && other instanceof Task<?> task ? Long.compare(sequence, task.sequence) : order;
         }
     }
 }

@@ -34,12 +34,12 @@ public final class WorldRandom extends Random {
     @Override
     protected int next(int bits) {
         var world = seeded ? null : World.current();
-        return world == null ? super.next(bits) : (int) (world.unseededRandom.nextLong() >>> (64 - bits));
+        return world == null ? super.next(bits) : (int) (world.unseededRandom().nextLong() >>> (64 - bits));
     }
 
     @Override
     public synchronized double nextGaussian() {
         var world = seeded ? null : World.current();
-        return world == null ? super.nextGaussian() : world.unseededRandom.nextGaussian();
+        return world == null ? super.nextGaussian() : world.unseededRandom().nextGaussian();
     }
 }

@@ -40,7 +40,7 @@ public final class WorldSecureRandom extends SecureRandom {
             if (world == null) {
                 real.nextBytes(bytes);
             } else {
-                world.unseededRandom.nextBytes(bytes);
+                world.unseededRandom().nextBytes(bytes);
             }
         }
 

@@ -1,33 +1,31 @@
 package io.ringsim.runtime;
 
-import java.util.ArrayList;
-import java.util.Collections;
+import io.ringsim.runtime.WorldExecutor.Timing;
 import java.util.Date;
-import java.util.List;
-import java.util.Map;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.WeakHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The class that the Java agent uses in place of {@code Timer}, also as the superclass of application subclasses. A
- * timer created in a simulation runs its tasks sequentially in virtual time.
+ * The class that the Java agent uses in place of {@code Timer}, also as the superclass of
+ * application subclasses. The caller's simulation runs the tasks sequentially in virtual time.
  */
-@RealWorld("behaves like java.util.Timer outside a simulation")
+@RealWorld("behaves like Timer outside a simulation")
 @SuppressWarnings("JavaUtilDate") // Timer's methods take a Date
 @API(status = API.Status.INTERNAL)
 public class WorldTimer extends Timer {
-    private static final Map<TimerTask, EventQueue.Event> SCHEDULED = Collections.synchronizedMap(new WeakHashMap<>());
-
-    private final @Nullable World world = World.current();
-    private final @Nullable WorldExecutor thread = world == null ? null : new WorldExecutor(world, 1);
-
-    private final List<EventQueue.Event> events = new ArrayList<>();
+    private final boolean hasThread = World.current() == null;
+    private volatile boolean isCancelled;
+    private final PoolBinding binding =
+            new PoolBinding(getClass(), isOwner -> new WorldExecutor.Fixed(1, isCancelled, false));
+    private @Nullable Timer standIn; // guarded by this
 
     public WorldTimer() {
+        super();
         endIfSimulated();
     }
 
@@ -46,104 +44,171 @@ public class WorldTimer extends Timer {
         endIfSimulated();
     }
 
-    /** Stops the real thread that the superclass constructor has started. */
+    /** Stops the real thread that the superclass constructor has started, so that no seed leaves a thread behind. */
     private void endIfSimulated() {
-        if (world != null) {
+        if (!hasThread) {
             super.cancel();
         }
     }
 
+    /** Returns the real timer for a timer that was created in a simulation and is now used outside. */
+    private synchronized Timer standIn() {
+        if (standIn == null) {
+            standIn = new Timer(true);
+        }
+        return standIn;
+    }
+
     @Override
     public void schedule(TimerTask task, long delay) {
-        if (world == null) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulate(simulated, task, Timing.once(delay, TimeUnit.MILLISECONDS));
+            return;
+        }
+        if (hasThread) {
             super.schedule(task, delay);
         } else {
-            simulate(world, task, delay, 0);
+            standIn().schedule(task, delay);
         }
     }
 
     @Override
     public void schedule(TimerTask task, Date time) {
-        if (world == null) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulate(simulated, task, Timing.once(until(time), TimeUnit.MILLISECONDS));
+            return;
+        }
+        if (hasThread) {
             super.schedule(task, time);
         } else {
-            simulate(world, task, until(world, time), 0);
+            standIn().schedule(task, time);
         }
     }
 
     @Override
     public void schedule(TimerTask task, long delay, long period) {
-        if (world == null) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulate(simulated, task, Timing.every(delay, period, TimeUnit.MILLISECONDS, false));
+            return;
+        }
+        StaticWork.starts("a periodic task");
+        if (hasThread) {
             super.schedule(task, delay, period);
         } else {
-            simulate(world, task, delay, period);
+            standIn().schedule(task, delay, period);
         }
     }
 
     @Override
     public void schedule(TimerTask task, Date first, long period) {
-        if (world == null) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulate(simulated, task, Timing.every(until(first), period, TimeUnit.MILLISECONDS, false));
+            return;
+        }
+        StaticWork.starts("a periodic task");
+        if (hasThread) {
             super.schedule(task, first, period);
         } else {
-            simulate(world, task, until(world, first), period);
+            standIn().schedule(task, first, period);
         }
     }
 
     @Override
     public void scheduleAtFixedRate(TimerTask task, long delay, long period) {
-        if (world == null) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulate(simulated, task, Timing.every(delay, period, TimeUnit.MILLISECONDS, true));
+            return;
+        }
+        StaticWork.starts("a periodic task");
+        if (hasThread) {
             super.scheduleAtFixedRate(task, delay, period);
         } else {
-            simulate(world, task, delay, period);
+            standIn().scheduleAtFixedRate(task, delay, period);
         }
     }
 
     @Override
     public void scheduleAtFixedRate(TimerTask task, Date first, long period) {
-        if (world == null) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulate(simulated, task, Timing.every(until(first), period, TimeUnit.MILLISECONDS, true));
+            return;
+        }
+        StaticWork.starts("a periodic task");
+        if (hasThread) {
             super.scheduleAtFixedRate(task, first, period);
         } else {
-            simulate(world, task, until(world, first), period);
+            standIn().scheduleAtFixedRate(task, first, period);
         }
     }
 
-    private static long until(World world, Date time) {
-        return Math.max(0, time.getTime() - world.clock.instant().toEpochMilli());
+    private static long until(Date time) {
+        return Math.max(0, time.getTime() - TimeHooks.currentTimeMillis());
     }
 
-    private void simulate(World in, TimerTask task, long delay, long period) {
-        if (thread == null || thread.isShutdown() || SCHEDULED.containsKey(task)) {
-            throw new IllegalStateException(
-                    SCHEDULED.containsKey(task) ? "Task already scheduled or cancelled" : "Timer already cancelled.");
+    /** The state of a task in one simulation. */
+    private static final class TaskState {
+        private @Nullable Future<?> future;
+        private boolean isCancelled;
+    }
+
+    private static void simulate(WorldExecutor thread, TimerTask task, Timing timing) {
+        var world = thread.world();
+        if (timing.delay() < 0) {
+            throw new IllegalArgumentException("Negative delay.");
         }
-        Runnable due = () -> thread.execute(() -> {
-            var event = SCHEDULED.get(task);
-            if (event != null && !event.isCancelled() && !thread.isShutdown()) {
-                task.run();
-            }
-        });
-        long nanos = TimeUnit.MILLISECONDS.toNanos(delay);
-        var event = period == 0
-                ? in.events.schedule(nanos, due)
-                : in.events.scheduleEvery(nanos, TimeUnit.MILLISECONDS.toNanos(period), due);
-        events.add(event);
-        SCHEDULED.put(task, event);
+        if (thread.isShutdown()) {
+            throw new IllegalStateException("Timer already cancelled.");
+        }
+        var state = world.stateOf(task, TaskState::new);
+        if (state.future != null || state.isCancelled) {
+            throw new IllegalStateException("Task already scheduled or cancelled");
+        }
+        state.future = thread.schedule(Executors.callable(() -> run(world, task)), timing, future -> future);
+    }
+
+    /** Runs a task. Its exception ends the run, because the application has no future from which to get it. */
+    private static void run(World world, TimerTask task) {
+        try {
+            task.run();
+        } catch (RuntimeException | AssertionError thrown) {
+            world.events.schedule(0, () -> {
+                throw thrown;
+            });
+            throw thrown;
+        }
     }
 
     /** Implements {@code TimerTask.cancel}. Returns true if this call prevents a future run of the task. */
     static boolean cancel(TimerTask task) {
-        var event = SCHEDULED.get(task);
-        return event == null ? task.cancel() : event.cancel();
+        var world = World.current();
+        if (world == null) {
+            return task.cancel();
+        }
+        var state = world.stateOf(task, TaskState::new);
+        state.isCancelled = true;
+        boolean wasScheduledOutside = task.cancel();
+        return state.future == null ? wasScheduledOutside : state.future.cancel(false);
     }
 
     @Override
     public void cancel() {
-        if (thread == null) {
+        var simulated = binding.simulated();
+        if (simulated != null) {
+            simulated.removeIf(any -> true);
+            simulated.shutdown();
+            return;
+        }
+        isCancelled = true;
+        if (hasThread) {
             super.cancel();
         } else {
-            thread.shutdown();
-            events.forEach(EventQueue.Event::cancel);
-            events.clear();
+            standIn().cancel();
         }
     }
 }

@@ -12,14 +12,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -145,12 +143,10 @@ class BlockingTest {
     void anUnsupportedQueueIsRejected() {
         try (var simulation = Simulation.seeded(1)) {
             assertThat(simulation.steps()).isZero();
-            for (BlockingQueue<?> queue : List.of(new SynchronousQueue<String>(), new DelayQueue<>())) {
-                assertThatThrownBy(queue::take)
-                        .isInstanceOf(WorldViolation.class)
-                        .hasMessageContaining(queue.getClass().getSimpleName())
-                        .hasMessageContaining("LinkedBlockingQueue");
-            }
+            assertThatThrownBy(() -> new LinkedTransferQueue<String>().transfer("tea"))
+                    .isInstanceOf(WorldViolation.class)
+                    .hasMessageContaining("LinkedTransferQueue.transfer")
+                    .hasMessageContaining("use put");
         }
     }
 

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.runtime.CollectionHooks;
 import io.ringsim.runtime.CounterHooks;
+import io.ringsim.runtime.ForkJoinHooks;
 import io.ringsim.runtime.FutureHooks;
 import io.ringsim.runtime.LockHooks;
 import io.ringsim.runtime.MonitorHooks;
@@ -19,6 +20,7 @@ import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.SocketHooks;
+import io.ringsim.runtime.SynchronizerHooks;
 import io.ringsim.runtime.ThreadHooks;
 import io.ringsim.runtime.TimeHooks;
 import io.ringsim.runtime.VirtualClock;
@@ -302,6 +304,8 @@ class HooksTest {
                 CollectionHooks.class,
                 ThreadHooks.class,
                 SocketHooks.class,
+                ForkJoinHooks.class,
+                SynchronizerHooks.class,
                 CounterHooks.class)) {
             assertThat(Arrays.stream(hooks.getMethods())
                             .filter(method -> Modifier.isStatic(method.getModifiers()))

@@ -1,0 +1,53 @@
+package io.ringsim.runtime;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the static initializers that run in a simulation. A class is initialized once per JVM, in whichever seed uses
+ * it first. So that this seed runs like any other, an initializer has its own random numbers, which depend only on the
+ * name of its class, and a clock that starts at zero.
+ */
+final class StaticInitializers {
+    /** An initializer in progress. {@code isInTurn} tells it apart from the turns that its thread runs while it waits. */
+    record Running(String type, Thread thread, boolean isInTurn, long startNanos, Randomness random) {}
+
+    private final World world;
+    private final List<Running> running = new ArrayList<>(); // innermost last
+
+    StaticInitializers(World world) {
+        this.world = world;
+    }
+
+    void enter(String type) {
+        running.add(new Running(
+                type,
+                Thread.currentThread(),
+                world.loop.isInTurn(),
+                world.clock.nanos(),
+                Randomness.of(StableNames.hash(type))));
+    }
+
+    void exit(String type) {
+        running.removeIf(one -> one.type.equals(type));
+    }
+
+    /** Returns the innermost initializer that the calling code is part of, or null if there is none. */
+    @Nullable
+    Running running() {
+        for (int i = running.size() - 1; i >= 0; i--) {
+            var one = running.get(i);
+            if (one.thread == Thread.currentThread() && one.isInTurn == world.loop.isInTurn()) {
+                return one;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the virtual time that the calling code sees as zero. */
+    long startNanos() {
+        var one = running();
+        return one == null ? 0 : one.startNanos;
+    }
+}

@@ -1,0 +1,49 @@
+package io.ringsim.runtime;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/**
+ * Detects threads and periodic tasks that static initializers start. They are started once per JVM, so at most one seed
+ * could see them. Thread-safe.
+ */
+final class StaticWork {
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    private static final Set<String> STARTED = new ConcurrentSkipListSet<>();
+    private static final String ADVICE = ". Such work is started once per JVM, so it cannot run in every seed."
+            + " Start it from the test, from @BeforeEach or from an actor; the pool itself may stay in a static field";
+
+    private StaticWork() {}
+
+    /**
+     * Notes that the caller starts lasting work, and returns whether the caller is a static initializer. The
+     * simulation fails if the class is the application's. Libraries, which users cannot change, mostly start
+     * housekeeping that no test depends on.
+     */
+    static boolean starts(String work) {
+        var world = World.current();
+        if (world != null && world.initializers.running() == null) {
+            return false;
+        }
+        var initializer = STACK.walk(frames ->
+                frames.filter(frame -> frame.getMethodName().equals("<clinit>")).findFirst());
+        initializer.ifPresent(frame -> {
+            var text = "the static initializer of " + frame.getClassName() + " started " + work;
+            STARTED.add(text);
+            if (world != null && !isInJar(frame.getDeclaringClass())) {
+                world.pendingErrors.violation(text + ADVICE); // not thrown here, which would make the class unusable
+            }
+        });
+        return initializer.isPresent();
+    }
+
+    private static boolean isInJar(Class<?> type) {
+        var source = type.getProtectionDomain().getCodeSource();
+        return source == null || !String.valueOf(source.getLocation()).endsWith("/");
+    }
+
+    /** Returns a paragraph for a failure report that lists the work started so far, or an empty string. */
+    static String hint() {
+        return STARTED.isEmpty() ? "" : "\n\nPossibly related: " + String.join("; ", STARTED) + ADVICE + ".";
+    }
+}
