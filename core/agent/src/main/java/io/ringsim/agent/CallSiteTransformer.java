@@ -121,6 +121,7 @@ final class CallSiteTransformer implements ClassFileTransformer {
         }
         return name.equals("<init>")
                 || Rules.isForbidden(owner, name)
+                || Rules.mapHook(reader.getClassName(), owner, name, descriptor) != null
                 || Rules.unsupported(owner, name) != null
                 || Rules.isReflectiveCall(owner, name)
                 || Rules.find(owner, name, descriptor) != null

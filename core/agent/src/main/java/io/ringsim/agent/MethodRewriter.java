@@ -65,6 +65,9 @@ final class MethodRewriter extends MethodVisitor {
         }
         var counted = Rules.counterHook(owner.name(), type, name, descriptor);
         var target = counted == null ? owner.find(type, name, descriptor) : counted;
+        if (target == null) {
+            target = Rules.mapHook(owner.name(), type, name, descriptor);
+        }
         if (target != null) {
             owner.markChanged();
             super.visitMethodInsn(Opcodes.INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false);

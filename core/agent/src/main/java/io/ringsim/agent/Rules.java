@@ -55,6 +55,9 @@ public final class Rules {
             "java/lang/ProcessBuilder.start",
             "java/lang/Runtime.exec");
 
+    private static final List<String> MAP_UPDATES = List.of(
+            "compute", "computeIfAbsent", "computeIfPresent", "merge", "put", "putIfAbsent", "remove", "replace");
+
     private static final RedirectedCalls CALLS = new RedirectedCalls();
 
     /** The hook that replaces a call. */
@@ -141,6 +144,21 @@ public final class Rules {
                         && owner.startsWith("java/util/concurrent/atomic/Atomic")
                         && (name.equals("getAndIncrement") || name.equals("incrementAndGet"))
                 ? new Target(COUNTER_HOOKS, name, RedirectedCalls.receiver(owner, descriptor))
+                : null;
+    }
+
+    /** Returns the hook for what may be an update of a {@code ConcurrentHashMap}, or null for any other call. */
+    static @Nullable Target mapHook(String className, String owner, String name, String descriptor) {
+        boolean isUpdate = switch (owner) {
+            case "java/util/concurrent/ConcurrentHashMap", "java/util/concurrent/ConcurrentMap" ->
+                MAP_UPDATES.contains(name);
+            // Most other maps are not concurrent, and RingSim's own are on the hot path of ring simulations.
+            case "java/util/Map" ->
+                MAP_UPDATES.contains(name) && !className.startsWith("io/ringsim/") && name.startsWith("compute");
+            default -> false;
+        };
+        return isUpdate && guardsMonitorsOf(className)
+                ? new Target(TypeNames.MAP_HOOKS, name, RedirectedCalls.receiver("java/util/Map", descriptor))
                 : null;
     }
 

@@ -16,6 +16,7 @@ final class TypeNames {
     static final String FORK_JOIN_HOOKS = RUNTIME + "ForkJoinHooks";
     static final String SYNCHRONIZER_HOOKS = RUNTIME + "SynchronizerHooks";
     static final String INITIALIZER_HOOKS = RUNTIME + "InitializerHooks";
+    static final String MAP_HOOKS = RUNTIME + "MapHooks";
     static final String THREAD = "java/lang/Thread";
     static final String COMPLETABLE_FUTURE = "java/util/concurrent/CompletableFuture";
     static final String COMPLETION_STAGE = "java/util/concurrent/CompletionStage";
