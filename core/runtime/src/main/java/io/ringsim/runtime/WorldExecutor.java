@@ -117,7 +117,7 @@ final class WorldExecutor extends AbstractExecutorService {
         if (shutdown) {
             policy.reject(task);
         } else {
-            put(task, world.process(), world.loop::ready);
+            put(task, world.process(), world::submit);
         }
     }
 
@@ -314,7 +314,7 @@ final class WorldExecutor extends AbstractExecutorService {
         } else if (task.isPeriodic() && StaticWork.starts("a periodic task")) {
             return decorated; // never runs, as in all later seeds
         } else if (timing.delay <= 0) {
-            put(decorated, task.process, world.loop::ready);
+            put(decorated, task.process, world::submit);
         } else {
             task.startTimer();
         }

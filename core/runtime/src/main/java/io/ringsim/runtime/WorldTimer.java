@@ -169,7 +169,9 @@ public class WorldTimer extends Timer {
         if (state.future != null || state.isCancelled) {
             throw new IllegalStateException("Task already scheduled or cancelled");
         }
-        state.future = thread.schedule(Executors.callable(() -> run(world, task)), timing, future -> future);
+        var unused = thread.schedule(Executors.callable(() -> run(world, task)), timing, future -> {
+state.future = future; // before the task can start, and cancel itself
+return future; });
     }
 
     /** Runs a task. Its exception ends the run, because the application has no future from which to get it. */
@@ -177,10 +179,8 @@ public class WorldTimer extends Timer {
         try {
             task.run();
         } catch (RuntimeException | AssertionError thrown) {
-            world.events.schedule(0, () -> {
-                throw thrown;
-            });
-            throw thrown;
+world.pendingErrors.throwLater(thrown);
+throw thrown;
         }
     }
 
