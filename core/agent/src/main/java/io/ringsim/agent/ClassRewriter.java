@@ -86,6 +86,10 @@ final class ClassRewriter extends ClassVisitor {
             changed = true;
             next = new StaticInitializer(next, this.name, version);
         }
+        if (CheckedTell.appliesTo(this.name, name)) {
+            changed = true;
+            next = new CheckedTell(next);
+        }
         return hasRedirections ? new MethodRewriter(next, this, superName, name.equals("<init>")) : next;
     }
 
