@@ -59,8 +59,8 @@ final class FailureReruns {
         return isReported ? Optional.empty() : Optional.of(thrown);
     }
 
-    /** Returns the next rerun. The last one has the title as its name, and reports the failure. */
-    Optional<SeedRun> next(String title) {
+    /** Returns the next rerun. The last one has the title as its name, and reports the failure and the hint. */
+    Optional<SeedRun> next(String title, String hint) {
         if (hasEnded) {
             return Optional.empty();
         }
@@ -74,7 +74,7 @@ final class FailureReruns {
             return rerun("seed " + other + " (rerun for comparison)", other, List.of(), this::onRerun);
         }
         hasEnded = true;
-        return rerun(title, seed(), shrinker.kept(), run -> report(title, run));
+        return rerun(title, seed(), shrinker.kept(), run -> report(title, hint, run));
     }
 
     private Optional<SeedRun> rerun(String name, long seed, Collection<String> ids, Function<SeedRun, Verdict> judge) {
@@ -102,7 +102,7 @@ final class FailureReruns {
         return run.failure().map(test::kindOf).equals(Optional.of(test.kindOf(thrown)));
     }
 
-    private Verdict report(String title, SeedRun run) {
+    private Verdict report(String title, String hint, SeedRun run) {
         isReported = true;
         if (!failsTheSameWay(run)) {
             return new Verdict.Failed(
@@ -124,6 +124,6 @@ final class FailureReruns {
         var report = new SeedFailureReport(test.name(), seed(), title + "." + limit, other.seed, other.messages);
         return new Verdict.Failed(
                 run.failure().orElseThrow(),
-                report.text(run.recorder(), isMinimal, BuildTool.current().reports()));
+                report.text(run.recorder(), isMinimal, BuildTool.current().reports()) + hint);
     }
 }

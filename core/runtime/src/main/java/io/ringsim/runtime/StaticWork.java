@@ -25,13 +25,17 @@ final class StaticWork {
         if (world != null && world.initializers.running() == null) {
             return false;
         }
-        var initializer = STACK.walk(frames ->
-                frames.filter(frame -> frame.getMethodName().equals("<clinit>")).findFirst());
+        // The threads of a real actor system have their own error message.
+        var initializer = STACK.walk(
+                frames -> frames.takeWhile(frame -> !frame.getClassName().startsWith(AkkaNames.PACKAGE))
+                        .filter(frame -> frame.getMethodName().equals("<clinit>"))
+                        .findFirst());
         initializer.ifPresent(frame -> {
             var text = "the static initializer of " + frame.getClassName() + " started " + work;
-            STARTED.add(text);
             if (world != null && !isInJar(frame.getDeclaringClass())) {
                 world.pendingErrors.violation(text + ADVICE); // not thrown here, which would make the class unusable
+            } else {
+                STARTED.add(text);
             }
         });
         return initializer.isPresent();

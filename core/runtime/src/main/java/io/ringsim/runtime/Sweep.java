@@ -65,7 +65,7 @@ public final class Sweep {
         }
         var explained = failures.values().stream().limit(MAX_REPORTS).toList();
         for (var failure : explained) {
-            var rerun = failure.next(title(failure));
+            var rerun = failure.next(title(failure), hint(failure));
             if (rerun.isPresent()) {
                 return rerun;
             }
@@ -121,6 +121,18 @@ public final class Sweep {
         failures.computeIfAbsent(test.kindOf(thrown), any -> new FailureReruns(test, run, rerunsMax))
                 .countSeed();
         return new Verdict.Deferred(run.name() + " failed; see the last invocation for details: " + thrown);
+    }
+
+    /** Returns a paragraph about static state, if the pattern of failing seeds suggests it, or an empty string. */
+    private String hint(FailureReruns failure) {
+        if (concluded > 2
+                && failure.seeds() == concluded - 1
+                && lastPassed == range.stream().findFirst().orElseThrow()) {
+            return "\n\nOnly the first seed passed. Check for state in static fields: threads and scheduled tasks end with"
+                    + " the seed that started them, so create the objects that own them in the test."
+                    + StaticWork.hint();
+        }
+        return failure.seeds() == concluded ? StaticWork.hint() : "";
     }
 
     private String title(FailureReruns failure) {

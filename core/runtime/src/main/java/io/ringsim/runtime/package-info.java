@@ -103,15 +103,13 @@
  *
  * Only the connections of Akka IO, Akka Streams TCP, Artery and {@code SocketChannel} are simulated.
  *
- * <p>{@code ForkJoinPool}, {@code new ScheduledThreadPoolExecutor}, {@code CyclicBarrier}, {@code Phaser},
- * {@code Exchanger}, {@code StampedLock} and reflective calls are not simulated. Blocking on them stalls the whole
- * simulation, and is reported as a stuck turn. Blocking on a {@code SynchronousQueue} or {@code DelayQueue} is
- * rejected.
+ * <p>Subclasses of {@code AbstractQueuedSynchronizer}, and reflective calls other than those that create executors, are
+ * not simulated. Blocking on them stalls the whole simulation, and is reported as a stuck turn.
+ * {@code TransferQueue.transfer} and {@code StructuredTaskScope} are rejected.
  *
  * <p>A blocked actor has not finished its turn, so {@code runFor} may overrun its duration until the actor continues.
  * The same applies to tasks on Akka's dispatchers. It does not apply to the tasks of thread pools and threads, which
- * each run on a real thread at a cost of a few microseconds per task. In a thread that the application starts,
- * {@code Thread.currentThread()} is not the object that was started.
+ * each run on a real thread at a cost of a few microseconds per task.
  *
  * <p>File I/O is real, and takes no virtual time. Identity hash codes, including those of enums and classes, differ
  * between JDKs and command lines. If the iteration order of a map with such keys matters, use an {@code EnumMap} or
