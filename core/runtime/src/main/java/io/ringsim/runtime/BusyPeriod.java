@@ -159,6 +159,7 @@ final class BusyPeriod {
             return;
         }
         if (cost > LIVELOCK_COST || spinners.size() <= NAMES) { // many slow actors are just a large simulation
+            world.isStuck = true;
             world.pendingErrors.throwLater(new LimitReached(report()));
             cost = 0;
         }
