@@ -23,7 +23,7 @@ public final class Sweep {
     private final long rerunsMax;
     private final PrimitiveIterator.OfLong seeds;
     private final Map<String, FailureReruns> failures = new LinkedHashMap<>();
-    private Coverage<String> coverage = new Coverage<>();
+    private SweepCoverage<String> coverage = new SweepCoverage<>();
     private long concluded;
     private long lastPassed;
     private boolean isStopped;
@@ -65,7 +65,7 @@ public final class Sweep {
         }
         var explained = failures.values().stream().limit(MAX_REPORTS).toList();
         for (var failure : explained) {
-            var rerun = failure.next(title(failure));
+            var rerun = failure.next(title(failure), hint(failure));
             if (rerun.isPresent()) {
                 return rerun;
             }
@@ -123,6 +123,18 @@ public final class Sweep {
         return new Verdict.Deferred(run.name() + " failed; see the last invocation for details: " + thrown);
     }
 
+    /** Returns a paragraph about static state, if the pattern of failing seeds suggests it, or an empty string. */
+    private String hint(FailureReruns failure) {
+        if (concluded > 2
+                && failure.seeds() == concluded - 1
+                && lastPassed == range.stream().findFirst().orElseThrow()) {
+            return "\n\nOnly the first seed passed. Check for state in static fields: threads and scheduled tasks end with"
+                    + " the seed that started them, so create the objects that own them in the test."
+                    + StaticWork.hint();
+        }
+        return failure.seeds() == concluded ? StaticWork.hint() : "";
+    }
+
     private String title(FailureReruns failure) {
         if (range.count() == 1) {
             return "Seed " + failure.seed() + " failed";
@@ -136,12 +148,12 @@ public final class Sweep {
     /** Returns a run that fails if a situation was never reached, because test frameworks report failures by run. */
     private Optional<SeedRun> checkCoverage() {
         var uncovered = String.join("; ", coverage.uncovered());
-        coverage = new Coverage<>();
+        coverage = new SweepCoverage<>();
         if (uncovered.isEmpty()) {
             return Optional.empty();
         }
         if (isReplay || isPartial || isStopped || !failures.isEmpty()) {
-            Conditions.printNotChecked(
+            StepAssertions.printNotChecked(
                     uncovered, test.name() + (isReplay ? " replayed only one seed" : " did not complete all seeds"));
             return Optional.empty();
         }
