@@ -20,7 +20,8 @@ final class ObservingTransformer implements ClassFileTransformer {
 
     private final RewrittenClasses scope;
     private final boolean checksCallbacks;
-    private final List<String> packages = Arrays.stream(System.getProperty(PACKAGES, "").split(","))
+    private final List<String> packages = Arrays.stream(
+                    System.getProperty(PACKAGES, "").split(","))
             .filter(name -> !name.isBlank())
             .map(name -> name.strip().replace('.', '/') + "/")
             .toList();
@@ -28,7 +29,8 @@ final class ObservingTransformer implements ClassFileTransformer {
     ObservingTransformer(RewrittenClasses scope) {
         var check = System.getProperty(CHECK, "true");
         if (!check.equals("true") && !check.equals("false")) {
-            throw new IllegalArgumentException("ringsim agent: " + CHECK + " must be true or false, not \"" + check + "\"");
+            throw new IllegalArgumentException(
+                    "ringsim agent: " + CHECK + " must be true or false, not \"" + check + "\"");
         }
         this.scope = scope;
         this.checksCallbacks = check.equals("true");
@@ -66,7 +68,9 @@ final class ObservingTransformer implements ClassFileTransformer {
         var source = domain == null ? null : domain.getCodeSource();
         var location = source == null ? null : source.getLocation();
         return startsWithAny(className, packages)
-                || (location != null && location.getProtocol().equals("file") && location.getPath().endsWith("/"));
+                || (location != null
+                        && location.getProtocol().equals("file")
+                        && location.getPath().endsWith("/"));
     }
 
     private static boolean startsWithAny(String className, List<String> prefixes) {

@@ -20,12 +20,13 @@ final class RecordedMethods extends ClassVisitor {
             new Rule(INTERPRETER, "fail", 2, "fail", List.of(1, 2)),
             new Rule(INTERPRETER, "cancel", 2, "cancel", List.of(1)),
             new Rule(INTERPRETER, "runAsyncInput", 4, "asyncInput", List.of(1, 2)),
-new Rule(INTERPRETER, "finalizeStage", 1, "stopped", List.of(1)),
+            new Rule(INTERPRETER, "finalizeStage", 1, "stopped", List.of(1)),
             new Rule("akka/actor/typed/internal/AbstractSupervisor", "log", 3, "supervised", List.of(0, 2)),
             new Rule("akka/pattern/PromiseActorRef", "$bang", 2, "replied", List.of(1)),
             new Rule("akka/remote/RemoteActorRef", "$bang", 2, "outbound", List.of(0, 1)),
             new Rule("akka/remote/artery/MessageDispatcher", "dispatch", 1, "inbound", List.of(1)));
-    private static final List<String> OWNERS = RULES.stream().map(Rule::owner).distinct().toList();
+    private static final List<String> OWNERS =
+            RULES.stream().map(Rule::owner).distinct().toList();
 
     private final String owner;
 
@@ -43,7 +44,9 @@ new Rule(INTERPRETER, "finalizeStage", 1, "stopped", List.of(1)),
             int access, String name, String descriptor, @Nullable String signature, String @Nullable [] exceptions) {
         var next = super.visitMethod(access, name, descriptor, signature, exceptions);
         for (var rule : RULES) {
-            if (rule.owner.equals(owner) && rule.method.equals(name) && rule.arity == Type.getArgumentCount(descriptor)) {
+            if (rule.owner.equals(owner)
+                    && rule.method.equals(name)
+                    && rule.arity == Type.getArgumentCount(descriptor)) {
                 return callingHook(rule, next);
             }
         }
@@ -57,7 +60,8 @@ new Rule(INTERPRETER, "finalizeStage", 1, "stopped", List.of(1)),
                 super.visitCode();
                 rule.slots.forEach(slot -> next.visitVarInsn(Opcodes.ALOAD, slot));
                 var descriptor = "(" + "Ljava/lang/Object;".repeat(rule.slots.size()) + ")V";
-                next.visitMethodInsn(Opcodes.INVOKESTATIC, TypeNames.RUNTIME + "RecorderHooks", rule.hook, descriptor, false);
+                next.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, TypeNames.RUNTIME + "RecorderHooks", rule.hook, descriptor, false);
             }
         };
     }

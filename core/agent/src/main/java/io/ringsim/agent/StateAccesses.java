@@ -70,7 +70,10 @@ final class StateAccesses extends ClassVisitor {
         code.load(0, Type.getArgumentTypes(descriptor));
         code.visitMethodInsn(
                 target.isInterface() ? Opcodes.INVOKEINTERFACE : Opcodes.INVOKEVIRTUAL,
-                target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
+                target.getOwner(),
+                target.getName(),
+                target.getDesc(),
+                target.isInterface());
         code.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
         code.visitMaxs(0, 0);
         code.visitEnd();
@@ -83,7 +86,11 @@ final class StateAccesses extends ClassVisitor {
 
         @Override
         public MethodVisitor visitMethod(
-                int access, String name, String descriptor, @Nullable String signature, String @Nullable [] exceptions) {
+                int access,
+                String name,
+                String descriptor,
+                @Nullable String signature,
+                String @Nullable [] exceptions) {
             return new MethodVisitor(Opcodes.ASM9) {
                 @Override
                 public void visitMaxs(int stack, int locals) {
@@ -178,7 +185,8 @@ final class StateAccesses extends ClassVisitor {
                     && arguments[1] instanceof Handle target
                     && StateCall.of(target.getOwner(), target.getName()).writes()) {
                 var type = "(" + captured[0].getDescriptor() + target.getDesc().substring(1);
-                var method = new Handle(Opcodes.H_INVOKESTATIC, className, "reference$" + bridges.size(), type, isInterface);
+                var method =
+                        new Handle(Opcodes.H_INVOKESTATIC, className, "reference$" + bridges.size(), type, isInterface);
                 bridges.add(new Bridge(method, target, line));
                 bridged[1] = method;
             }
@@ -203,7 +211,8 @@ final class StateAccesses extends ClassVisitor {
         }
 
         private void hook(String name, String parameters) {
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, TypeNames.RUNTIME + "StateHooks", name, "(" + parameters + ")V", false);
+            super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, TypeNames.RUNTIME + "StateHooks", name, "(" + parameters + ")V", false);
         }
 
         private void save(Type... operands) {

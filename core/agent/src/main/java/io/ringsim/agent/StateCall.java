@@ -16,9 +16,10 @@ enum StateCall {
 
     private static final Pattern COLLECTION = Pattern.compile(
             "java/util/\\w*(Collection|List|Set|Map|Queue|Deque)|java/lang/(Iterable|StringBuilder)|scala/collection/(mutable/)?\\w+");
-    private static final Pattern CONCURRENT = Pattern.compile(
-            "(java/util/concurrent/|scala/concurrent/(?!duration)|akka/pattern/).*|java/lang/Thread");
-    private static final Pattern SUBMITS = Pattern.compile("<init>|supplyAsync|runAsync|execute|submit|completedFuture");
+    private static final Pattern CONCURRENT =
+            Pattern.compile("(java/util/concurrent/|scala/concurrent/(?!duration)|akka/pattern/).*|java/lang/Thread");
+    private static final Pattern SUBMITS =
+            Pattern.compile("<init>|supplyAsync|runAsync|execute|submit|completedFuture");
     private static final Pattern WRITES = Pattern.compile(
             "(add|offer|put|push|append|prepend|enqueue|insert)(All|One|First|Last)?|set|update|(\\$plus)+\\$eq.*");
     private static final Pattern UPDATES = Pattern.compile(

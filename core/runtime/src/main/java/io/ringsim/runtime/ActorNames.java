@@ -16,7 +16,8 @@ record ActorNames(List<String> processes) {
     static final String ASK = "(ask)";
     static final String TASK_OF = "a task of ";
 
-    private static final Pattern STREAM = Pattern.compile("/(?:system/Materializers/)?StreamSupervisor-[^/]*/([^/]*?-\\d+)-\\d+-[^/]*");
+    private static final Pattern STREAM =
+            Pattern.compile("/(?:system/Materializers/)?StreamSupervisor-[^/]*/([^/]*?-\\d+)-\\d+-[^/]*");
     private static final Pattern ENTITY = Pattern.compile(
             "/system/sharding/([^/]+)(?<!Coordinator|[rR]eplicator)/[^/]+/(?!RememberEntitiesStore|HandOffStopper)");
     private static final Pattern SINGLETON = Pattern.compile("/system/singletonManager[^/]*/");
@@ -33,7 +34,8 @@ record ActorNames(List<String> processes) {
     /** Returns the full name of a reference that is used in the given process. */
     static String of(ActorRef actor, String process) {
         var address = actor.path().address();
-        return (address.hasGlobalScope() ? address.hostPort() : process) + StableNames.of(actor.path().toStringWithoutAddress());
+        return (address.hasGlobalScope() ? address.hostPort() : process)
+                + StableNames.of(actor.path().toStringWithoutAddress());
     }
 
     static String process(String name) {
@@ -46,7 +48,11 @@ record ActorNames(List<String> processes) {
         if (isStream(name)) {
             return stream.find() && !stream.group(1).matches("remote(Control)?-\\d+");
         }
-        return name.equals(TEST) || USER.matcher(name).find() || isProbe(name) || ENTITY.matcher(name).find() || SINGLETON.matcher(name).find();
+        return name.equals(TEST)
+                || USER.matcher(name).find()
+                || isProbe(name)
+                || ENTITY.matcher(name).find()
+                || SINGLETON.matcher(name).find();
     }
 
     static boolean isStream(String name) {
@@ -64,7 +70,8 @@ record ActorNames(List<String> processes) {
         }
         var process = process(name);
         var host = withoutPort(process);
-        boolean needsPort = processes.stream().anyMatch(other -> !other.equals(process) && withoutPort(other).equals(host));
+        boolean needsPort = processes.stream()
+                .anyMatch(other -> !other.equals(process) && withoutPort(other).equals(host));
         var prefix = needsPort ? process : host;
         var path = name.substring(process.length());
         path = STREAM.matcher(path).replaceFirst("/$1");

@@ -40,7 +40,8 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
 
     private static final int MAX_OBJECTS = 2_000; // per actor
     private static final int MAX_ELEMENTS = 100; // per collection
-    private static final List<String> PLATFORM = List.of("java.", "jdk.", "sun.", "scala.", "[", "io.ringsim.", AkkaNames.PACKAGE);
+    private static final List<String> PLATFORM =
+            List.of("java.", "jdk.", "sun.", "scala.", "[", "io.ringsim.", AkkaNames.PACKAGE);
     private static final Pattern GENERATED = Pattern.compile("\\$(\\$.*|\\d.*)?$");
     private static final Pattern UNSAFE_COLLECTION = Pattern.compile(
             "java\\.util\\.(\\w+(List|Set|Map|Queue|Deque))|java\\.lang\\.StringBuilder|scala\\.collection\\.mutable\\.\\w+");
@@ -50,7 +51,8 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
-            if (!isApplication(type.getName()) && !TRANSPARENT.matcher(type.getName()).matches()) {
+            if (!isApplication(type.getName())
+                    && !TRANSPARENT.matcher(type.getName()).matches()) {
                 return List.of();
             }
             var fields = new ArrayList<Field>();
@@ -74,7 +76,9 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
         }
         while (!actors.isEmpty()) {
             if (actors.remove() instanceof ActorRefWithCell local && local.underlying() instanceof ActorCell cell) {
-                var state = cell.actor() != null && cell.dispatcher() instanceof VirtualDispatcher ? search(cell, target, callback) : null;
+                var state = cell.actor() != null && cell.dispatcher() instanceof VirtualDispatcher
+                        ? search(cell, target, callback)
+                        : null;
                 if (state != null) {
                     return Optional.of(state);
                 }
@@ -88,7 +92,8 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
         var code = new LinkedHashSet<String>();
         var seen = Collections.newSetFromMap(new IdentityHashMap<>());
         var open = new ArrayDeque<Reached>();
-        open.add(new Reached(cell.actor() instanceof ActorAdapter<?> typed ? typed.currentBehavior() : cell.actor(), "", -1));
+        open.add(new Reached(
+                cell.actor() instanceof ActorAdapter<?> typed ? typed.currentBehavior() : cell.actor(), "", -1));
         while (!open.isEmpty() && seen.size() < MAX_OBJECTS) {
             var next = open.remove();
             var type = next.object.getClass();
@@ -115,7 +120,9 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
     private static void addReferences(Reached from, Collection<Reached> open) {
         var object = from.object;
         int distance = from.distance < 0 ? -1 : from.distance + 1;
-        if (object instanceof TypedActorContext<?> || object instanceof StashBuffer<?> || object instanceof akka.actor.typed.ActorRef<?>) {
+        if (object instanceof TypedActorContext<?>
+                || object instanceof StashBuffer<?>
+                || object instanceof akka.actor.typed.ActorRef<?>) {
             return;
         }
         elements(object).stream()
@@ -178,7 +185,8 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
     /** Returns whether the object has a field with which it may guard its other fields. */
     static boolean hasSynchronizer(Object object) {
         return FIELDS.get(object.getClass()).stream()
-                .filter(field -> isApplication(field.getDeclaringClass().getName()) && !field.getName().contains("$"))
+                .filter(field -> isApplication(field.getDeclaringClass().getName())
+                        && !field.getName().contains("$"))
                 .anyMatch(field -> Modifier.isVolatile(field.getModifiers())
                         || ExecutorService.class.isAssignableFrom(field.getType())
                         || field.getType() == Semaphore.class
@@ -189,9 +197,13 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
     String describe(Object target, Object part) {
         var type = target.getClass();
         if (part instanceof String name && !name.isEmpty()) {
-            return isApplication(type.getName()) ? "the field " + type.getSimpleName() + "." + sourceName(name) : "a captured var";
+            return isApplication(type.getName())
+                    ? "the field " + type.getSimpleName() + "." + sourceName(name)
+                    : "a captured var";
         }
-        return field.isEmpty() ? "a captured " + type.getSimpleName() : "the " + type.getSimpleName() + " in the field " + sourceName(field);
+        return field.isEmpty()
+                ? "a captured " + type.getSimpleName()
+                : "the " + type.getSimpleName() + " in the field " + sourceName(field);
     }
 
     /** Removes the prefix that Scala adds to a private field that an inner class uses. */

@@ -15,11 +15,13 @@ record Callback(StackFrame entry, String writer, boolean isRunByFuture) {
     private static final int MAX_FRAMES = 12;
 
     static Optional<Callback> current() {
-        List<StackFrame> frames = StackWalker.getInstance().walk(stack -> stack
-                .dropWhile(frame -> !ActorState.isApplication(frame.getClassName()))
-                .limit(MAX_FRAMES)
-                .toList());
-        var own = frames.stream().takeWhile(frame -> ActorState.isApplication(frame.getClassName())).toList();
+        List<StackFrame> frames = StackWalker.getInstance()
+                .walk(stack -> stack.dropWhile(frame -> !ActorState.isApplication(frame.getClassName()))
+                        .limit(MAX_FRAMES)
+                        .toList());
+        var own = frames.stream()
+                .takeWhile(frame -> ActorState.isApplication(frame.getClassName()))
+                .toList();
         boolean isRunByFuture = frames.stream()
                 .skip(own.size())
                 .map(StackFrame::getClassName)

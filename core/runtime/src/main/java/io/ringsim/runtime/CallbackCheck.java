@@ -84,27 +84,34 @@ final class CallbackCheck {
             access(target, part, false);
             return;
         }
-        if (isLocked() || (part.equals("") ? !ActorState.isUnsafeCollection(target) : ActorState.isVolatile(target, part))) {
+        if (isLocked()
+                || (part.equals("") ? !ActorState.isUnsafeCollection(target) : ActorState.isVolatile(target, part))) {
             return;
         }
-        if (known != null && known.variables.size() >= MAX_VARIABLES && !known.variables.containsKey(part)) {
+        if (known != null && addsNothing(known, part)) {
             return;
         }
-        var callback = Callback.current().filter(code -> isInTask() || code.isRunByFuture()).orElse(null);
+        var callback = Callback.current()
+                .filter(code -> isInTask() || code.isRunByFuture())
+                .orElse(null);
         if (callback == null) {
             return;
         }
-        var state = known != null ? known.state : ActorState.find(world, target, callback).orElse(null);
+        var state = known != null
+                ? known.state
+                : ActorState.find(world, target, callback).orElse(null);
         if (state == null || state.actor() == world.loop.actor()) {
             return;
         }
         writesBySite.remove(site);
         isTracking = true;
         var variable = shared.computeIfAbsent(target, first -> new Shared(state, new LinkedHashMap<>()))
-                .variables.computeIfAbsent(part, first -> new Variable());
+                .variables
+                .computeIfAbsent(part, first -> new Variable());
         var writer = running();
         long ordered = writer instanceof Turn ? acquiredAt.getOrDefault(writer, 0L) : now;
-        variable.hasRace |= variable.usedByActorAt > ordered || (variable.writer != writer && variable.writtenAt > ordered);
+        variable.hasRace |=
+                variable.usedByActorAt > ordered || (variable.writer != writer && variable.writtenAt > ordered);
         variable.writer = writer;
         variable.writtenAt = ++now;
         variable.place = callback.place();
@@ -116,8 +123,16 @@ final class CallbackCheck {
         judge(state, target, part, variable);
     }
 
+    /** Returns whether the running task repeats its last write, or the object has too many variables to track. */
+    private boolean addsNothing(Shared known, Object part) {
+        var variable = known.variables.get(part);
+        return variable == null ? known.variables.size() >= MAX_VARIABLES : variable.writer == world.loop.turn();
+    }
+
     void read(Object target, Object part) {
-        if (part.equals("") ? target.getClass().getName().startsWith("java.util.concurrent.") : ActorState.isVolatile(target, part)) {
+        if (part.equals("")
+                ? target.getClass().getName().startsWith("java.util.concurrent.")
+                : ActorState.isVolatile(target, part)) {
             synchronize();
         } else {
             access(target, part, true);
@@ -148,14 +163,18 @@ final class CallbackCheck {
             var what = state.describe(target, part);
             disable();
             if (world.recorder != null) {
-                world.recorder.event(StableNames.of(state.actor()), "a callback at " + variable.place + " modified " + what, Recorder.Mark.FAILURE);
+                world.recorder.event(
+                        StableNames.of(state.actor()),
+                        "a callback at " + variable.place + " modified " + what,
+                        Recorder.Mark.FAILURE);
             }
-            var unused = world.pendingErrors.violation("a callback at " + variable.place + " modifies the state of actor "
-                    + state.actor().self().path() + ": " + what
-                    + ". Callbacks of futures and scheduled tasks run on other threads, concurrently with the actor and"
-                    + " with each other. Send the result to the actor with pipeToSelf (classic actors: pipe), and modify"
-                    + " the state when the message arrives. If the access is safe, call"
-                    + " simulation.allowStateChangesInCallbacks().");
+            var unused =
+                    world.pendingErrors.violation("a callback at " + variable.place + " modifies the state of actor "
+                            + state.actor().self().path() + ": " + what
+                            + ". Callbacks of futures and scheduled tasks run on other threads, concurrently with the actor and"
+                            + " with each other. Send the result to the actor with pipeToSelf (classic actors: pipe), and modify"
+                            + " the state when the message arrives. If the access is safe, call"
+                            + " simulation.allowStateChangesInCallbacks().");
         }
     }
 

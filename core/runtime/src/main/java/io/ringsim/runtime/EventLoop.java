@@ -62,7 +62,8 @@ final class EventLoop {
     }
 
     /** Returns the running actor, or null while a task, an event or the test is running. */
-    @Nullable ActorCell actor() {
+    @Nullable
+    ActorCell actor() {
         return inTurn && turn != null ? turn.origin().cell() : null;
     }
 

@@ -30,8 +30,8 @@ final class HeldLocks {
     }
 
     boolean isAnyHeld() {
- return !held.isEmpty();
-}
+        return !held.isEmpty();
+    }
 
     void release(Lock lock) {
         lock.unlock();

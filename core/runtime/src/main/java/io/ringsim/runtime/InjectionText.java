@@ -26,18 +26,26 @@ final class InjectionText {
             var group = injections.stream().filter(one -> one.kind() == kind).toList();
             if (!group.isEmpty()) {
                 groups.add(count(kind, group.size()) + ": "
-                        + group.stream().limit(MAX_LISTED).map(one -> item(one, names)).collect(joining("; "))
+                        + group.stream()
+                                .limit(MAX_LISTED)
+                                .map(one -> item(one, names))
+                                .collect(joining("; "))
                         + (group.size() > MAX_LISTED ? "; and " + (group.size() - MAX_LISTED) + " more" : ""));
             }
         }
-        return "It fails with " + String.join(",\nand ", groups) + "." + (isShrunk ? "" : "\nThis list is not shrunk, so fewer may be enough.");
+        return "It fails with " + String.join(",\nand ", groups) + "."
+                + (isShrunk ? "" : "\nThis list is not shrunk, so fewer may be enough.");
     }
 
     private static String count(Kind kind, int count) {
         return switch (kind) {
             case SHORT_DELAYS -> "short delays";
             case PAUSE -> count(count, "pause", "pauses");
-            case IMMEDIATE_START -> count(count, "task that starts before its submitter continues", "tasks that start before their submitters continue");
+            case IMMEDIATE_START ->
+                count(
+                        count,
+                        "task that starts before its submitter continues",
+                        "tasks that start before their submitters continue");
             case CRASH -> count(count, "crash", "crashes");
             case PROCESS_PAUSE -> count(count, "process pause", "process pauses");
             case PARTITION -> count(count, "partition", "partitions");
@@ -50,7 +58,8 @@ final class InjectionText {
     }
 
     private static String item(Injection injection, ActorNames names) {
-        boolean hasLength = injection.kind() != Kind.SHORT_DELAYS && !injection.duration().isZero();
+        boolean hasLength =
+                injection.kind() != Kind.SHORT_DELAYS && !injection.duration().isZero();
         return names.display(injection.target()) + (hasLength ? ", " + length(injection.duration()) : "");
     }
 
@@ -69,6 +78,10 @@ final class InjectionText {
 
     static String length(Duration duration) {
         boolean isShort = duration.toSeconds() == 0;
-        return BigDecimal.valueOf(duration.toNanos(), isShort ? 6 : 9).round(DIGITS).stripTrailingZeros().toPlainString() + (isShort ? " ms" : " s");
+        return BigDecimal.valueOf(duration.toNanos(), isShort ? 6 : 9)
+                        .round(DIGITS)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + (isShort ? " ms" : " s");
     }
 }

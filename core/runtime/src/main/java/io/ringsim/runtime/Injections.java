@@ -1,11 +1,11 @@
 package io.ringsim.runtime;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The filter and the log through which every delay and fault from the seed passes. */
 final class Injections {
@@ -15,7 +15,7 @@ final class Injections {
     private final Map<String, Injection> admitted = new LinkedHashMap<>();
 
     Injections(VirtualClock clock, Predicate<Injection> filter, @Nullable Recorder recorder) {
-this.recorder = recorder;
+        this.recorder = recorder;
         this.clock = clock;
         this.filter = filter;
     }
@@ -30,8 +30,8 @@ this.recorder = recorder;
             return false;
         }
         if (admitted.putIfAbsent(injection.id(), injection) == null && recorder != null) {
-recorder.injected(injection);
-}
+            recorder.injected(injection);
+        }
         return true;
     }
 
@@ -43,9 +43,9 @@ recorder.injected(injection);
                     planned.duration().toNanos(), endNanos - planned.at().toNanos());
             return new Injection(kind, target, number, planned.at(), Duration.ofNanos(nanos));
         });
-if (corrected != null && recorder != null) {
-recorder.injected(corrected);
-}
+        if (corrected != null && recorder != null) {
+            recorder.injected(corrected);
+        }
     }
 
     List<Injection> list() {

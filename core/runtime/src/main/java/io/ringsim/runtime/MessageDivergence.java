@@ -24,23 +24,22 @@ record MessageDivergence(
      * random.
      */
     static Optional<MessageDivergence> between(List<Message> run, List<Message> other) {
-        return first(
-                        run,
-                        other,
-                        message -> sender(message) + " " + message.kind() + isReceived(message))
+        return first(run, other, message -> sender(message) + " " + message.kind() + isReceived(message))
                 .or(() -> first(run, other, message -> message.from() + " " + message.content()));
     }
 
     private static Optional<MessageDivergence> first(
             List<Message> run, List<Message> other, Function<Message, String> comparisonKey) {
         Map<String, Queue<Message>> others = new HashMap<>(); // never iterated, so its order does not matter
-        other.stream().filter(message -> !message.isEvent()).forEach(message ->
-                others.computeIfAbsent(message.to(), any -> new ArrayDeque<>()).add(message));
+        other.stream()
+                .filter(message -> !message.isEvent())
+                .forEach(message -> others.computeIfAbsent(message.to(), any -> new ArrayDeque<>())
+                        .add(message));
         for (int i = 0; i < run.size(); i++) {
             var message = run.get(i);
             if (message.isEvent()) {
-continue;
-}
+                continue;
+            }
             var instead = others.getOrDefault(message.to(), new ArrayDeque<>()).poll();
             if (instead == null || !comparisonKey.apply(instead).equals(comparisonKey.apply(message))) {
                 return Optional.of(new MessageDivergence(i, message, instead));
@@ -65,6 +64,7 @@ continue;
     }
 
     private static String receipt(Message message) {
-        return (isReceived(message) || message.to().equals(ActorNames.NOBODY) ? "receives " : "misses ") + message.content() + " from " + message.from();
+        return (isReceived(message) || message.to().equals(ActorNames.NOBODY) ? "receives " : "misses ")
+                + message.content() + " from " + message.from();
     }
 }

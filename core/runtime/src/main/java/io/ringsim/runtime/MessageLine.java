@@ -7,12 +7,12 @@ import io.ringsim.runtime.diagram.SequenceDiagram.Row;
 import io.ringsim.runtime.diagram.SequenceDiagram.Style;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.BitSet;
 import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
-import java.util.Locale;
 
 /**
  * One line of a failure report: a message, or a run of identical consecutive messages.
@@ -75,7 +75,9 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
     private static BitSet notable(List<MessageLine> lines) {
         var shown = new BitSet();
         for (var mark : Mark.values()) {
-            var all = IntStream.range(0, lines.size()).filter(i -> mark.isNotable() && lines.get(i).message.mark() == mark).toArray();
+            var all = IntStream.range(0, lines.size())
+                    .filter(i -> mark.isNotable() && lines.get(i).message.mark() == mark)
+                    .toArray();
             int before = mark == Mark.SUPERVISED || mark == Mark.FAILURE ? 1 : 0;
             for (int i = 0; i < all.length; i++) {
                 if (i < NOTABLE || i >= all.length - NOTABLE) {
@@ -89,7 +91,9 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
     private static MessageLine gap(List<MessageLine> lines) {
         int total = lines.stream().mapToInt(MessageLine::times).sum();
         var notable = new EnumMap<Mark, Integer>(Mark.class);
-        lines.stream().filter(line -> line.message.mark().isNotable()).forEach(line -> notable.merge(line.message.mark(), line.times, Integer::sum));
+        lines.stream()
+                .filter(line -> line.message.mark().isNotable())
+                .forEach(line -> notable.merge(line.message.mark(), line.times, Integer::sum));
         var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
         notable.forEach((mark, count) -> counts.add(mark.name().replace('_', ' ') + ": " + count));
         return new MessageLine(lines.get(0).message, total, false, "... " + total + " omitted" + counts);
@@ -118,8 +122,8 @@ record MessageLine(Message message, int times, boolean isDivergence, String omit
                 : "";
         var mark = switch (message.mark()) {
             case NONE, END, FAULT, TASK, NOTE -> "";
-case SUPERVISED, DROPPED, UNHANDLED -> message.mark().name();
-case LOST -> "NEVER ARRIVED";
+            case SUPERVISED, DROPPED, UNHANDLED -> message.mark().name();
+            case LOST -> "NEVER ARRIVED";
             case TIMER -> "timer";
             case TIMEOUT -> "timeout";
             case DEAD_LETTER -> "DEAD LETTER";
@@ -137,12 +141,14 @@ case LOST -> "NEVER ARRIVED";
         if (isGap()) {
             return new Row("", message.from(), message.to(), omitted, "", Style.SECTION, false);
         }
-        var style = message.isEvent() ? Style.EVENT : switch (message.mark()) {
-            case NONE, FAULT, TASK, NOTE -> Style.NORMAL;
-            case TIMER, END -> Style.TIMER;
-            case TIMEOUT, UNHANDLED, SUPERVISED, FAILURE -> Style.FAILED;
-case DEAD_LETTER, DROPPED, LOST -> Style.LOST;
-        };
+        var style = message.isEvent()
+                ? Style.EVENT
+                : switch (message.mark()) {
+                    case NONE, FAULT, TASK, NOTE -> Style.NORMAL;
+                    case TIMER, END -> Style.TIMER;
+                    case TIMEOUT, UNHANDLED, SUPERVISED, FAILURE -> Style.FAILED;
+                    case DEAD_LETTER, DROPPED, LOST -> Style.LOST;
+                };
         var label = SequenceDiagram.abbreviate(message.content(), LABEL_MAX)
                 + (remark().isEmpty() ? "" : " (" + remark() + ")");
         return new Row(time(), message.from(), message.to(), label, message.content(), style, isDivergence);

@@ -19,15 +19,18 @@ final class MessageText {
     private static final Pattern REFERENCE =
             Pattern.compile("Actor\\[akka://([^/@\\]]+)[^/\\]]*/(?:user/|user(?=[#\\]]))?([^#\\]]*)(?:#-?\\d+)?\\]");
     private static final Pattern LAMBDA = Pattern.compile("(?<![\\w.$])[\\w.$]+\\$\\$Lambda[$\\d]*/\\w+@\\p{XDigit}+");
-    private static final Pattern IDENTITY = Pattern.compile("(?<![\\w.$])(?:\\w+[.$]+)*([A-Z]\\w*)[$\\da-z]*;?@\\p{XDigit}{1,8}\\b(?!\\.)");
+    private static final Pattern IDENTITY =
+            Pattern.compile("(?<![\\w.$])(?:\\w+[.$]+)*([A-Z]\\w*)[$\\da-z]*;?@\\p{XDigit}{1,8}\\b(?!\\.)");
     private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final String PERSISTENCE = AkkaNames.PACKAGE + "persistence.";
 
     /** Akka's wrappers whose first element is the application's message, event or state. */
-    private static final List<String> PERSISTENCE_WRAPPERS = List.of("PersistentImpl", "AtomicWrite", "Tagged", "NonPersistentRepr");
+    private static final List<String> PERSISTENCE_WRAPPERS =
+            List.of("PersistentImpl", "AtomicWrite", "Tagged", "NonPersistentRepr");
 
     /** Messages of the journal protocol whose first element holds the events. */
-    private static final List<String> WITH_EVENTS = List.of("WriteMessages", "WriteMessageSuccess", "WriteMessageFailure", "WriteMessageRejected", "ReplayedMessage");
+    private static final List<String> WITH_EVENTS = List.of(
+            "WriteMessages", "WriteMessageSuccess", "WriteMessageFailure", "WriteMessageRejected", "ReplayedMessage");
 
     private MessageText() {}
 
@@ -39,14 +42,18 @@ final class MessageText {
         try {
             text = text(message);
         } catch (RuntimeException | StackOverflowError | AssertionError failed) {
-            return message.getClass().getSimpleName() + " (toString throws " + failed.getClass().getSimpleName() + ")";
+            return message.getClass().getSimpleName() + " (toString throws "
+                    + failed.getClass().getSimpleName() + ")";
         }
         text = text.substring(0, Math.min(text.length(), MAX_SCANNED));
         if (text.contains("Actor[")) {
-            text = REFERENCE.matcher(ASK_REFERENCE.matcher(text).replaceAll(ActorNames.ASK)).replaceAll(found -> found.group(2).isEmpty() ? "$1" : "$2");
+            text = REFERENCE
+                    .matcher(ASK_REFERENCE.matcher(text).replaceAll(ActorNames.ASK))
+                    .replaceAll(found -> found.group(2).isEmpty() ? "$1" : "$2");
         }
         if (text.contains("@")) {
-            text = IDENTITY.matcher(LAMBDA.matcher(text).replaceAll("(function)")).replaceAll("$1");
+            text = IDENTITY.matcher(LAMBDA.matcher(text).replaceAll("(function)"))
+                    .replaceAll("$1");
         }
         var line = SPACE.matcher(text).replaceAll(" ");
         return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "...";
@@ -110,7 +117,9 @@ final class MessageText {
         for (var field : scheduler.getClass().getDeclaredFields()) {
             if (scala.collection.Map.class.isAssignableFrom(field.getType()) && field.trySetAccessible()) {
                 var timers = (scala.collection.Map<Object, Product>) ActorState.value(field, scheduler);
-                if (timers != null && timers.contains(key) && timers.apply(key).productElement(3).equals(generation)) {
+                if (timers != null
+                        && timers.contains(key)
+                        && timers.apply(key).productElement(3).equals(generation)) {
                     return of(timers.apply(key).productElement(1));
                 }
             }

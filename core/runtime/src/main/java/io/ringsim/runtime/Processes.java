@@ -199,17 +199,17 @@ final class Processes {
     }
 
     boolean pause(ActorSystem<?> system) {
-world.recordFault(process(system).name(), "PAUSED");
+        world.recordFault(process(system).name(), "PAUSED");
         find(system).process.pause();
         return true;
     }
 
     void resume(ActorSystem<?> system) {
-var process = process(system);
-if (!process.isRunning() && !process.hasCrashed()) {
-world.recordFault(process.name(), "RESUMES");
-}
-process.resume();
+        var process = process(system);
+        if (!process.isRunning() && !process.hasCrashed()) {
+            world.recordFault(process.name(), "RESUMES");
+        }
+        process.resume();
     }
 
     /** Clears the calling thread's thread-local references to the actor systems. */

@@ -5,8 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The run queue: the turns that are ready at the current instant. The scheduling policy chooses the next turn. */
-sealed interface ReadyTurns
-        permits ReadyTurns.RandomOrder, ReadyTurns.FifoOrder, PriorityTurns, DelayedTurns {
+sealed interface ReadyTurns permits ReadyTurns.RandomOrder, ReadyTurns.FifoOrder, PriorityTurns, DelayedTurns {
     void add(Turn turn);
 
     /** Removes and returns the next turn, or null if no turn is ready. */

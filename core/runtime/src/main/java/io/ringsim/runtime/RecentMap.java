@@ -18,7 +18,8 @@ final class RecentMap<K, V> {
         young.put(key, value);
     }
 
-    @Nullable V get(@Nullable K key) {
+    @Nullable
+    V get(@Nullable K key) {
         var value = young.get(key);
         return value == null ? old.get(key) : value;
     }

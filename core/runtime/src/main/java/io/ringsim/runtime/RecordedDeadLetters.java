@@ -18,7 +18,9 @@ final class RecordedDeadLetters extends DeadLetterActorRef {
     private RecordedDeadLetters(ActorRefProvider provider, EventStream events, World world) {
         super(provider, provider.rootPath().child("recorder"), events);
         this.world = world;
-        this.process = world.processes.withNumber(provider.settings().config().getInt(WorldConfig.PROCESS)).name();
+        this.process = world.processes
+                .withNumber(provider.settings().config().getInt(WorldConfig.PROCESS))
+                .name();
     }
 
     /**
@@ -31,7 +33,8 @@ final class RecordedDeadLetters extends DeadLetterActorRef {
                     .getMethod("subscribe$", SubchannelClassification.class, Object.class, Object.class)
                     .invoke(null, events, new RecordedDeadLetters(provider, events, world), AllDeadLetters.class);
         } catch (ReflectiveOperationException changed) {
-            throw new IllegalStateException("this Akka version is not supported: cannot subscribe to dead letters", changed);
+            throw new IllegalStateException(
+                    "this Akka version is not supported: cannot subscribe to dead letters", changed);
         }
     }
 

@@ -38,7 +38,11 @@ final class RecordedRemoting {
         if (recording.isShown(sent.from(), to, message) && recipient instanceof akka.remote.RemoteActorRef remote) {
             var shown = to.replaceFirst("/temp/.*", "/" + ActorNames.ASK);
             var entry = new Message(sent.at(), recorder.now(), sent.from(), shown, recorder.text(message), Mark.LOST);
-            var route = new Route(remote.provider().getDefaultAddress().hostPort(), to, recipient.path().uid(), message.getClass());
+            var route = new Route(
+                    remote.provider().getDefaultAddress().hostPort(),
+                    to,
+                    recipient.path().uid(),
+                    message.getClass());
             inFlight.computeIfAbsent(route, first -> new ArrayList<>()).add(new InFlight(sent, recorder.add(entry)));
         }
     }
@@ -60,8 +64,15 @@ final class RecordedRemoting {
     }
 
     /** Removes a message that the sending process has dropped, and returns its origin if it was in flight. */
-    @Nullable Sent dropped(String process, ActorRef recipient, Object message) {
-        return take(new Route(process, ActorNames.of(recipient, process), recipient.path().uid(), message.getClass()), message);
+    @Nullable
+    Sent dropped(String process, ActorRef recipient, Object message) {
+        return take(
+                new Route(
+                        process,
+                        ActorNames.of(recipient, process),
+                        recipient.path().uid(),
+                        message.getClass()),
+                message);
     }
 
     private @Nullable Sent take(Route route, Object message) {
@@ -70,7 +81,10 @@ final class RecordedRemoting {
             return null;
         }
         var content = recorder.text(message);
-        var match = candidates.stream().filter(one -> one.entry.content().equals(content)).findFirst().orElse(candidates.get(0));
+        var match = candidates.stream()
+                .filter(one -> one.entry.content().equals(content))
+                .findFirst()
+                .orElse(candidates.get(0));
         candidates.remove(match);
         if (candidates.isEmpty()) {
             inFlight.remove(route);

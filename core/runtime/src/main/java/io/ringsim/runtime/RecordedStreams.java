@@ -28,7 +28,12 @@ final class RecordedStreams {
     void push(Object link) {
         var connection = (Connection) link;
         if (isOpen(connection)) { // otherwise close has recorded the element
-signal(connection.outOwner(), connection.inOwner(), "push(" + recorder.text(connection.slot()) + ")", Mark.NONE);}
+            signal(
+                    connection.outOwner(),
+                    connection.inOwner(),
+                    "push(" + recorder.text(connection.slot()) + ")",
+                    Mark.NONE);
+        }
     }
 
     void upstream(Object link, String signal) {
@@ -42,10 +47,12 @@ signal(connection.outOwner(), connection.inOwner(), "push(" + recorder.text(conn
     void close(Object link, @Nullable Object cause) {
         var connection = (Connection) link;
         if (isOpen(connection)) {
-if ((connection.portState() & GraphInterpreter.Pushing()) != 0) {
-push(connection);
-}
-            signal(connection.outOwner(), connection.inOwner(),
+            if ((connection.portState() & GraphInterpreter.Pushing()) != 0) {
+                push(connection);
+            }
+            signal(
+                    connection.outOwner(),
+                    connection.inOwner(),
                     cause == null ? "complete" : "fail(" + recorder.text(cause) + ")",
                     cause == null ? Mark.END : Mark.FAILURE);
         }
@@ -76,9 +83,14 @@ push(connection);
         var to = name(receiver);
         var now = recorder.now();
         var remark = "";
-        if (last != null && recorder.isLast(last) && last.to().equals(from) && last.content().equals(content) && last.received().equals(now)) {
+        if (last != null
+                && recorder.isLast(last)
+                && last.to().equals(from)
+                && last.content().equals(content)
+                && last.received().equals(now)) {
             recorder.replace(last, null);
-            remark = (last.remark().isEmpty() ? "via " : last.remark() + ", ") + from.substring(from.lastIndexOf('/') + 1);
+            remark = (last.remark().isEmpty() ? "via " : last.remark() + ", ")
+                    + from.substring(from.lastIndexOf('/') + 1);
             from = last.from();
         }
         last = recorder.add(new Message(now, now, from, to, content, mark, remark));
@@ -106,11 +118,17 @@ push(connection);
 
     /** Returns the stage's name or class, after the name of the outermost named graph that contains the stage. */
     private static String ownName(GraphStageLogic stage) {
-        var type = stage.getClass().getName().replaceFirst("\\$[$\\d].*|\\$?Logic$", "").replaceFirst(".*[.$]", "");
+        var type = stage.getClass()
+                .getName()
+                .replaceFirst("\\$[$\\d].*|\\$?Logic$", "")
+                .replaceFirst(".*[.$]", "");
         if (type.endsWith("Boundary") || stage.attributes() == null) {
             return BOUNDARY;
         }
-        var names = stage.attributes().getAttributeList(Attributes.Name.class).stream().map(Attributes.Name::n).distinct().toList();
+        var names = stage.attributes().getAttributeList(Attributes.Name.class).stream()
+                .map(Attributes.Name::n)
+                .distinct()
+                .toList();
         return switch (names.size()) {
             case 0 -> type;
             case 1 -> names.get(0);

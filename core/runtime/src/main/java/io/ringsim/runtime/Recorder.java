@@ -1,20 +1,16 @@
 package io.ringsim.runtime;
 
 import akka.actor.ActorCell;
-import java.util.EnumMap;
-import java.util.stream.Stream;
-import akka.actor.typed.internal.AdaptMessage;
 import akka.dispatch.Envelope;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Collections;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +66,8 @@ public final class Recorder implements Consumer<Trace.Event> {
      * @param mark the category of the entry
      * @param remark further details, such as the reason for a drop; may be empty
      */
-    public record Message(Duration sent, Duration received, String from, String to, String content, Mark mark, String remark) {
+    public record Message(
+            Duration sent, Duration received, String from, String to, String content, Mark mark, String remark) {
         /**
          * Creates a message without a remark.
          *
@@ -147,7 +144,8 @@ public final class Recorder implements Consumer<Trace.Event> {
                         names.display(message.from),
                         names.display(message.to),
                         message.content,
-                        message.mark, message.remark))
+                        message.mark,
+                        message.remark))
                 .toList();
     }
 
@@ -196,7 +194,8 @@ public final class Recorder implements Consumer<Trace.Event> {
     // ---- callbacks from the simulation
 
     /** Attaches to a new simulation. Returns the observer of its messages, or null if only their order is kept. */
-    @Nullable Recording begin(World in) {
+    @Nullable
+    Recording begin(World in) {
         world = in;
         if (isOrderOnly) {
             return null;
@@ -219,9 +218,12 @@ public final class Recorder implements Consumer<Trace.Event> {
     /** Records a message that an actor is about to process. Returns an equivalent envelope to deliver. */
     Envelope received(World in, ActorCell actor, Envelope queued, Envelope envelope) {
         if (!(actor.dispatcher() instanceof VirtualDispatcher dispatcher && dispatcher.isAkkaInternal())) {
-            histories.merge(VirtualActorCell.nameOf(actor), StableNames.hash(envelope.message().getClass()), (before, type) -> 31 * before + type);
+            histories.merge(
+                    VirtualActorCell.nameOf(actor),
+                    StableNames.hash(envelope.message().getClass()),
+                    (before, type) -> 31 * before + type);
         }
-return in.recording == null ? envelope : in.recording.received(actor, queued, envelope);
+        return in.recording == null ? envelope : in.recording.received(actor, queued, envelope);
     }
 
     /** Records an injection, or corrects the duration of one that is already recorded. */
@@ -268,7 +270,9 @@ return in.recording == null ? envelope : in.recording.received(actor, queued, en
         if (messages.size() == MAX_MESSAGES) {
             var retained = new EnumMap<Mark, Integer>(Mark.class);
             var older = messages.subList(0, MAX_MESSAGES / 2);
-            var kept = older.stream().filter(one -> one.mark.isNotable() && retained.merge(one.mark, 1, Integer::sum) <= MAX_RETAINED).toList();
+            var kept = older.stream()
+                    .filter(one -> one.mark.isNotable() && retained.merge(one.mark, 1, Integer::sum) <= MAX_RETAINED)
+                    .toList();
             discarded += older.size() - kept.size();
             older.clear();
             older.addAll(kept);

@@ -44,11 +44,12 @@ final class Recording {
         HIDDEN
     }
 
-    private static final Pattern HIDDEN = Pattern.compile("io\\.ringsim\\.runtime\\.(ChannelInterest|(Virtual|World|Simulated)\\w*\\$.*)|"
-            + Pattern.quote(AkkaNames.PACKAGE)
-            + "(stream\\.(impl|Materializer).*|event\\..*|remote\\..*|actor\\.testkit\\..*|io\\.SelectionHandler.*|.*(GuardianStartup"
-            + "|RecoveryPermitter|WriteMessagesSuccessful|ClusterShardingGuardian|ClusterEvent\\$ClusterShuttingDown"
-            + "|InternalClusterAction|LoadSnapshot$|ReplayMessages|StopChild|EventStream\\$Publish).*)");
+    private static final Pattern HIDDEN =
+            Pattern.compile("io\\.ringsim\\.runtime\\.(ChannelInterest|(Virtual|World|Simulated)\\w*\\$.*)|"
+                    + Pattern.quote(AkkaNames.PACKAGE)
+                    + "(stream\\.(impl|Materializer).*|event\\..*|remote\\..*|actor\\.testkit\\..*|io\\.SelectionHandler.*|.*(GuardianStartup"
+                    + "|RecoveryPermitter|WriteMessagesSuccessful|ClusterShardingGuardian|ClusterEvent\\$ClusterShuttingDown"
+                    + "|InternalClusterAction|LoadSnapshot$|ReplayMessages|StopChild|EventStream\\$Publish).*)");
     private static final ClassValue<Kind> KINDS = new ClassValue<>() {
         @Override
         protected Kind computeValue(Class<?> type) {
@@ -56,7 +57,12 @@ final class Recording {
             if (HIDDEN.matcher(name).matches()) {
                 return Kind.HIDDEN;
             }
-            return ActorRef.class.isAssignableFrom(type) || name.startsWith(AkkaNames.PACKAGE) || name.startsWith("scala.") || name.startsWith("java.") ? Kind.TOOLKIT : Kind.APPLICATION;
+            return ActorRef.class.isAssignableFrom(type)
+                            || name.startsWith(AkkaNames.PACKAGE)
+                            || name.startsWith("scala.")
+                            || name.startsWith("java.")
+                    ? Kind.TOOLKIT
+                    : Kind.APPLICATION;
         }
     };
 
@@ -86,7 +92,8 @@ final class Recording {
     }
 
     /** Returns the recorder of streams, or null if the running stream is internal to Akka. */
-    @Nullable RecordedStreams streams() {
+    @Nullable
+    RecordedStreams streams() {
         if (streams == null) {
             streams = new RecordedStreams(this, recorder);
         }
@@ -146,7 +153,10 @@ final class Recording {
     }
 
     private Sent origin() {
-        return proxy != null && world.loop.isInTurn() && proxy.step == world.loop.currentStep() && proxy.turn == world.loop.turn()
+        return proxy != null
+                        && world.loop.isInTurn()
+                        && proxy.step == world.loop.currentStep()
+                        && proxy.turn == world.loop.turn()
                 ? proxy.sent
                 : new Sent(recorder.now(), actor(), Mark.NONE);
     }
@@ -155,15 +165,19 @@ final class Recording {
     Sent originOf(Object message) {
         var origin = origin();
         var type = message.getClass().getName();
-        if (type.startsWith(AkkaNames.PACKAGE + "persistence.") && origin.from.endsWith("/system")) { // sent by an event of the simulated store
-            return new Sent(origin.at, origin.from + (type.contains("Snapshot") ? "/snapshot-store" : "/journal"), Mark.NONE);
+        if (type.startsWith(AkkaNames.PACKAGE + "persistence.")
+                && origin.from.endsWith("/system")) { // sent by an event of the simulated store
+            return new Sent(
+                    origin.at, origin.from + (type.contains("Snapshot") ? "/snapshot-store" : "/journal"), Mark.NONE);
         }
         if (!isForwarder(origin.from)) {
             return origin;
         }
         var payload = MessageText.payload(message);
         var current = currentEnvelope();
-        var earlier = current != null && MessageText.payload(current.message()) == payload ? envelopes.get(current) : payloads.get(payload);
+        var earlier = current != null && MessageText.payload(current.message()) == payload
+                ? envelopes.get(current)
+                : payloads.get(payload);
         return earlier == null || payload.getClass().getName().startsWith(AkkaNames.PACKAGE) ? origin : earlier;
     }
 
@@ -171,7 +185,10 @@ final class Recording {
     Sent carrierOf(@Nullable Object value) {
         var current = currentEnvelope();
         var sent = envelopes.get(current);
-        return sent != null && current != null && current.message() instanceof Product parts && parts.productIterator().exists(part -> part == value)
+        return sent != null
+                        && current != null
+                        && current.message() instanceof Product parts
+                        && parts.productIterator().exists(part -> part == value)
                 ? sent
                 : new Sent(recorder.now(), actor(), Mark.NONE);
     }
@@ -205,9 +222,18 @@ final class Recording {
         if (message instanceof AdaptMessage<?, ?>) {
             withdrawReply(message);
         }
-        var entry = recorder.add(new Message(sent.at, recorder.now(), from, to, recorder.text(message), isTimeout(message) ? Mark.TIMEOUT : sent.mark, remark));
+        var entry = recorder.add(new Message(
+                sent.at,
+                recorder.now(),
+                from,
+                to,
+                recorder.text(message),
+                isTimeout(message) ? Mark.TIMEOUT : sent.mark,
+                remark));
         lastReceived = entry;
-        return message instanceof AdaptMessage<?, ?> reply ? new Envelope(recordingAdapter(reply, entry), envelope.sender()) : envelope;
+        return message instanceof AdaptMessage<?, ?> reply
+                ? new Envelope(recordingAdapter(reply, entry), envelope.sender())
+                : envelope;
     }
 
     /** Returns whether Akka is passing a message from one of its actors to the next, such as from a region to a shard. */
@@ -224,7 +250,8 @@ final class Recording {
     private <U, T> AdaptMessage<U, T> recordingAdapter(AdaptMessage<U, T> reply, Message entry) {
         return new AdaptMessage<>(reply.message(), value -> {
             T own = reply.adapter().apply(value);
-            lastReceived = new Message(entry.sent(), entry.received(), entry.from(), entry.to(), recorder.text(own), entry.mark());
+            lastReceived = new Message(
+                    entry.sent(), entry.received(), entry.from(), entry.to(), recorder.text(own), entry.mark());
             recorder.replace(entry, lastReceived);
             return own;
         });
@@ -234,7 +261,10 @@ final class Recording {
     void replied(Object message) {
         var sent = origin();
         if (isShown(sent.from, ActorNames.ASK, message) && !(message instanceof akka.actor.typed.ActorRef<?>)) {
-            replies.put(message, recorder.add(new Message(sent.at, recorder.now(), sent.from, ActorNames.ASK, recorder.text(message), sent.mark)));
+            replies.put(
+                    message,
+                    recorder.add(new Message(
+                            sent.at, recorder.now(), sent.from, ActorNames.ASK, recorder.text(message), sent.mark)));
         }
     }
 
@@ -254,10 +284,15 @@ final class Recording {
         var recipient = letter.recipient() == null ? "/deadLetters" : ActorNames.of(letter.recipient(), process);
         var to = recipient.endsWith("/deadLetters") || recipient.contains("/temp/") ? ActorNames.NOBODY : recipient;
         boolean wasReceived = to.equals(actor()) || actor().endsWith("/system/eventstream");
-var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
-        var outbound = remote == null || letter.recipient() == null ? null : remote.dropped(process, letter.recipient(), message);
+        var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
+        var outbound = remote == null || letter.recipient() == null
+                ? null
+                : remote.dropped(process, letter.recipient(), message);
         var sent = outbound != null ? outbound : queued != null ? queued : originOf(message);
-        if (message instanceof Product input && input.productPrefix().equals("AsyncInput") && ActorNames.isStream(to) && isApplication(to)) {
+        if (message instanceof Product input
+                && input.productPrefix().equals("AsyncInput")
+                && ActorNames.isStream(to)
+                && isApplication(to)) {
             message = input.productElement(2); // the event for a stage that has stopped
         } else if (!isShown(sent.from, to, message)
                 || message instanceof SystemMessage
@@ -267,24 +302,39 @@ var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
             withdrawReply(message);
         }
         var content = recorder.text(message);
-        var mark = letter instanceof Dropped ? Mark.DROPPED : letter instanceof UnhandledMessage ? Mark.UNHANDLED : Mark.DEAD_LETTER;
-        if (mark == Mark.UNHANDLED && lastReceived != null && lastReceived.to().equals(to) && lastReceived.content().equals(content)) {
+        var mark = letter instanceof Dropped
+                ? Mark.DROPPED
+                : letter instanceof UnhandledMessage ? Mark.UNHANDLED : Mark.DEAD_LETTER;
+        if (mark == Mark.UNHANDLED
+                && lastReceived != null
+                && lastReceived.to().equals(to)
+                && lastReceived.content().equals(content)) {
             sent = new Sent(lastReceived.sent(), lastReceived.from(), mark);
             recorder.replace(lastReceived, null);
         }
-        recorder.add(new Message(sent.at, recorder.now(), sent.from, to, content, mark, letter instanceof Dropped dropped ? recorder.text(dropped.reason()) : ""));
+        recorder.add(new Message(
+                sent.at,
+                recorder.now(),
+                sent.from,
+                to,
+                content,
+                mark,
+                letter instanceof Dropped dropped ? recorder.text(dropped.reason()) : ""));
     }
 
     // ---- lifecycle
 
     void systemMessage(ActorCell receiver, SystemMessage message) {
         var process = ActorNames.process(name(receiver));
-        if (message instanceof DeathWatchNotification end && end.actor().path().parent().equals(receiver.self().path())) {
+        if (message instanceof DeathWatchNotification end
+                && end.actor().path().parent().equals(receiver.self().path())) {
             lifecycle(ActorNames.of(end.actor(), process), "stops");
         } else if (message instanceof Recreate) {
             lifecycle(name(receiver), "restarts");
         } else if (message instanceof Failed failed && !(receiver.actor() instanceof VirtualSelectionHandler)) {
-            recorder.event(ActorNames.of(failed.child(), process), thrown(PendingErrors.cause(failed.cause())),
+            recorder.event(
+                    ActorNames.of(failed.child(), process),
+                    thrown(PendingErrors.cause(failed.cause())),
                     VirtualDispatcher.supervises(receiver) ? Mark.SUPERVISED : Mark.FAILURE);
         }
     }
@@ -296,13 +346,16 @@ var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
     }
 
     void supervised(Object supervisor, Throwable cause) {
-        var directive = supervisor.getClass().getSimpleName().replace("Supervisor", "").toLowerCase(Locale.ROOT);
-        recorder.add(new Message(recorder.now(), recorder.now(), actor(), actor(), thrown(cause), Mark.SUPERVISED, directive));
+        var directive =
+                supervisor.getClass().getSimpleName().replace("Supervisor", "").toLowerCase(Locale.ROOT);
+        recorder.add(new Message(
+                recorder.now(), recorder.now(), actor(), actor(), thrown(cause), Mark.SUPERVISED, directive));
     }
 
     private String thrown(Throwable cause) {
         var frames = cause.getStackTrace();
-        return "throws " + recorder.text(cause) + (frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber());
+        return "throws " + recorder.text(cause)
+                + (frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber());
     }
 
     // ---- selection
@@ -338,6 +391,7 @@ var queued = wasReceived ? payloads.get(MessageText.payload(message)) : null;
 
     private static boolean isTimeout(Object message) {
         var reply = MessageText.payload(message);
-        return reply instanceof TimeoutException || (reply instanceof CompletionException failed && failed.getCause() instanceof TimeoutException);
+        return reply instanceof TimeoutException
+                || (reply instanceof CompletionException failed && failed.getCause() instanceof TimeoutException);
     }
 }

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Builds the report of a failed run: the injected delays and faults, its messages, and where it diverges from a passing run. The report is added
@@ -25,14 +24,22 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Li
                 ? null
                 : MessageDivergence.between(messages, other).orElse(null);
         var lines = MessageLine.of(messages, divergence == null ? -1 : divergence.index());
-        var text = new StringBuilder(counts).append('\n').append(InjectionText.summary(recorder.injections(), isShrunk, recorder.names())).append("\n\n");
+        var text = new StringBuilder(counts)
+                .append('\n')
+                .append(InjectionText.summary(recorder.injections(), isShrunk, recorder.names()))
+                .append("\n\n");
         if (lines.isEmpty()) {
             text.append("No application actor received a message.");
         } else {
-            var discarded = recorder.discarded() == 0 ? "" : "; " + recorder.discarded() + " early messages were discarded";
-text.append("Timeline (virtual time in seconds" + discarded + "):\n\n").append(table(lines));
+            var discarded =
+                    recorder.discarded() == 0 ? "" : "; " + recorder.discarded() + " early messages were discarded";
+            text.append("Timeline (virtual time in seconds" + discarded + "):\n\n")
+                    .append(table(lines));
             if (divergence != null) {
-                text.append("\n> ").append(divergence.describe(passing == seed ? "a passing run of the same seed" : "passing seed " + passing)).append('\n');
+                text.append("\n> ")
+                        .append(divergence.describe(
+                                passing == seed ? "a passing run of the same seed" : "passing seed " + passing))
+                        .append('\n');
             }
             text.append("\nDiagram: ").append(save(diagram(lines).toSvg(), directory));
         }
@@ -41,7 +48,10 @@ text.append("Timeline (virtual time in seconds" + discarded + "):\n\n").append(t
 
     private static String table(List<MessageLine> lines) {
         int times = widest(lines.stream().map(MessageLine::time).toList());
-        var arrows = lines.stream().filter(line -> !line.isGap() && !line.message().isEvent()).map(MessageLine::message).toList();
+        var arrows = lines.stream()
+                .filter(line -> !line.isGap() && !line.message().isEvent())
+                .map(MessageLine::message)
+                .toList();
         int senders = widest(arrows.stream().map(Message::from).toList());
         int receivers = widest(arrows.stream().map(Message::to).toList());
         var table = new StringBuilder();
@@ -56,7 +66,10 @@ text.append("Timeline (virtual time in seconds" + discarded + "):\n\n").append(t
             table.append(" ".repeat(times - line.time().length()))
                     .append(line.time())
                     .append("  ")
-                    .append(message.isEvent() ? message.from() + ": " : padded(message.from(), senders) + " -> " + padded(message.to(), receivers) + "  ")
+                    .append(
+                            message.isEvent()
+                                    ? message.from() + ": "
+                                    : padded(message.from(), senders) + " -> " + padded(message.to(), receivers) + "  ")
                     .append(message.content())
                     .append(remark.isEmpty() ? "" : "  (" + remark + ")")
                     .append('\n');

@@ -35,7 +35,9 @@ public final class TimeHooks {
 
     public static long nanoTime() {
         var world = World.current();
-        return world == null ? System.nanoTime() : world.clock.nanos() - testKitLag(world) - world.initializers.startNanos();
+        return world == null
+                ? System.nanoTime()
+                : world.clock.nanos() - testKitLag(world) - world.initializers.startNanos();
     }
 
     /**

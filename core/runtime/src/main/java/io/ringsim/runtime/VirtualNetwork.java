@@ -149,7 +149,7 @@ public final class VirtualNetwork {
      * @param to the address of the receiving host
      */
     public void cut(String from, String to) {
-world.recordFault("network", "CUT from " + from + " to " + to);
+        world.recordFault("network", "CUT from " + from + " to " + to);
         linkStates.put(new Link(from, to), State.CUT);
     }
 
@@ -160,7 +160,7 @@ world.recordFault("network", "CUT from " + from + " to " + to);
      * @param other the address of another host
      */
     public void hold(String one, String other) {
-world.recordFault("network", "HELD between " + one + " and " + other);
+        world.recordFault("network", "HELD between " + one + " and " + other);
         linkStates.put(new Link(one, other), State.HELD);
         linkStates.put(new Link(other, one), State.HELD);
     }
@@ -172,7 +172,7 @@ world.recordFault("network", "HELD between " + one + " and " + other);
      * @param other the address of another host
      */
     public void release(String one, String other) {
-world.recordFault("network", "RELEASED between " + one + " and " + other);
+        world.recordFault("network", "RELEASED between " + one + " and " + other);
         linkStates.remove(new Link(one, other), State.HELD);
         linkStates.remove(new Link(other, one), State.HELD);
         resumeHeld();
@@ -180,7 +180,7 @@ world.recordFault("network", "RELEASED between " + one + " and " + other);
 
     /** Removes all partitions, cuts and holds. Latency and packet loss settings are not changed. */
     public void heal() {
-world.recordFault("network", "HEALED");
+        world.recordFault("network", "HEALED");
         linkStates.clear();
         resumeHeld();
     }
@@ -214,8 +214,9 @@ world.recordFault("network", "HEALED");
         }
         randomCuts.addAll(cuts);
         return () -> {
-world.recordFault("network", "HEALED between " + split.some() + " and " + split.others());
-cuts.forEach(randomCuts::remove);};
+            world.recordFault("network", "HEALED between " + split.some() + " and " + split.others());
+            cuts.forEach(randomCuts::remove);
+        };
     }
 
     private void resumeHeld() {

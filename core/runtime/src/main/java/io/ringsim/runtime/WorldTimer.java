@@ -170,8 +170,9 @@ public class WorldTimer extends Timer {
             throw new IllegalStateException("Task already scheduled or cancelled");
         }
         var unused = thread.schedule(Executors.callable(() -> run(world, task)), timing, future -> {
-state.future = future; // before the task can start, and cancel itself
-return future; });
+            state.future = future; // before the task can start, and cancel itself
+            return future;
+        });
     }
 
     /** Runs a task. Its exception ends the run, because the application has no future from which to get it. */
@@ -179,8 +180,8 @@ return future; });
         try {
             task.run();
         } catch (RuntimeException | AssertionError thrown) {
-world.pendingErrors.throwLater(thrown);
-throw thrown;
+            world.pendingErrors.throwLater(thrown);
+            throw thrown;
         }
     }
 

@@ -5,76 +5,34 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import akka.Done;
-import akka.Version;
 import akka.actor.AbstractActor;
-import akka.actor.AbstractActorWithStash;
-import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorSystem;
-import akka.actor.PoisonPill;
 import akka.actor.Props;
-import akka.actor.OneForOneStrategy;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.SupervisorStrategy;
-import akka.actor.typed.MailboxSelector;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.AskPattern;
-import akka.actor.typed.javadsl.Routers;
-import akka.actor.typed.receptionist.ServiceKey;
-import akka.japi.pf.DeciderBuilder;
-import akka.persistence.AbstractPersistentActor;
-import akka.stream.KillSwitches;
-import akka.stream.javadsl.Source;
-import akka.stream.javadsl.Sink;
-import akka.stream.javadsl.Keep;
-import akka.stream.javadsl.BroadcastHub;
-import akka.cluster.sharding.typed.javadsl.ClusterSharding;
-import akka.cluster.sharding.typed.javadsl.Entity;
-import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
-import com.typesafe.config.ConfigFactory;
 import io.ringsim.runtime.Simulation;
-import io.ringsim.runtime.SimulationSweep;
-import io.ringsim.runtime.SimulationSettings;
-import io.ringsim.runtime.Recorder;
-import io.ringsim.runtime.Delays;
 import io.ringsim.runtime.junit.SimulationTest;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ExecutorService;
-import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import scala.runtime.IntRef;
 
 /** The agent does not check RingSim's own packages, so these programs are outside them. */
@@ -132,7 +90,17 @@ class CallbackStateTest {
 
     @SimulationTest(seeds = 10)
     void synchronizedAndLocalAccessesAreCorrect(Simulation simulation) {
-        run(simulation, Behaviors.setup(Counter::new), "piped", "joined", "completed", "local", "threadSafe", "monitor", "lock", "fake");
+        run(
+                simulation,
+                Behaviors.setup(Counter::new),
+                "piped",
+                "joined",
+                "completed",
+                "local",
+                "threadSafe",
+                "monitor",
+                "lock",
+                "fake");
     }
 
     @SimulationTest(seeds = 10)
@@ -175,7 +143,8 @@ class CallbackStateTest {
                         }
                     }
                 })
-                .hasMessageContainingAll("a callback at CallbackStateTest.java:", "://counter/user", state, "pipeToSelf");
+                .hasMessageContainingAll(
+                        "a callback at CallbackStateTest.java:", "://counter/user", state, "pipeToSelf");
     }
 
     private static void run(Simulation simulation, Behavior<String> behavior, String... commands) {
@@ -241,8 +210,12 @@ class CallbackStateTest {
             var executor = context.getExecutionContext();
             switch (command) {
                 case "field" -> supplyAsync(() -> 1).thenAccept(one -> total += one);
-                case "completedByATimer" -> new CompletableFuture<Integer>().completeOnTimeout(1, 1, TimeUnit.SECONDS).thenAccept(one -> total += one);
-                case "scheduled" -> context.getSystem().scheduler().scheduleOnce(Duration.ofSeconds(1), () -> total++, executor);
+                case "completedByATimer" ->
+                    new CompletableFuture<Integer>()
+                            .completeOnTimeout(1, 1, TimeUnit.SECONDS)
+                            .thenAccept(one -> total += one);
+                case "scheduled" ->
+                    context.getSystem().scheduler().scheduleOnce(Duration.ofSeconds(1), () -> total++, executor);
                 case "scalaFuture" -> scala.concurrent.Future.successful(1).foreach(one -> total += one, executor);
                 case "methodReference" -> supplyAsync(() -> 1).thenAccept(items::add);
                 case "map" -> runAsync(() -> counts.merge("tea", 1, Integer::sum));
@@ -250,10 +223,11 @@ class CallbackStateTest {
                 case "piped" -> context.pipeToSelf(supplyAsync(() -> 1), (one, failed) -> "read " + total++);
                 case "joined" -> runAsync(() -> total++).join();
                 case "completed" -> completedFuture(1).thenAccept(one -> total += one);
-                case "local" -> context.pipeToSelf(supplyAsync(Counter::load), (loaded, failed) -> {
-                    items = loaded;
-                    return "read";
-                });
+                case "local" ->
+                    context.pipeToSelf(supplyAsync(Counter::load), (loaded, failed) -> {
+                        items = loaded;
+                        return "read";
+                    });
                 case "threadSafe" -> runAsync(() -> wrapped.add(concurrent.merge("tea", wrapped.size(), Integer::sum)));
                 case "monitor" -> runAsync(this::addUnderMonitor);
                 case "lock" -> runAsync(this::addUnderLock);
@@ -294,10 +268,12 @@ class CallbackStateTest {
 
         @Override
         public Receive<String> createReceive() {
-            return newReceiveBuilder().onAnyMessage(any -> {
-                thread.execute(() -> published = ++total);
-                return this;
-            }).build();
+            return newReceiveBuilder()
+                    .onAnyMessage(any -> {
+                        thread.execute(() -> published = ++total);
+                        return this;
+                    })
+                    .build();
         }
     }
 
@@ -306,7 +282,9 @@ class CallbackStateTest {
 
         @Override
         public AbstractActor.Receive createReceive() {
-            return receiveBuilder().matchAny(future -> ((CompletableFuture<?>) future).thenAccept(value -> last = value)).build();
+            return receiveBuilder()
+                    .matchAny(future -> ((CompletableFuture<?>) future).thenAccept(value -> last = value))
+                    .build();
         }
     }
 }

@@ -1,79 +1,35 @@
 package com.example.reports;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.runAsync;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import akka.Done;
-import akka.Version;
 import akka.actor.AbstractActor;
-import akka.actor.AbstractActorWithStash;
 import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorSystem;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
-import akka.actor.OneForOneStrategy;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
-import akka.actor.typed.MailboxSelector;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.AskPattern;
-import akka.actor.typed.javadsl.Routers;
-import akka.actor.typed.receptionist.ServiceKey;
-import akka.japi.pf.DeciderBuilder;
 import akka.persistence.AbstractPersistentActor;
 import akka.stream.KillSwitches;
-import akka.stream.javadsl.Source;
-import akka.stream.javadsl.Sink;
-import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.BroadcastHub;
-import akka.cluster.sharding.typed.javadsl.ClusterSharding;
-import akka.cluster.sharding.typed.javadsl.Entity;
-import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.stream.javadsl.Keep;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.runtime.Simulation;
-import io.ringsim.runtime.SimulationSweep;
-import io.ringsim.runtime.SimulationSettings;
-import io.ringsim.runtime.Recorder;
-import io.ringsim.runtime.Delays;
 import io.ringsim.runtime.junit.SimulationTest;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import scala.runtime.IntRef;
 
 /** Reproduces bugs from the issue trackers. These tests fail, so the build runs them through {@link PublicBugsTest}. */
 @Tag("agent")
@@ -81,7 +37,9 @@ class PublicBugs {
     @SimulationTest(seeds = 30)
     void hubConsumerMissesElements(Simulation simulation) {
         var system = simulation.start("news", Behaviors.empty());
-        var hub = Source.<Integer>queue(16).toMat(BroadcastHub.of(Integer.class, 8), Keep.both()).run(system);
+        var hub = Source.<Integer>queue(16)
+                .toMat(BroadcastHub.of(Integer.class, 8), Keep.both())
+                .run(system);
         var one = new ArrayList<Integer>();
         var other = new ArrayList<Integer>();
         hub.second().runWith(Sink.foreach(one::add), system);
@@ -151,20 +109,28 @@ class PublicBugs {
             boss.tell("result");
             return Behaviors.stopped();
         });
-        simulation.start("far", Behaviors.setup(far -> {
-            started.complete(ActorRefResolver.get(far.getSystem()).toSerializationFormat(far.spawn(working, "worker")));
-            return Behaviors.empty();
-        }), config);
+        simulation.start(
+                "far",
+                Behaviors.setup(far -> {
+                    started.complete(
+                            ActorRefResolver.get(far.getSystem()).toSerializationFormat(far.spawn(working, "worker")));
+                    return Behaviors.empty();
+                }),
+                config);
         var address = simulation.await(started, Duration.ofSeconds(20));
-        simulation.start("boss", Behaviors.<String>setup(boss -> {
-            ActorRef<ActorRef<String>> worker = ActorRefResolver.get(boss.getSystem()).resolveActorRef(address);
-            boss.watchWith(worker, "terminated");
-            boss.scheduleOnce(Duration.ofSeconds(5), worker, boss.getSelf());
-            return Behaviors.receiveMessage(message -> {
-                received.add(message);
-                return Behaviors.same();
-            });
-        }), config);
+        simulation.start(
+                "boss",
+                Behaviors.<String>setup(boss -> {
+                    ActorRef<ActorRef<String>> worker =
+                            ActorRefResolver.get(boss.getSystem()).resolveActorRef(address);
+                    boss.watchWith(worker, "terminated");
+                    boss.scheduleOnce(Duration.ofSeconds(5), worker, boss.getSelf());
+                    return Behaviors.receiveMessage(message -> {
+                        received.add(message);
+                        return Behaviors.same();
+                    });
+                }),
+                config);
         simulation.runUntil(() -> received.size() == 2, Duration.ofMinutes(1));
 
         assertEquals(List.of("result", "terminated"), received);
@@ -195,7 +161,9 @@ class PublicBugs {
 
         @Override
         public AbstractActor.Receive createReceive() {
-            return receiveBuilder().matchAny(idle -> cart.tell(PoisonPill.getInstance(), getSelf())).build();
+            return receiveBuilder()
+                    .matchAny(idle -> cart.tell(PoisonPill.getInstance(), getSelf()))
+                    .build();
         }
     }
 
@@ -218,7 +186,9 @@ class PublicBugs {
 
         @Override
         public AbstractActor.Receive createReceive() {
-            return receiveBuilder().match(String.class, item -> persist(item, stored::add)).build();
+            return receiveBuilder()
+                    .match(String.class, item -> persist(item, stored::add))
+                    .build();
         }
     }
 }

@@ -1,79 +1,37 @@
 package com.example.reports;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.runAsync;
-import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import akka.Done;
-import akka.Version;
 import akka.actor.AbstractActor;
 import akka.actor.AbstractActorWithStash;
-import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorSystem;
-import akka.actor.PoisonPill;
-import akka.actor.Props;
 import akka.actor.OneForOneStrategy;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
+import akka.actor.Props;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.MailboxSelector;
+import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.receptionist.ServiceKey;
-import akka.japi.pf.DeciderBuilder;
-import akka.persistence.AbstractPersistentActor;
-import akka.stream.KillSwitches;
-import akka.stream.javadsl.Source;
-import akka.stream.javadsl.Sink;
-import akka.stream.javadsl.Keep;
-import akka.stream.javadsl.BroadcastHub;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.japi.pf.DeciderBuilder;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
-import io.ringsim.runtime.Simulation;
-import io.ringsim.runtime.SimulationSweep;
-import io.ringsim.runtime.SimulationSettings;
-import io.ringsim.runtime.Recorder;
 import io.ringsim.runtime.Delays;
+import io.ringsim.runtime.Recorder;
+import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.runtime.SimulationSweep;
 import io.ringsim.runtime.junit.SimulationTest;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import scala.runtime.IntRef;
 
 @Tag("agent")
 class TimelineTest {
@@ -93,7 +51,6 @@ class TimelineTest {
                         "It fails with no delay or fault",
                         "shop -> picky unknown (UNHANDLED)",
                         "shop -> small second (DEAD LETTER)",
-                        
                         "shop -> cooks order (DROPPED, No routees",
                         "picky: throws java.lang.IllegalStateException: no bread at TimelineTest.java:",
                         "(SUPERVISED, resume)",
@@ -105,7 +62,12 @@ class TimelineTest {
     @Test
     void classicActorsShowTheirStashAndTheirSupervision() {
         assertThat(report(TimelineTest::classic))
-                .containsSubsequence("-> parent/child work", "-> parent/child open", "work (unstashed)", "(SUPERVISED)", "parent/child: restarts");
+                .containsSubsequence(
+                        "-> parent/child work",
+                        "-> parent/child open",
+                        "work (unstashed)",
+                        "(SUPERVISED)",
+                        "parent/child: restarts");
     }
 
     @SimulationTest(seeds = 2)
@@ -132,10 +94,16 @@ class TimelineTest {
 
     @Test
     void recordingDoesNotChangeTheRun() {
-        List<Consumer<Simulation>> programs = List.of(simulation -> typed(simulation, 10), TimelineTest::classic, TimelineTest::streams, TimelineTest::cluster);
+        List<Consumer<Simulation>> programs = List.of(
+                simulation -> typed(simulation, 10),
+                TimelineTest::classic,
+                TimelineTest::streams,
+                TimelineTest::cluster);
         var settings = SimulationSettings.defaults().seed(3).delays(Delays.MILD);
 
-        assertThat(programs).allSatisfy(program -> assertThat(hash(program, settings.recorder(Recorder.ofMessages()))).isEqualTo(hash(program, settings)));
+        assertThat(programs)
+                .allSatisfy(program -> assertThat(hash(program, settings.recorder(Recorder.ofMessages())))
+                        .isEqualTo(hash(program, settings)));
     }
 
     private static long hash(Consumer<Simulation> program, SimulationSettings settings) {
@@ -149,10 +117,11 @@ class TimelineTest {
     }
 
     private static String report(Consumer<Simulation> program) {
-        var failure = catchThrowable(() -> SimulationSweep.seeds(1).delays(Delays.NONE).run(simulation -> {
-            program.accept(simulation);
-            throw new AssertionError("planned");
-        }));
+        var failure = catchThrowable(
+                () -> SimulationSweep.seeds(1).delays(Delays.NONE).run(simulation -> {
+                    program.accept(simulation);
+                    throw new AssertionError("planned");
+                }));
         return String.valueOf(failure.getMessage()).replaceAll(" +", " ");
     }
 
@@ -163,10 +132,15 @@ class TimelineTest {
                 })
                 .build();
         var system = simulation.start("shop", Behaviors.<Integer>setup(shop -> {
-            var supervised = shop.spawn(Behaviors.supervise(picky).onFailure(SupervisorStrategy.resume().withLoggingEnabled(false)), "picky");
+            var supervised = shop.spawn(
+                    Behaviors.supervise(picky)
+                            .onFailure(SupervisorStrategy.resume().withLoggingEnabled(false)),
+                    "picky");
             List.of("unknown", "bread", new Unprintable()).forEach(supervised::tell);
-            List.of("first", "second").forEach(shop.spawn(Behaviors.ignore(), "small", MailboxSelector.bounded(1))::tell);
-            shop.spawn(Routers.group(ServiceKey.create(String.class, "cooks")), "cooks").tell("order");
+            List.of("first", "second")
+                    .forEach(shop.spawn(Behaviors.ignore(), "small", MailboxSelector.bounded(1))::tell);
+            shop.spawn(Routers.group(ServiceKey.create(String.class, "cooks")), "cooks")
+                    .tell("order");
             return Behaviors.ignore();
         }));
         simulation.runFor(Duration.ofSeconds(1));
@@ -197,7 +171,8 @@ class TimelineTest {
             var sharding = ClusterSharding.get(context.getSystem());
             sharding.init(Entity.of(CART, cart -> Behaviors.ignore()));
             return Behaviors.receiveMessage(item -> {
-                List.of("alice", "bob").forEach(id -> sharding.entityRefFor(CART, id).tell(item));
+                List.of("alice", "bob")
+                        .forEach(id -> sharding.entityRefFor(CART, id).tell(item));
                 return Behaviors.same();
             });
         });
@@ -221,7 +196,10 @@ class TimelineTest {
 
         @Override
         public OneForOneStrategy supervisorStrategy() {
-            return new OneForOneStrategy(false, DeciderBuilder.matchAny(any -> akka.actor.SupervisorStrategy.restart()).build());
+            return new OneForOneStrategy(
+                    false,
+                    DeciderBuilder.matchAny(any -> akka.actor.SupervisorStrategy.restart())
+                            .build());
         }
 
         @Override
@@ -233,9 +211,11 @@ class TimelineTest {
     static final class Child extends AbstractActorWithStash {
         @Override
         public AbstractActor.Receive createReceive() {
-            var open = receiveBuilder().matchAny(work -> {
-                throw new IllegalStateException("too hard");
-            }).build();
+            var open = receiveBuilder()
+                    .matchAny(work -> {
+                        throw new IllegalStateException("too hard");
+                    })
+                    .build();
             return receiveBuilder()
                     .matchEquals("open", any -> {
                         unstashAll();

@@ -2,7 +2,6 @@ package io.ringsim.runtime.example;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -19,9 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** Checks that the failing test and its report in the guide match the code and its actual output. */
 @Tag("agent")
@@ -92,7 +88,8 @@ class PaymentsTest {
 
         var report = message.substring(message.lastIndexOf('\n', message.indexOf(" seeds failed")));
         assertThat(report).contains("It fails with one pause: ", "(timeout");
-        assertThat(Files.readString(MODULE.resolve("../../docs/guides/test-akka-actors.md"))).contains(test);
+        assertThat(Files.readString(MODULE.resolve("../../docs/guides/test-akka-actors.md")))
+                .contains(test);
         DocumentedReports.check("docs/guides/test-akka-actors.md", "## Read a failure report", report);
     }
 }
