@@ -2,6 +2,8 @@ package io.ringsim.runtime;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -46,8 +48,17 @@ public final class BuildTool {
      * @param method the test method, or an empty string for the whole class
      */
     public String replay(Class<?> type, String method, long seed) {
-        var option = "-D" + SweepProperties.SEED + "=" + seed;
-        var variable = SweepProperties.variable(SweepProperties.SEED) + "=" + seed;
+        return replay(type, method, seed, List.of());
+    }
+
+    /** Like {@link #replay(Class, String, long)}, with more properties for the test to read from {@link SweepProperties}. */
+    public String replay(Class<?> type, String method, long seed, List<Map.Entry<String, String>> properties) {
+        var option = new StringBuilder("-D" + SweepProperties.SEED + "=" + seed);
+        var variable = new StringBuilder(SweepProperties.variable(SweepProperties.SEED) + "=" + seed);
+        for (var entry : properties) {
+            option.append(" -D" + entry.getKey() + "=" + quoted(entry.getValue()));
+            variable.append(" " + SweepProperties.variable(entry.getKey()) + "=" + quoted(entry.getValue()));
+        }
         var test = name(type) + (method.isEmpty() ? "" : "#" + method);
         var main = property.apply("sun.java.command");
         if (isGradle()) {

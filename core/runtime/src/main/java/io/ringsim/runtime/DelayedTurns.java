@@ -81,9 +81,9 @@ final class DelayedTurns implements ReadyTurns {
     // ---- turns
 
     void onSent(ActorCell recipient, Envelope envelope) {
- if (isSaturated()) {
- return;
-}
+        if (isSaturated()) {
+            return;
+        }
         var party = partyOf(recipient);
         party.onMessage(envelope.message());
         messages.put(envelope, events.cause().delayedBy(-party.delayed.at(now())));
@@ -120,10 +120,12 @@ final class DelayedTurns implements ReadyTurns {
                 return next.turn;
             }
             var envelope = next.turn.nextMessage();
- var sent = envelope == null || isSaturated() ? null : messages.get(envelope);
+            var sent = envelope == null || isSaturated() ? null : messages.get(envelope);
             work = envelope != null ? kindOf(envelope.message()) : kindWithoutMessage(next);
-if (!delay(next, envelope, sent == null ? next.origin : sent)) {
- if (sent != null) { messages.remove(envelope); }
+            if (!delay(next, envelope, sent == null ? next.origin : sent)) {
+                if (sent != null) {
+                    messages.remove(envelope);
+                }
                 long lag = sent == null ? next.origin.lag() : sent.lag() + next.party.delayed.at(now());
                 events.setCause(new Cause(next.party, lag));
                 return next.turn;

@@ -41,7 +41,8 @@ public record SweepProperties(Function<String, Optional<String>> lookup) {
         return property.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 
-    private Optional<String> value(String property) {
+    /** Returns the value of a property, or else of its environment variable. */
+    public Optional<String> value(String property) {
         return lookup.apply(property)
                 .or(() -> Optional.ofNullable(System.getenv(variable(property))).filter(text -> !text.isEmpty()));
     }

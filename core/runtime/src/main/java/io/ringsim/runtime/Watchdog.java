@@ -1,9 +1,9 @@
 package io.ringsim.runtime;
 
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
-import java.lang.management.ManagementFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +70,8 @@ final class Watchdog {
         if (current == null) {
             return;
         }
-        long cpu = ManagementFactory.getThreadMXBean().getThreadCpuTime(world.driver().getId());
+        long cpu = ManagementFactory.getThreadMXBean()
+                .getThreadCpuTime(world.driver().getId());
         if (current != busy || current.progress() != progress) {
             busy = current;
             progress = current.progress();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,14 @@ class BuildToolTest {
 
         assertThat(replay(module(root, "gradlew", "settings.gradle.kts"), gradle))
                 .isEqualTo("RINGSIM_SEED=7 ./gradlew -p 'my app' slow --tests 'java.util.Map$Entry.works' --rerun");
+    }
+
+    @Test
+    void otherPropertiesArePassedLikeTheSeed(@TempDir Path root) {
+        var gradle = new BuildTool(name -> name.equals("org.gradle.test.worker") ? "1" : "", root);
+
+        assertThat(gradle.replay(Map.class, "works", 7, List.of(Map.entry("ringsim.scenario", "a b.yaml"))))
+                .startsWith("RINGSIM_SEED=7 RINGSIM_SCENARIO='a b.yaml' gradle test ");
     }
 
     @Test

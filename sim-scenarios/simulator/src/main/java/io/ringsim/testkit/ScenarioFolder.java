@@ -4,8 +4,9 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.FolderFiles;
-import io.ringsim.report.StoredRun;
+import io.ringsim.runtime.BuildTool;
 import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.SweepProperties;
 import io.ringsim.runtime.junit.SeededTests;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
@@ -18,6 +19,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -27,7 +29,8 @@ import org.junit.jupiter.api.DynamicTest;
  * thread-safe.
  *
  * <p>The system properties {@code ringsim.seed} and {@code ringsim.seeds} select seeds as for a {@link RingTest}, and
- * {@code ringsim.scenario} selects one file by its path.
+ * {@code ringsim.scenario} selects one file by its path. Each can also be an environment variable, such as
+ * {@code RINGSIM_SCENARIO}.
  */
 public final class ScenarioFolder {
     private static final String FILE_PROPERTY = "ringsim.scenario";
@@ -106,7 +109,12 @@ public final class ScenarioFolder {
         return experiment.variants().stream()
                 .flatMap(variant -> range.stream()
                         .mapToObj(seed -> DynamicTest.dynamicTest(variant.label(name) + ", seed " + seed, () -> {
-                            var command = factory.command(seed) + " -D" + FILE_PROPERTY + "=" + StoredRun.quoted(file);
+                            var command = BuildTool.current()
+                                    .replay(
+                                            factory.type(),
+                                            factory.name(),
+                                            seed,
+                                            List.of(Map.entry(FILE_PROPERTY, file.toString())));
                             var reports = factory.folder()
                                     .resolve(name)
                                     .resolve(FolderFiles.variantName(variant.settings(), variant.scenario()));
@@ -138,6 +146,6 @@ public final class ScenarioFolder {
     }
 
     private static Optional<String> property(String name) {
-        return Optional.ofNullable(System.getProperty(name));
+        return SweepProperties.system().value(name);
     }
 }

@@ -214,7 +214,8 @@ class FailedRingTestsTest {
         assertThatThrownBy(tests.get(2)::execute)
                 .hasMessageContainingAll(
                         "remove n1 refused",
-                        "#eachFileOfAFolderPassesOrFailsSeparately -Dringsim.seed=",
+                        "#eachFileOfAFolderPassesOrFailsSeparately ",
+                        "-Dringsim.seed=",
                         "-Dringsim.scenario=",
                         "report.html");
         tests.get(tests.size() - 1).execute();
