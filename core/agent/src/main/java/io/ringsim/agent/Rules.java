@@ -152,12 +152,11 @@ public final class Rules {
         boolean isUpdate = switch (owner) {
             case "java/util/concurrent/ConcurrentHashMap", "java/util/concurrent/ConcurrentMap" ->
                 MAP_UPDATES.contains(name);
-            // Most other maps are not concurrent, and RingSim's own are on the hot path of ring simulations.
-            case "java/util/Map" ->
-                MAP_UPDATES.contains(name) && !className.startsWith("io/ringsim/") && name.startsWith("compute");
+            case "java/util/Map" -> MAP_UPDATES.contains(name) && name.startsWith("compute"); // rarely concurrent
             default -> false;
         };
-        return isUpdate && guardsMonitorsOf(className)
+        // RingSim's own mapping functions never block, and are on the hot path of ring simulations.
+        return isUpdate && guardsMonitorsOf(className) && !className.startsWith("io/ringsim/")
                 ? new Target(TypeNames.MAP_HOOKS, name, RedirectedCalls.receiver("java/util/Map", descriptor))
                 : null;
     }

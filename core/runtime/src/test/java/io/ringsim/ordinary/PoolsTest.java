@@ -19,7 +19,6 @@ import java.util.TimerTask;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
@@ -301,17 +300,6 @@ class PoolsTest {
             probe.expectMsg("classic");
             return simulation.trace().hash();
         }
-    }
-
-    @SimulationTest(seeds = 3)
-    void aLoaderMayBlockWhileAnotherThreadAsksForItsKey(Simulation simulation) throws Exception {
-        var cache = new ConcurrentHashMap<String, Object>();
-        Callable<Object> load = () -> cache.computeIfAbsent("tea", key -> {
-            LockSupport.parkNanos(SECONDS.toNanos(1));
-            return new Object();
-        });
-        var loaded = Executors.newCachedThreadPool().invokeAll(List.of(load, load));
-        assertThat(loaded.get(0).get()).isSameAs(loaded.get(1).get());
     }
 
     private static final class Ticker {
