@@ -822,11 +822,10 @@
                 <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
                 <exclude>io/ringsim/runtime/BusyTime.java</exclude>
                 <exclude>io/ringsim/runtime/DurationText.java</exclude>
-                <exclude>io/ringsim/runtime/SeedFailureReport.java</exclude>
                 <exclude>io/ringsim/runtime/Stages.java</exclude>
                 <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
                 <exclude>io/ringsim/runtime/BuildTool.java</exclude>
-                <exclude>io/ringsim/runtime/Coverage.java</exclude>
+                <exclude>io/ringsim/runtime/SweepCoverage.java</exclude>
                 <exclude>io/ringsim/runtime/SeedRun.java</exclude>
                 <exclude>io/ringsim/runtime/Sublists.java</exclude>
                 <exclude>io/ringsim/runtime/Sweep.java</exclude>

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.ActorRef;
 import akka.actor.Props;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import akka.persistence.AbstractPersistentActor;
 import akka.persistence.journal.EventAdapter;
 import akka.persistence.journal.EventSeq;
@@ -27,7 +31,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +82,10 @@ class SimulatedJournalTest {
     void aSnapshotReplacesTheDeletedEvents(Simulation simulation) {
         var system = start(simulation, "");
         for (int i = 0; i < 3; i++) {
-            write(simulation, system, Collections.nCopies(Notebook.SNAPSHOT_EVERY, "a").toArray());
+            write(
+                    simulation,
+                    system,
+                    Collections.nCopies(Notebook.SNAPSHOT_EVERY, "a").toArray());
         }
 
         write(simulation, crashAndRestart(simulation, system), "b");
@@ -128,7 +134,10 @@ class SimulatedJournalTest {
             simulation.runFor(WAIT);
             write(simulation, first, "a");
 
-            assertThatThrownBy(() -> write(simulation, second, "b")).hasStackTraceContaining("duplicate key");
+            write(simulation, second, "b");
+
+            assertThat(stored).containsExactly("a");
+            assertThat(simulation.isRunning(second)).isFalse();
             assertThat(simulation.journal().events(ID)).containsExactly("a");
         }
     }
@@ -174,6 +183,34 @@ class SimulatedJournalTest {
         assertThat(simulation.journal().events(ID)).containsExactly("<a>", "<b>");
     }
 
+    @ParameterizedTest
+    @CsvSource({"ddata", "eventsourced"})
+    void aRememberedEntityStartsAgainAfterItsWholeClusterCrashes(String store) {
+        var key = EntityTypeKey.create(String.class, "note");
+        var config = ConfigFactory.parseString("""
+                akka.cluster.seed-nodes = ["akka://desk@10.0.0.1:25520"]
+                akka.cluster.sharding { remember-entities = on, remember-entities-store = %s }
+                """.formatted(store)).withFallback(ConfigFactory.load("cluster"));
+        var guardian = Behaviors.<Void>setup(context -> {
+            ClusterSharding.get(context.getSystem()).init(Entity.of(key, entity -> {
+                stored.add(entity.getEntityId());
+                return Behaviors.ignore();
+            }));
+            return Behaviors.empty();
+        });
+        try (var simulation = Simulation.seeded(1)) {
+            var system = simulation.start("desk", guardian, config);
+            simulation.runFor(WAIT);
+            ClusterSharding.get(system).entityRefFor(key, "a").tell("start");
+            simulation.runFor(WAIT);
+
+            crashAndRestart(simulation, system);
+            simulation.runFor(WAIT);
+
+            assertThat(stored).containsExactly("a", "a");
+        }
+    }
+
     private final class Classic extends AbstractPersistentActor {
         @Override
         public String persistenceId() {
@@ -187,7 +224,9 @@ class SimulatedJournalTest {
 
         @Override
         public Receive createReceive() {
-            return receiveBuilder().match(String.class, note -> persist(note, done -> {})).build();
+            return receiveBuilder()
+                    .match(String.class, note -> persist(note, done -> {}))
+                    .build();
         }
     }
 
