@@ -30,6 +30,9 @@ public final class VirtualNetwork {
     private static final Duration DEFAULT_MINIMUM = Duration.ofNanos(200_000);
     private static final Duration DEFAULT_MEAN_EXTRA = Duration.ofNanos(300_000);
     private static final int FIRST_PORT = 32_768; // the start of Linux's ephemeral port range
+    // Tests and static initializers look for free ports on behalf of other hosts, so they have separate ranges.
+    private static final int FIRST_STATIC_PORT = 50_000;
+    private static final int FIRST_TEST_PORT = 55_000;
 
     private static final Pattern IP = Pattern.compile("[0-9.]+|.*:.*");
 
@@ -146,6 +149,7 @@ public final class VirtualNetwork {
      * @param to the address of the receiving host
      */
     public void cut(String from, String to) {
+        world.recordFault("network", "CUT from " + from + " to " + to);
         linkStates.put(new Link(from, to), State.CUT);
     }
 
@@ -156,6 +160,7 @@ public final class VirtualNetwork {
      * @param other the address of another host
      */
     public void hold(String one, String other) {
+        world.recordFault("network", "HELD between " + one + " and " + other);
         linkStates.put(new Link(one, other), State.HELD);
         linkStates.put(new Link(other, one), State.HELD);
     }
@@ -167,6 +172,7 @@ public final class VirtualNetwork {
      * @param other the address of another host
      */
     public void release(String one, String other) {
+        world.recordFault("network", "RELEASED between " + one + " and " + other);
         linkStates.remove(new Link(one, other), State.HELD);
         linkStates.remove(new Link(other, one), State.HELD);
         resumeHeld();
@@ -174,6 +180,7 @@ public final class VirtualNetwork {
 
     /** Removes all partitions, cuts and holds. Latency and packet loss settings are not changed. */
     public void heal() {
+        world.recordFault("network", "HEALED");
         linkStates.clear();
         resumeHeld();
     }
@@ -206,7 +213,10 @@ public final class VirtualNetwork {
             }
         }
         randomCuts.addAll(cuts);
-        return () -> cuts.forEach(randomCuts::remove);
+        return () -> {
+            world.recordFault("network", "HEALED between " + split.some() + " and " + split.others());
+            cuts.forEach(randomCuts::remove);
+        };
     }
 
     private void resumeHeld() {
@@ -305,7 +315,11 @@ public final class VirtualNetwork {
 
     /** Allocates an unused ephemeral port on the host. */
     int ephemeralPort(String host) {
-        return ports.merge(host, FIRST_PORT, (last, first) -> last + 1);
+        var initializer = world.initializers.running();
+        if (initializer != null) {
+            return initializer.random().nextInt(FIRST_STATIC_PORT, FIRST_TEST_PORT);
+        }
+        return ports.merge(host, host.equals(LOCALHOST) ? FIRST_TEST_PORT : FIRST_PORT, (last, first) -> last + 1);
     }
 
     /** Resolves a host name. An unknown name is assigned a new address, so lookups do not fail. */

@@ -2,12 +2,12 @@ package io.ringsim.runtime.example;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import com.example.reports.DocumentedReports;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.io.IOException;
@@ -18,9 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** Checks that the failing test and its report in the guide match the code and its actual output. */
 @Tag("agent")
@@ -82,27 +79,17 @@ class PaymentsTest {
 
     @Test
     void theGuidePrintsATestAndTheReportOfItsFailure() throws IOException {
-        var summary = new SummaryGeneratingListener();
-        LauncherFactory.create()
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(PaymentTest.class))
-                                .build(),
-                        summary);
-        var failures = summary.getSummary().getFailures();
+        var message = DocumentedReports.of(PaymentTest.class, "everythingIsChargedOnce");
         var source = Files.readString(MODULE.resolve("src/test/java/io/ringsim/runtime/example/PaymentsTest.java"));
         var test = source.substring(source.indexOf("        record Charge"), source.indexOf("\n    }\n\n    @Test"))
                 .lines()
                 .map(line -> line.isEmpty() ? line : line.substring(8))
                 .collect(joining("\n", "```java\n", "\n```\n"));
 
-        assertThat(failures).hasSize(1);
-        var message = String.valueOf(failures.get(0).getException().getMessage());
-        var report = message.substring(message.indexOf(" seeds failed") - "00 of 100".length())
-                .strip()
-                .replace("PaymentsTest$", "");
+        var report = message.substring(message.lastIndexOf('\n', message.indexOf(" seeds failed")));
+        assertThat(report).contains("It fails with one pause: ", "(timeout");
         assertThat(Files.readString(MODULE.resolve("../../docs/guides/test-akka-actors.md")))
-                .contains(test)
-                .contains("```text\n" + report + "\n```\n");
+                .contains(test);
+        DocumentedReports.check("docs/guides/test-akka-actors.md", "## Read a failure report", report);
     }
 }
