@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Records the signals between the stages of the application's streams. */
 final class RecordedStreams {
     private static final String BOUNDARY = "async";
+private static final int MAX_NAMES = 3;
 
     private final Recording recording;
     private final Recorder recorder;
@@ -116,23 +117,15 @@ final class RecordedStreams {
         return number == 1 ? name : name + "#" + number;
     }
 
-    /** Returns the stage's name or class, after the name of the outermost named graph that contains the stage. */
+    /** Returns the stage's name or class, after the names of the graphs that contain the stage. */
     private static String ownName(GraphStageLogic stage) {
         var type = stage.getClass()
                 .getName()
-                .replaceFirst("\\$[$\\d].*|\\$?Logic$", "")
+                .replaceFirst("\\$[$\\d].*", "").replaceFirst("(Stage)?\\$?Logic$", "")
                 .replaceFirst(".*[.$]", "");
         if (type.endsWith("Boundary") || stage.attributes() == null) {
             return BOUNDARY;
         }
-        var names = stage.attributes().getAttributeList(Attributes.Name.class).stream()
-                .map(Attributes.Name::n)
-                .distinct()
-                .toList();
-        return switch (names.size()) {
-            case 0 -> type;
-            case 1 -> names.get(0);
-            default -> names.get(names.size() - 1) + "." + names.get(0);
-        };
+        return stage.attributes().getAttributeList(Attributes.Name.class).stream().map(Attributes.Name::n).distinct().limit(MAX_NAMES).reduce((inner, outer) -> outer + "." + inner).orElse(type);
     }
 }

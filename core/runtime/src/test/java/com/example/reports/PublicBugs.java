@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 /** Reproduces bugs from the issue trackers. These tests fail, so the build runs them through {@link PublicBugsTest}. */
 @Tag("agent")
 class PublicBugs {
-    @SimulationTest(seeds = 30)
+    @SimulationTest(seeds = 40)
     void hubConsumerMissesElements(Simulation simulation) {
         var system = simulation.start("news", Behaviors.empty());
         var hub = Source.<Integer>queue(16)

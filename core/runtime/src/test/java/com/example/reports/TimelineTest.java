@@ -84,7 +84,7 @@ class TimelineTest {
     }
 
     @Test
-    void entitiesShowTheirRealSenderAndFaultsButNoGossip() {
+    void entitiesShowTheirRealSenderAndFaultsButNoClusterTraffic() {
         assertThat(report(TimelineTest::cluster))
                 .containsPattern("shop@10.0.0.1 -> shop@10.0.0.2/cart/\\w+ tea")
                 .containsPattern("shop@10.0.0.2: CRASHES")
