@@ -81,9 +81,9 @@ final class DelayedTurns implements ReadyTurns {
     // ---- turns
 
     void onSent(ActorCell recipient, Envelope envelope) {
- if (isSaturated()) {
- return;
-}
+        if (isSaturated()) {
+            return;
+        }
         var party = partyOf(recipient);
         party.onMessage(envelope.message());
         messages.put(envelope, events.cause().delayedBy(-party.delayed.at(now())));
@@ -120,10 +120,12 @@ final class DelayedTurns implements ReadyTurns {
                 return next.turn;
             }
             var envelope = next.turn.nextMessage();
- var sent = envelope == null || isSaturated() ? null : messages.get(envelope);
+            var sent = envelope == null || isSaturated() ? null : messages.get(envelope);
             work = envelope != null ? kindOf(envelope.message()) : kindWithoutMessage(next);
-if (!delay(next, envelope, sent == null ? next.origin : sent)) {
- if (sent != null) { messages.remove(envelope); }
+            if (!delay(next, envelope, sent == null ? next.origin : sent)) {
+                if (sent != null) {
+                    messages.remove(envelope);
+                }
                 long lag = sent == null ? next.origin.lag() : sent.lag() + next.party.delayed.at(now());
                 events.setCause(new Cause(next.party, lag));
                 return next.turn;
@@ -144,7 +146,9 @@ if (!delay(next, envelope, sent == null ? next.origin : sent)) {
 
     /** Delays the turn and returns true, or returns false if the turn is to run now. */
     private boolean delay(Queued next, @Nullable Envelope envelope, Cause sender) {
-        if (suspended
+        boolean isSpinning = next.party.lastWork == work && isSaturated();
+ next.party.lastWork = work;
+        if (suspended || isSpinning
                 || next.resumption != null
                 || next.party.kind() == Party.Kind.TEST
                 || (envelope != null && envelope.message().getClass().getName().startsWith(GUARDIAN_START))) {
