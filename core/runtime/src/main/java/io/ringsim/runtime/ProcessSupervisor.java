@@ -72,7 +72,8 @@ final class ProcessSupervisor {
         if (!isClosed && awaitingRestart.contains(process) && process.current() == process) {
             var system = world.processes.restart(world.processes.system(process), NO_SEED_NODES);
             if (isClusterNode(system)) {
-                join(system, process.current(), 0);
+                var restarted = process.current();
+world.events.schedule(0, 0, () -> join(system, restarted, 0), null, restarted, false);
             }
         }
         awaitingRestart.remove(process);
