@@ -27,6 +27,9 @@ final class StateAccesses extends ClassVisitor {
     /** Methods that are not observed. Immutable classes may cache a hash code or a string without synchronization. */
     private static final List<String> SKIPPED = List.of("<clinit>", "hashCode", "toString");
 
+    /** The prefix of the fields that Akka's traits add to a Scala class, such as the cached logger of ActorLogging. */
+    private static final String TRAIT_FIELD = "akka/".replace('/', '$');
+
     private final String className;
     private final boolean isInterface;
     private final Map<String, Integer> maxLocals = new LinkedHashMap<>();
@@ -122,7 +125,7 @@ final class StateAccesses extends ClassVisitor {
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
             if (opcode == Opcodes.GETFIELD) {
                 read(name);
-            } else if (opcode == Opcodes.PUTFIELD && !isConstructor) {
+            } else if (opcode == Opcodes.PUTFIELD && !isConstructor && !name.startsWith(TRAIT_FIELD)) {
                 save(Type.getType(descriptor));
                 write(name);
                 load(firstFree, Type.getType(descriptor));
