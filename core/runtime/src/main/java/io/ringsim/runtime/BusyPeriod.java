@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A long sequence of steps in which the simulation never becomes idle. Turns normally take no virtual time, so such a
  * period would keep all timers from firing. This class estimates the work from a sample of the steps, in units of one
- * simple message, and passes through these phases:
+ * simple task, and passes through these phases:
  *
  * <ol>
  *   <li>Time does not advance.
@@ -30,7 +30,7 @@ final class BusyPeriod {
     static final int FAILURE = 500;
 
     private static final int CATCH_UP_STRIDE = 7; // while timers are overdue
-    private static final long FREE_WORK = 1_000_000;
+    private static final long FREE_WORK = 2_000_000;
     private static final long NANOS_PER_UNIT = 250;
     private static final long LINEAR_NANOS = 1_000_000_000;
     private static final long UNITS_PER_E_FOLD = 500_000;
@@ -43,9 +43,10 @@ final class BusyPeriod {
 
     /** How much a step advances the time, and how much it counts towards a livelock. */
     private enum Weight {
-        PLAIN(1, 1),
-        SYSTEM_MESSAGE(1, 16),
-        TIMER(1, 8),
+        TASK(1, 1),
+        MESSAGE(2, 2),
+        SYSTEM_MESSAGE(2, 24),
+        TIMER(8, 8),
         STREAM_SIGNAL(8, 1),
         /** A fused stream resumes itself after 1,000 events. */
         STREAM_BATCH(1_000, 64);
@@ -61,11 +62,11 @@ final class BusyPeriod {
         static Weight of(@Nullable Turn turn) {
             var envelope = turn == null ? null : turn.nextMessage();
             if (envelope == null) {
-                return turn == null || turn.cell() == null ? PLAIN : SYSTEM_MESSAGE;
+                return turn == null || turn.cell() == null ? TASK : SYSTEM_MESSAGE;
             }
             var type = envelope.message().getClass().getName();
             if (!type.startsWith(STREAMS)) {
-                return type.startsWith(AkkaNames.PACKAGE) && type.endsWith("TimerMsg") ? TIMER : PLAIN;
+                return type.startsWith(AkkaNames.PACKAGE) && type.endsWith("TimerMsg") ? TIMER : MESSAGE;
             }
             return type.contains("Resume") ? STREAM_BATCH : STREAM_SIGNAL;
         }

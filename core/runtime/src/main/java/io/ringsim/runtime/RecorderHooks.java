@@ -13,9 +13,6 @@ public final class RecorderHooks {
     /** The number of simulations that record messages. While it is zero, a hook does not look up its simulation. */
     static final AtomicInteger ACTIVE = new AtomicInteger();
 
-    /** The cost of logging an exception, in turns. It lets a restart loop be recognized as a livelock quickly. */
-    private static final int EXCEPTION_COST = 1_000;
-
     private RecorderHooks() {}
 
     public static void push(Object connection) {
@@ -67,7 +64,7 @@ public final class RecorderHooks {
     public static void supervised(Object supervisor, Object cause) {
         var world = World.current();
         if (world != null && world.isRunningThread()) {
-            world.loop.charge(EXCEPTION_COST);
+            world.loop.charge(BusyPeriod.FAILURE);
             if (world.recording != null) {
                 world.recording.supervised(supervisor, (Throwable) cause);
             }
