@@ -64,7 +64,7 @@ public final class RecorderHooks {
     public static void supervised(Object supervisor, Object cause) {
         var world = World.current();
         if (world != null && world.isRunningThread()) {
-            world.loop.charge(BusyPeriod.FAILURE);
+            world.loop.charge(BusyPeriod.FAILURE); // a restart loop is a livelock with few, slow turns
             if (world.recording != null) {
                 world.recording.supervised(supervisor, (Throwable) cause);
             }
