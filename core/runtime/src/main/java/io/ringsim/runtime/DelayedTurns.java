@@ -147,8 +147,9 @@ final class DelayedTurns implements ReadyTurns {
     /** Delays the turn and returns true, or returns false if the turn is to run now. */
     private boolean delay(Queued next, @Nullable Envelope envelope, Cause sender) {
         boolean isSpinning = next.party.lastWork == work && isSaturated();
- next.party.lastWork = work;
-        if (suspended || isSpinning
+        next.party.lastWork = work;
+        if (suspended
+                || isSpinning
                 || next.resumption != null
                 || next.party.kind() == Party.Kind.TEST
                 || (envelope != null && envelope.message().getClass().getName().startsWith(GUARDIAN_START))) {

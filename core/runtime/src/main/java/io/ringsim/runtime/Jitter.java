@@ -74,7 +74,7 @@ final class Jitter {
     Delay turnDelay(Party party, Party sender, long work) {
         var timer = timers.newest();
         boolean isAwaited = timer != null && timer.cause.party() == sender; // such as the request of an ask
- int pending = timer == null ? 0 : isAwaited ? 1 : 2;
+        int pending = timer == null ? 0 : isAwaited ? 1 : 2;
         var site = visit(party, 31 * (31 * sender.role + work) + pending);
         var random = Randomness.of(site.visit());
         long brief = isDelayed(site, random) ? logUniform(random, MIN_MAGNITUDE, magnitude) : 0;

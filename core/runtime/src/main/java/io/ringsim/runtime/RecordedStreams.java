@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Records the signals between the stages of the application's streams. */
 final class RecordedStreams {
     private static final String BOUNDARY = "async";
-private static final int MAX_NAMES = 3;
+    private static final int MAX_NAMES = 3;
 
     private final Recording recording;
     private final Recorder recorder;
@@ -121,11 +121,17 @@ private static final int MAX_NAMES = 3;
     private static String ownName(GraphStageLogic stage) {
         var type = stage.getClass()
                 .getName()
-                .replaceFirst("\\$[$\\d].*", "").replaceFirst("(Stage)?\\$?Logic$", "")
+                .replaceFirst("\\$[$\\d].*", "")
+                .replaceFirst("(Stage)?\\$?Logic$", "")
                 .replaceFirst(".*[.$]", "");
         if (type.endsWith("Boundary") || stage.attributes() == null) {
             return BOUNDARY;
         }
-        return stage.attributes().getAttributeList(Attributes.Name.class).stream().map(Attributes.Name::n).distinct().limit(MAX_NAMES).reduce((inner, outer) -> outer + "." + inner).orElse(type);
+        return stage.attributes().getAttributeList(Attributes.Name.class).stream()
+                .map(Attributes.Name::n)
+                .distinct()
+                .limit(MAX_NAMES)
+                .reduce((inner, outer) -> outer + "." + inner)
+                .orElse(type);
     }
 }
