@@ -73,7 +73,7 @@ final class ProcessSupervisor {
             var system = world.processes.restart(world.processes.system(process), NO_SEED_NODES);
             if (isClusterNode(system)) {
                 var restarted = process.current();
-world.events.schedule(0, 0, () -> join(system, restarted, 0), null, restarted, false);
+                world.events.schedule(0, 0, () -> join(system, restarted, 0), null, restarted, false);
             }
         }
         awaitingRestart.remove(process);
