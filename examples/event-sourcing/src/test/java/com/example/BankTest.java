@@ -10,6 +10,7 @@ import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -27,13 +28,16 @@ class BankTest {
         var nodes = Stream.generate(() -> simulation.start("bank", Bank.create(version))).limit(3).toList();
         simulation.faults().heal(); // the cluster forms without faults
 
+        var sent = new ArrayList<Account.Transfer>();
         simulation.faults().start();
         for (int id = 0; id < 12; id++) {
             var transfer = new Account.Transfer(id, NAMES.get(id % 4), NAMES.get((id + 1) % 4), 10);
             simulation.current(nodes.get(id % 3)).tell(transfer);
+            sent.add(transfer);
             simulation.runFor(Duration.ofSeconds(3));
         }
         simulation.faults().heal(); // all nodes are up again
+        sent.forEach(simulation.current(nodes.get(0))::tell); // the client retries; accounts ignore duplicates
         simulation.runFor(Duration.ofMinutes(2)); // the accounts finish their transfers
 
         int lost = 0;

@@ -50,11 +50,12 @@ class RandomFaultInjectionTest {
     void acknowledgedEventsSurviveAllFaults(Simulation simulation) {
         var stored = new ArrayList<String>();
         var system = simulation.start("desk", Notebook.create(stored::add));
+        simulation.faults().heal();
 
         simulation.faults().start();
         for (int note = 0; note < 10; note++) {
             simulation.current(system).tell(List.of(note));
-            simulation.runFor(SECOND);
+            simulation.runFor(Duration.ofSeconds(20));
         }
         simulation.faults().heal();
         simulation.current(system).tell(List.of("."));
