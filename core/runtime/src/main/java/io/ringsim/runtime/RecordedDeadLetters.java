@@ -40,7 +40,7 @@ final class RecordedDeadLetters extends DeadLetterActorRef {
 
     @Override
     public void $bang(Object event, @Nullable ActorRef sender) {
-        var recording = Recording.of(world);
+        var recording = MessageObserver.of(world);
         if (recording != null && event instanceof AllDeadLetters letter) {
             recording.undelivered(letter, process);
         }

@@ -2,9 +2,9 @@ package io.ringsim.runtime;
 
 import akka.actor.ActorRef;
 import akka.remote.artery.InboundEnvelope;
+import io.ringsim.runtime.MessageObserver.Sent;
 import io.ringsim.runtime.Recorder.Mark;
 import io.ringsim.runtime.Recorder.Message;
-import io.ringsim.runtime.Recording.Sent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,12 +21,12 @@ final class RecordedRemoting {
     /** A message in flight, and the entry that reports it as lost until it arrives. */
     private record InFlight(Sent sent, Message entry) {}
 
-    private final Recording recording;
+    private final MessageObserver recording;
     private final Recorder recorder;
     private final World world;
     private final Map<Route, List<InFlight>> inFlight = new LinkedHashMap<>();
 
-    RecordedRemoting(Recording recording, Recorder recorder, World world) {
+    RecordedRemoting(MessageObserver recording, Recorder recorder, World world) {
         this.recording = recording;
         this.recorder = recorder;
         this.world = world;

@@ -15,13 +15,13 @@ final class RecordedStreams {
     private static final String BOUNDARY = "async";
     private static final int MAX_NAMES = 3;
 
-    private final Recording recording;
+    private final MessageObserver recording;
     private final Recorder recorder;
     private final RecentMap<GraphStageLogic, String> names = new RecentMap<>();
     private final Map<String, Integer> namesakes = new LinkedHashMap<>();
     private @Nullable Message last;
 
-    RecordedStreams(Recording recording, Recorder recorder) {
+    RecordedStreams(MessageObserver recording, Recorder recorder) {
         this.recording = recording;
         this.recorder = recorder;
     }
@@ -63,7 +63,7 @@ final class RecordedStreams {
         var sent = recording.carrierOf(event);
         var to = name((GraphStageLogic) stage);
         recorder.add(new Message(sent.at(), recorder.now(), sent.from(), to, recorder.text(event), sent.mark()));
-        recording.actAs(new Recording.Sent(recorder.now(), to, Mark.NONE));
+        recording.actAs(new MessageObserver.Sent(recorder.now(), to, Mark.NONE));
     }
 
     /** Records the end of a source, which is when it releases its resources. */
@@ -95,7 +95,7 @@ final class RecordedStreams {
             from = last.from();
         }
         last = recorder.add(new Message(now, now, from, to, content, mark, remark));
-        recording.actAs(new Recording.Sent(now, to, Mark.NONE));
+        recording.actAs(new MessageObserver.Sent(now, to, Mark.NONE));
     }
 
     /** Returns the name of a stage. Stages of one stream that share a name are numbered. */

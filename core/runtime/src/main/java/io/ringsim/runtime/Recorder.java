@@ -195,13 +195,13 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     /** Attaches to a new simulation. Returns the observer of its messages, or null if only their order is kept. */
     @Nullable
-    Recording begin(World in) {
+    MessageObserver begin(World in) {
         world = in;
         if (isOrderOnly) {
             return null;
         }
         RecorderHooks.ACTIVE.incrementAndGet();
-        return new Recording(in, this);
+        return new MessageObserver(in, this);
     }
 
     /** Detaches from a closed simulation. The recorded messages are kept. */

@@ -97,7 +97,7 @@ public final class RecorderHooks {
         return recording == null ? null : recording.streams();
     }
 
-    private static @Nullable Recording recording() {
-        return ACTIVE.get() == 0 ? null : Recording.of(World.current());
+    private static @Nullable MessageObserver recording() {
+        return ACTIVE.get() == 0 ? null : MessageObserver.of(World.current());
     }
 }

@@ -29,7 +29,7 @@ import scala.Product;
  * Observes one simulation for a {@link Recorder}: finds the real sender of each message, and selects the messages that
  * concern the application.
  */
-final class Recording {
+final class MessageObserver {
     /** The origin of a message or task. */
     record Sent(Duration at, String from, Mark mark) {}
 
@@ -81,13 +81,13 @@ final class Recording {
     private @Nullable Proxy proxy;
     private @Nullable Message lastReceived;
 
-    Recording(World world, Recorder recorder) {
+    MessageObserver(World world, Recorder recorder) {
         this.world = world;
         this.recorder = recorder;
     }
 
     /** Returns the recording of a simulation, or null if it has none or the calling thread is external. */
-    static @Nullable Recording of(@Nullable World world) {
+    static @Nullable MessageObserver of(@Nullable World world) {
         return world == null || !world.isRunningThread() ? null : world.recording;
     }
 
