@@ -45,7 +45,8 @@ final class BusyPeriod {
     private enum Weight {
         TASK(1, 1),
         MESSAGE(2, 2),
-        SYSTEM_MESSAGE(2, 24),
+        /** Actors that start and stop one after another, unlike those of a large system that start together. */
+        RESPAWN(32, 32),
         TIMER(8, 8),
         STREAM_SIGNAL(8, 1),
         /** A fused stream resumes itself after 1,000 events. */
@@ -59,10 +60,10 @@ final class BusyPeriod {
             this.cost = cost;
         }
 
-        static Weight of(@Nullable Turn turn) {
+        static Weight of(@Nullable Turn turn, boolean isAlone) {
             var envelope = turn == null ? null : turn.nextMessage();
             if (envelope == null) {
-                return turn == null || turn.cell() == null ? TASK : SYSTEM_MESSAGE;
+                return turn == null || turn.cell() == null ? TASK : isAlone ? RESPAWN : MESSAGE;
             }
             var type = envelope.message().getClass().getName();
             if (!type.startsWith(STREAMS)) {
@@ -135,15 +136,16 @@ final class BusyPeriod {
      * Samples a step that is about to run, and may advance the clock, at most to the next event.
      *
      * @param turn the turn, or null for an event
+     * @param isAlone whether no other turn is ready
      * @return the number of steps until the next sample
      */
-    int sample(@Nullable Turn turn) {
+    int sample(@Nullable Turn turn, boolean isAlone) {
         if (cost > LIVELOCK_COST || isOverdue) {
             name(turn);
             stride = 1;
             return stride;
         }
-        var weight = Weight.of(turn);
+        var weight = Weight.of(turn, isAlone);
         long before = Math.max(counted, FREE_WORK);
         work += stride * weight.work;
         cost += stride * weight.cost;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DelayedTurns implements ReadyTurns {
     private static final int SWEEP = 1_024;
+    private static final long SPIN_NANOS = 10_000_000;
     private static final int COMMAND_LENGTH = 16;
     private static final String GUARDIAN_START = AkkaNames.PACKAGE + "actor.typed.internal.adapter.GuardianStartup";
 
@@ -63,6 +64,7 @@ final class DelayedTurns implements ReadyTurns {
     private final Set<Queued> delayed = new LinkedHashSet<>();
     private int sweepAt = SWEEP;
     private long work; // the kind of the last message, which the tasks that it causes inherit
+    private long sampledAt = -SPIN_NANOS;
     private boolean suspended;
 
     DelayedTurns(World world, ReadyTurns ready) {
@@ -298,7 +300,20 @@ final class DelayedTurns implements ReadyTurns {
         });
     }
 
-    /** Shortens the delays that began in an earlier wait, if they exceed the budget of this one. */
+    /**
+     * Ends all delays, and returns true, if time has hardly advanced since the last sample of a {@link BusyPeriod}. The
+     * busy actors may be retrying until a delayed one responds, and the delay must not turn that into a livelock.
+     */
+    boolean endDelaysIfSpinning() {
+        boolean isSpinning = isDelaying() && now() - sampledAt < SPIN_NANOS;
+        sampledAt = now();
+        if (isSpinning) {
+            endDelaysWithin(0);
+        }
+        return isSpinning;
+    }
+
+    /** Shortens the delays in effect, for example those from an earlier wait that exceed the budget of this one. */
     private void endDelaysWithin(long room) {
         long end = now() + room;
         waits.delayed.endBy(end);

@@ -187,7 +187,10 @@ final class EventLoop {
         if (busy == null) {
             busy = new BusyPeriod(world);
         }
-        nextSample = steps + busy.sample(next);
+        nextSample = steps + busy.sample(next, ready.isEmpty());
+        if (delays != null && delays.endDelaysIfSpinning()) {
+            mark = events.mark();
+        }
         if (busy.takesTime()) {
             mark = events.mark(); // due events no longer wait until the loop is idle
         }
