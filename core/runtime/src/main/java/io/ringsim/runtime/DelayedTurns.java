@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * pending timers and the test's current wait. A delayed actor's messages accumulate in its mailbox in order.
  */
 final class DelayedTurns implements ReadyTurns {
-    private static final int SWEEP = 1_024;
     private static final long SPIN_NANOS = 10_000_000;
     private static final int COMMAND_LENGTH = 16;
     private static final String GUARDIAN_START = AkkaNames.PACKAGE + "actor.typed.internal.adapter.GuardianStartup";
@@ -55,14 +54,11 @@ final class DelayedTurns implements ReadyTurns {
     private final PendingTimers timers = new PendingTimers();
     private final TestWaits waits;
     private final Jitter jitter;
-    private final IdentityHashMap<ActorCell, Party> actors = new IdentityHashMap<>();
-    /** The senders of queued messages. Each lag excludes the time for which the recipient had been delayed before. */
-    private final IdentityHashMap<Envelope, Cause> messages = new IdentityHashMap<>();
+    private final IdentityHashMap<ActorCell, Party> otherActors = new IdentityHashMap<>(); // guardians and routers
     /** The owners of turns that others will make ready: blocked threads, and the turns of a paused process. */
     private final IdentityHashMap<Turn, Party> parked = new IdentityHashMap<>();
 
     private final Set<Queued> delayed = new LinkedHashSet<>();
-    private int sweepAt = SWEEP;
     private long work; // the kind of the last message, which the tasks that it causes inherit
     private long sampledAt = -SPIN_NANOS;
     private boolean suspended;
@@ -83,18 +79,10 @@ final class DelayedTurns implements ReadyTurns {
     // ---- turns
 
     void onSent(ActorCell recipient, Envelope envelope) {
-        if (isSaturated()) {
-            return;
-        }
-        var party = partyOf(recipient);
-        party.onMessage(envelope.message());
-        messages.put(envelope, events.cause().delayedBy(-party.delayed.at(now())));
+        partyOf(recipient).onSent(envelope, events.cause(), !recipient.hasMessages(), now());
     }
 
-    /**
-     * Returns whether the loop is so busy that tracking each message costs too much. A turn then inherits the cause of
-     * the code that made it ready.
-     */
+    /** Returns whether the loop is so busy that choosing a delay for each repeated message costs too much. */
     private boolean isSaturated() {
         var busy = world.loop.busyPeriod();
         return busy != null && busy.takesTime();
@@ -122,13 +110,13 @@ final class DelayedTurns implements ReadyTurns {
                 return next.turn;
             }
             var envelope = next.turn.nextMessage();
-            var sent = envelope == null || isSaturated() ? null : messages.get(envelope);
+            var sent = next.party.causeOf(envelope, now());
             work = envelope != null ? kindOf(envelope.message()) : kindWithoutMessage(next);
             if (!delay(next, envelope, sent == null ? next.origin : sent)) {
                 if (sent != null) {
-                    messages.remove(envelope);
+                    next.party.onReceived();
                 }
-                long lag = sent == null ? next.origin.lag() : sent.lag() + next.party.delayed.at(now());
+                long lag = sent == null ? next.origin.lag() : sent.lag();
                 events.setCause(new Cause(next.party, lag));
                 return next.turn;
             }
@@ -210,11 +198,13 @@ final class DelayedTurns implements ReadyTurns {
     }
 
     private Party partyOf(ActorCell actor) {
-        if (actors.size() > sweepAt) {
-            actors.keySet().removeIf(ActorCell::isTerminated);
-            sweepAt = SWEEP + 2 * actors.size();
+        if (!(actor instanceof VirtualActorCell own)) {
+            return otherActors.computeIfAbsent(actor, Party::of);
         }
-        return actors.computeIfAbsent(actor, Party::of);
+        if (own.party == null) {
+            own.party = Party.of(own);
+        }
+        return own.party;
     }
 
     /** Tells a task, the start of an actor, and other system messages such as a stop, apart. */

@@ -1,6 +1,8 @@
 package io.ringsim.runtime;
 
 import akka.actor.ActorCell;
+import akka.dispatch.Envelope;
+import java.util.ArrayDeque;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +24,15 @@ final class Party {
     private static final Pattern PLUGIN = Pattern.compile("/system/[^/]*(journal|snapshot)[^/]*");
     private static final Pattern SERIAL = Pattern.compile("\\$[^/]*|[\\da-f]*\\d[\\da-f]*");
 
+    private record Sent(Envelope envelope, Cause cause) {}
+
     final String name;
     /** A hash of the name that ignores serial numbers, so that all workers of a pool have the same role. */
     final long role;
 
     final DelayedTime delayed = new DelayedTime();
     long lastWork; // the kind of its last turn
+    private final ArrayDeque<Sent> queued = new ArrayDeque<>(1);
     private Kind kind;
     private @Nullable Party tasks;
 
@@ -52,11 +57,31 @@ final class Party {
         return PLUGIN.matcher(path).matches() ? Kind.PLUGIN : Kind.APPLICATION;
     }
 
-    /** Recognizes the guardian of a test kit, which has an ordinary path, by a message that is sent to it. */
-    void onMessage(Object message) {
-        if (message.getClass().getName().startsWith(TEST_KIT)) {
+    /**
+     * Remembers the cause of a message that is about to enter the mailbox. This also recognizes the guardian of a test
+     * kit, which has an ordinary path.
+     */
+    void onSent(Envelope envelope, Cause cause, boolean isMailboxEmpty, long now) {
+        if (envelope.message().getClass().getName().startsWith(TEST_KIT)) {
             kind = Kind.TEST;
         }
+        if (isMailboxEmpty) {
+            queued.clear();
+        }
+        queued.add(new Sent(envelope, cause.delayedBy(-delayed.at(now))));
+    }
+
+    /** Returns the cause of the next message, with this party's delays since, or null if the mailbox was reordered. */
+    @Nullable
+    @SuppressWarnings("ReferenceEquality") // equal messages have different causes
+    Cause causeOf(@Nullable Envelope next, long now) {
+        var first = queued.peek();
+        return first != null && first.envelope == next ? first.cause.delayedBy(delayed.at(now)) : null;
+    }
+
+    /** Forgets the message for which {@link #causeOf} has returned a cause. */
+    void onReceived() {
+        queued.remove();
     }
 
     Kind kind() {

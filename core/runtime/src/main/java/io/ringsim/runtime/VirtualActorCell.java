@@ -25,6 +25,9 @@ final class VirtualActorCell extends ActorCell {
     private @Nullable VirtualMailbox queue;
     private long name;
 
+    @Nullable
+    Party party; // only in a run with delays
+
     VirtualActorCell(
             ActorSystemImpl system,
             InternalActorRef self,
