@@ -1,6 +1,7 @@
 package io.ringsim.runtime;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.MonitorInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
@@ -137,8 +138,15 @@ final class SimulatedThread {
         return frames.stream().noneMatch(frame -> frame.getMethodName().equals("<clinit>"))
                 && Arrays.stream(info.getLockedMonitors())
                         .filter(held -> held.getLockedStackDepth() < frames.size())
-                        .allMatch(held -> entered.stream()
-                                .anyMatch(known -> System.identityHashCode(known) == held.getIdentityHashCode()));
+                        .allMatch(this::isTracked);
+    }
+
+    /** Identity hash codes alone do not identify a monitor, because {@code -XX:hashCode=2} makes them all equal. */
+    private boolean isTracked(MonitorInfo held) {
+        return entered.stream()
+                .anyMatch(known -> Thread.holdsLock(known)
+                        && known.getClass().getName().equals(held.getClassName())
+                        && System.identityHashCode(known) == held.getIdentityHashCode());
     }
 
     /** Suspends this thread until control is handed to it. */
