@@ -4,7 +4,7 @@
 
   <groupId>io.ringsim</groupId>
   <artifactId>ringsim-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>RingSim</name>
   <description>A deterministic simulation framework for Cassandra-style rings, on Akka Typed.</description>

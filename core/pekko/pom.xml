@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.ringsim</groupId>
     <artifactId>ringsim-core</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>ringsim-pekko</artifactId>

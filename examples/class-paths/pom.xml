@@ -64,7 +64,7 @@
         <dependency>
           <groupId>io.ringsim</groupId>
           <artifactId>ringsim-junit</artifactId>
-          <version>0.1.0-SNAPSHOT</version>
+          <version>0.1.0</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

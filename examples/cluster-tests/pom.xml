@@ -27,19 +27,19 @@
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-runtime</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-gossip</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-agent</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -33,13 +33,13 @@
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-host</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
     </dependency>
     <dependency>
       <!-- For the simulation of a cluster. -->
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-agent</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

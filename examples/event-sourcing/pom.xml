@@ -27,13 +27,13 @@
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-runtime</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-agent</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

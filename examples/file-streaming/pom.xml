@@ -27,7 +27,7 @@
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-streaming</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-simulator</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

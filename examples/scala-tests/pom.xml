@@ -32,13 +32,13 @@
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-runtime-pekko</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-agent-pekko</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

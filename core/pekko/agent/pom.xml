@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ringsim</groupId>
     <artifactId>ringsim-pekko</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
 
   <artifactId>ringsim-agent-pekko</artifactId>
