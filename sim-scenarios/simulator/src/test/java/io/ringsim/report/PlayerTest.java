@@ -178,11 +178,11 @@ class PlayerTest {
     }
 
     @Test
-    void theExportedImageMatchesTheImageInTheReadme() throws Exception {
+    void theExportedImageMatchesTheImageInTheGallery() throws Exception {
         var tab = show(page, "", 1_200, "light");
 
         assertThat(title(Files.readString(GalleryTest.GalleryScenario.JOIN.picture())))
-                .as("the image in the README; docs/gallery.md has the command that regenerates it")
+                .as("the image in the gallery; CONTRIBUTING.md has the command that regenerates it")
                 .isEqualTo(title(GalleryTest.GalleryScenario.JOIN.draw(tab)));
     }
 
