@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Renders the metrics of a host and its ring in the Prometheus text format. docs/guides/deploy.md lists the metrics.
+ * Renders the metrics of a host and its ring in the Prometheus text format. docs/reference/metrics.md lists them.
  */
 final class PrometheusExporter {
     private static final double MILLIS = 1e3;
