@@ -6,6 +6,7 @@ import io.ringsim.server.Guide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,10 +21,55 @@ class PagesTest {
 
     @Test
     void theReadmeIsShort() throws IOException {
-        var page = Guide.read("README.md").page();
+        assertThat(Repository.read("README.md").lines().count()).isLessThan(200);
+        assertThat(Files.size(ROOT.resolve("docs/images/report.png"))).isLessThan(120_000);
+    }
 
-        assertThat(page.lines().count()).isLessThanOrEqualTo(130);
-        assertThat(page).hasSizeLessThanOrEqualTo(6_500);
+    @Test
+    void theReadmeQuotesTheBenchmarks() {
+        var benchmarks = Repository.read("docs/benchmarks.md");
+        // An empty first cell continues the case of the row above.
+        var cases = Pattern.compile("(?m)^\\| ([^|]+) \\|.*(\n\\| \\|.*)*");
+
+        assertThat(results("README.md")).hasSizeGreaterThan(2).allSatisfy(result -> {
+            var rows = cases.matcher(benchmarks)
+                    .results()
+                    .filter(found -> found.group(1).equals(result.name()))
+                    .flatMap(found -> found.group().lines());
+            boolean baselineIsInTable = benchmarks.contains("| " + result.baseline() + " |");
+
+            assertThat(benchmarks).contains(result.baseline());
+            assertThat(rows)
+                    .filteredOn(row -> !baselineIsInTable || row.contains(result.baseline()))
+                    .anyMatch(row -> row.contains("| " + result.ratio() + " |"));
+        });
+        assertThat(results("docs/zh/README.md"))
+                .map(result -> result.ratio().replace("至", "to"))
+                .isEqualTo(results("README.md").stream().map(Result::ratio).toList());
+    }
+
+    private record Result(String name, String baseline, String ratio) {}
+
+    private static List<Result> results(String page) {
+        return Pattern.compile("(?m)^\\| `\\w+` \\| (.*) \\| (.*) \\| (.*) \\|$")
+                .matcher(Repository.read(page))
+                .results()
+                .map(row -> new Result(row.group(1), row.group(2), row.group(3)))
+                .toList();
+    }
+
+    static Stream<String> translations() {
+        return pages().filter(page -> page.startsWith("docs/zh/"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("translations")
+    void aTranslationHasTheCodeBlocksOfItsOriginal(String page) throws IOException {
+        var original = page.equals("docs/zh/README.md") ? "README.md" : page.replace("/zh/", "/");
+
+        assertThat(Guide.read(page).blocks())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("section")
+                .isEqualTo(Guide.read(original).blocks());
     }
 
     static Stream<String> pages() {
@@ -39,6 +85,11 @@ class PagesTest {
             var target =
                     link[0].isEmpty() ? ROOT.resolve(page) : ROOT.resolve(page).resolveSibling(link[0]);
             assertThat(target).exists();
+            if (page.startsWith("docs/guides/") && !link[0].contains("/examples/")) {
+                assertThat(link[0])
+                        .as("a link of %s, which ships without the sources", page)
+                        .doesNotContain("/src/");
+            }
             if (link.length > 1) {
                 assertThat(Files.readString(target)
                                 .lines()

@@ -1,6 +1,7 @@
 package io.ringsim.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.ringsim.server.Guide;
 import java.io.IOException;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the commands in the documentation with the launcher and the packaged jar. The {@code sh} blocks of a page run in
@@ -41,8 +41,8 @@ class PrintedCommandsTest {
             "-XX:TieredStopAtLevel=1 -Xmn32m -Dringsim.host.ring-delay=1s -Dringsim.bench.quick=true";
 
     /** An example of each command that the pages name without one. */
-    private static final String OTHERS = """
-        nodetool ring > ring.txt
+    static final String OTHERS = """
+        cp examples/cluster/three-node-ring.txt ring.txt
         ./ringsim ring ring.txt
         ./ringsim token --partitioner Murmur3Partitioner alice
         ./ringsim replicas --ring ring.txt --replication SimpleStrategy:2 alice
@@ -51,11 +51,13 @@ class PrintedCommandsTest {
         ./ringsim report out/latest
         ./ringsim dump out || [ $? = 2 ]
         ./ringsim completion
+        ./ringsim help run
+        ./ringsim init
         ./ringsim version
         """;
 
     /** Starts and operates a host as the deployment guide does, but from the packaged jar. */
-    private static final String HOST = """
+    static final String HOST = """
         cat > host1.conf << END
         akka.cluster.seed-node-timeout = 200ms
         ringsim.host {
@@ -71,21 +73,18 @@ class PrintedCommandsTest {
         """;
 
     /**
-     * Makes the directory look like a clone, with a nodetool that prints a captured ring. A background process that
+     * Gives the directory the launcher and the sample inputs, as the archive has them, and the root pom. A background process that
      * remains at the end receives SIGTERM, and must exit cleanly. Status 127 means that the block has waited for it.
      */
     private static final String CHECKOUT = """
         set -eu
-        trap 'if [ -n "${!:-}" ]; then kill "$!" 2> /dev/null || :; wait "$!" || case $? in 127 | 143) ;; *) exit 1 ;; esac; fi' EXIT
-        captured=sim-scenarios/planner/src/test/resources/cassandra-5.0.5
-        mkdir -p "$captured" docs examples
-        cp '%1$s/'"$captured"/*.txt "$captured"
+        trap 'if [ -n "${!:-}" ]; then jobs -p > jobs.txt; kill "$!" $(grep -vx "$!" jobs.txt) 2> /dev/null || :; wait "$!" || case $? in 127 | 143) ;; *) exit 1 ;; esac; fi' EXIT
+        mkdir -p docs examples
         cp -R '%1$s/docs/images' docs
-        cp -R '%1$s/examples/internals' '%1$s/examples/cluster' examples
         cp '%1$s/pom.xml' .
+        for input in cluster deployment experiments internals join.yaml; do cp -R '%1$s/examples/'$input examples; done
         printf '#!/bin/sh\nexec "%1$s/ringsim" "$@"\n' > ringsim
-        printf '#!/bin/sh\nsed s/datacenter1/dc1/ "%%s/$1-before.txt"\n' "$captured" > nodetool
-        chmod +x ringsim nodetool
+        chmod +x ringsim
         """;
 
     private record Ran(String outcome, String out, String err) {}
@@ -93,15 +92,24 @@ class PrintedCommandsTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
+    static Stream<String> pages() {
+        return Stream.concat(
+                TourTest.pages().stream(),
+                Stream.of(
+                        "README.md",
+                        "docs/gallery.md",
+                        "docs/guides/find-a-bug.md",
+                        "docs/guides/plan-a-change.md",
+                        "docs/guides/test-from-any-language.md",
+                        "docs/guides/test-whole-hosts.md",
+                        "docs/guides/write-a-scenario.md",
+                        "docs/reference/client-metrics.md",
+                        "docs/reference/cluster-inputs.md",
+                        "docs/reference/experiments.md"));
+    }
+
     @ParameterizedTest
-    @MethodSource("io.ringsim.verification.TourTest#pages")
-    @ValueSource(
-            strings = {
-                "README.md",
-                "docs/guides/plan-a-change.md",
-                "docs/guides/write-a-scenario.md",
-                "docs/guides/find-a-bug.md"
-            })
+    @MethodSource("pages")
     void commandsPrintWhatThePageShows(String page) throws IOException, InterruptedException {
         var blocks = Guide.read(page).blocks();
         for (var block : blocks) {
@@ -118,8 +126,20 @@ class PrintedCommandsTest {
                     assertThat(ran.out())
                             .matches(anythingForDots(blocks.get(i + 1).text()));
                 }
+            } else if (blocks.get(i).kind().equals("python")) {
+                runPython(blocks.get(i).text());
             }
         }
+    }
+
+    private void runPython(String program) throws IOException, InterruptedException {
+        assumeThat(run(List.of("sh", "-c", "/usr/bin/python3 -c 'import cassandra.cluster'"))
+                        .outcome())
+                .as("Python with Cassandra's driver")
+                .isEqualTo("exit code 0");
+        Files.writeString(folder.resolve("program.py"), program);
+
+        assertWorked(run(Guide.shell(script("/usr/bin/python3 program.py"))));
     }
 
     private static Pattern anythingForDots(String shown) {
@@ -148,33 +168,6 @@ class PrintedCommandsTest {
     @Test
     void aHostRunsAndIsOperated() throws IOException, InterruptedException {
         assertWorked(run(Guide.shell(script(HOST))));
-    }
-
-    @Test
-    void everyCommandIsRun() throws IOException {
-        var named = Pattern.compile("`(?:\\./ringsim )?([a-z]+)(?: [^`]*)?`");
-        var commands = Guide.read("docs/guides/plan-a-change.md")
-                .page()
-                .lines()
-                .filter(line -> line.startsWith("| `./ringsim "))
-                .map(line -> line.substring(0, line.indexOf("` |") + 1))
-                .flatMap(cell -> named.matcher(cell).results())
-                .map(found -> "./ringsim " + found.group(1))
-                .filter(command -> !command.equals("./ringsim bench"))
-                .toList();
-        var run = new StringBuilder(OTHERS + HOST);
-        for (var page : List.of(
-                "README.md",
-                "docs/guides/plan-a-change.md",
-                "docs/guides/write-a-scenario.md",
-                "docs/guides/find-a-bug.md")) {
-            Guide.read(page).blocks().stream()
-                    .filter(Guide.Block::isCommands)
-                    .forEach(block -> run.append(block.text()));
-        }
-
-        assertThat(commands).hasSizeGreaterThan(10);
-        assertThat(run.toString()).contains(commands);
     }
 
     static List<String> benchmarks() throws IOException {

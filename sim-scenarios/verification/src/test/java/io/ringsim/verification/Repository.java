@@ -16,7 +16,7 @@ final class Repository {
 
     private Repository() {}
 
-    /** Returns all files in sorted order, except hidden files and the output of builds and runs. */
+    /** Returns all files in sorted order, except the output of builds and runs, and hidden files other than .github. */
     static Stream<String> files() {
         return below(ROOT.toFile())
                 .map(file -> ROOT.relativize(file.toPath()).toString().replace(File.separatorChar, '/'))
@@ -25,7 +25,7 @@ final class Repository {
 
     private static Stream<File> below(File directory) {
         return Stream.of(Objects.requireNonNull(directory.listFiles()))
-                .filter(file -> !file.getName().matches("\\..*|target|out"))
+                .filter(file -> !file.getName().matches("\\.(?!github).*|target|out"))
                 .flatMap(file -> file.isDirectory() ? below(file) : Stream.of(file));
     }
 

@@ -10,8 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the table and the translation of the internals tour. {@link PrintedCommandsTest} runs its commands. */
 class TourTest {
@@ -49,19 +47,13 @@ class TourTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("pages")
-    void theTranslationHasTheSameCommandsAndOutputs(String page) throws IOException {
-        var translation = page.replace("docs/", "docs/zh/");
-
-        assertThat(code(translation)).isNotEmpty().isEqualTo(code(page));
+    @Test
+    void theTranslatedTableHasTheSameCommands() {
+        assertThat(commands("docs/zh/internals/design.md")).isEqualTo(commands(TOUR + "design.md"));
     }
 
-    private static List<String> code(String page) throws IOException {
-        return Stream.concat(
-                        Guide.read(page).blocks().stream().map(Guide.Block::text),
-                        rows(page).stream().map(row -> row.group(1) + " " + row.group(3)))
-                .toList();
+    private static List<String> commands(String page) {
+        return rows(page).stream().map(row -> row.group(1) + " " + row.group(3)).toList();
     }
 
     private static List<MatchResult> rows(String page) {
