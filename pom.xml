@@ -11,9 +11,11 @@
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
       <distribution>repo</distribution>
     </license>
   </licenses>
+  <inceptionYear>2026</inceptionYear>
 
   <modules>
     <module>core</module>
@@ -36,12 +38,15 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <ringsim.root>${maven.multiModuleProjectDirectory}</ringsim.root>
     <!-- Tests are too short for the optimizing compiler to pay off: the replay tests take 36s of CPU without it, 58s with it. -->
-    <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm}</ringsim.test.jvm>
+    <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm} ${ringsim.coverage.jvm}</ringsim.test.jvm>
     <!-- Long simulations use the optimizing compiler, with less inlining, as in the launcher. -->
-    <ringsim.seeds.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 ${ringsim.machine.jvm}</ringsim.seeds.jvm>
+    <ringsim.seeds.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 ${ringsim.machine.jvm} ${ringsim.coverage.jvm}</ringsim.seeds.jvm>
     <!-- Further options for test JVMs and for Error Prone, which .ci/run sets. -->
     <ringsim.machine.jvm/>
     <ringsim.errorprone.options/>
+    <ringsim.coverage.jvm/>
+    <!-- Injected faults log many warnings. Each test's output is in target/surefire-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <ringsim.agent>${ringsim.root}/core/agent/target/ringsim-agent.jar</ringsim.agent>
 
     <!-- A module sets these to "package" if other modules use its test fixtures, or if it has public API. -->
@@ -539,6 +544,25 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.jacoco</groupId>
+          <artifactId>jacoco-maven-plugin</artifactId>
+          <version>0.8.16</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
@@ -858,6 +882,8 @@
               <!-- The class path, not the module path: Akka has no valid module names. -->
               <legacyMode>true</legacyMode>
               <quiet>true</quiet>
+              <notimestamp>true</notimestamp>
+              <locale>en</locale>
               <detectOfflineLinks>false</detectOfflineLinks>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </configuration>
@@ -927,6 +953,55 @@
         <ringsim.processes.phase>integration-test</ringsim.processes.phase>
         <ringsim.all-seeds>true</ringsim.all-seeds>
       </properties>
+    </profile>
+    <profile>
+      <!-- Tests that are selected with -Dtest print to the console. -->
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Sources and Javadoc jars for every module, and the archives in sim-scenarios/target/release. -->
+      <id>release</id>
+      <properties>
+        <ringsim.api.phase>package</ringsim.api.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Writes sim-scenarios/verification/target/site/jacoco-aggregate. Processes that a test starts are not measured. -->
+      <id>coverage</id>
+      <properties>
+        <ringsim.coverage.jvm>@{ringsim.jacoco.agent}</ringsim.coverage.jvm>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>measure</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>ringsim.jacoco.agent</propertyName>
+                  <includes>
+                    <include>io.ringsim.*</include>
+                    <include>com.example.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -22,4 +22,13 @@
     <module>bench</module>
     <module>verification</module>
   </modules>
+
+  <profiles>
+    <profile>
+      <id>release</id>
+      <modules>
+        <module>distribution</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

@@ -21,6 +21,7 @@
   <properties>
     <ringsim.translated>${project.build.directory}/generated-sources/pekko</ringsim.translated>
     <!-- The Akka modules have passed these checks. -->
+    <jacoco.skip>true</jacoco.skip>
     <spotless.check.skip>true</spotless.check.skip>
     <ringsim.errorprone.options>-XepDisableAllChecks</ringsim.errorprone.options>
   </properties>

@@ -15,6 +15,8 @@
   <properties>
     <ringsim.module>io.ringsim.bench</ringsim.module>
     <ringsim.is-application>true</ringsim.is-application>
+    <ringsim.api.phase>none</ringsim.api.phase>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

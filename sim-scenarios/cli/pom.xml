@@ -136,7 +136,7 @@
             <configuration>
               <groups>agent | seeds</groups>
               <forkCount>2</forkCount>
-              <argLine>${ringsim.test.jvm} -javaagent:${ringsim.agent} -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+              <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
             </configuration>
           </execution>
           <execution>
@@ -200,6 +200,7 @@
                     <Launcher-Agent-Class>io.ringsim.cli.terminal.LauncherAgent</Launcher-Agent-Class>
                     <Premain-Class>io.ringsim.agent.Agent</Premain-Class>
                     <Can-Retransform-Classes>true</Can-Retransform-Classes>
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
                 </transformer>
@@ -218,6 +219,12 @@
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE.txt</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE.txt</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/io.netty.versions.properties</resource>
                 </transformer>
               </transformers>
             </configuration>

@@ -15,6 +15,7 @@
   <properties>
     <ringsim.module>io.ringsim.verification</ringsim.module>
     <ringsim.is-application>true</ringsim.is-application>
+    <ringsim.api.phase>none</ringsim.api.phase>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -132,7 +133,7 @@
               </goals>
               <properties>
                 <failIfNoTests>true</failIfNoTests>
-                <argLine>${ringsim.test.jvm}</argLine>
+                <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm}</argLine>
               </properties>
               <parallelThreads>2</parallelThreads>
               <timeoutInSeconds>600</timeoutInSeconds>
@@ -144,4 +145,94 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>coverage</id>
+      <!-- JaCoCo reports on the direct dependencies in compile scope. -->
+      <dependencies>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-agent</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-runtime</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-ring</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-node</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-cql</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-gossip</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-storage</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-streaming</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-host</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-junit</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-planner</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-simulator</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-cli</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-bench</artifactId>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>report</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>report-aggregate</goal>
+                </goals>
+                <configuration>
+                  <title>RingSim</title>
+                  <!-- The nested jars of ringsim-junit, and the generated parser. -->
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                    <exclude>io/ringsim/cql/grammar/**</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

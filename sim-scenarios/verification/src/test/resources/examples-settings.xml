@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The examples copy releases from the local repository instead of downloading them again, but never an installed RingSim snapshot. -->
+<!-- The examples copy releases from the local repository instead of downloading them again. RingSim's own artifacts are installed before, so they are never copied. -->
 <settings>
   <profiles>
     <profile>

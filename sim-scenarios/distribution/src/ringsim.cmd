@@ -1,0 +1,32 @@
+@echo off
+rem Runs the ringsim command. RINGSIM_JAVA_OPTS adds JVM options. The Unix launcher explains the options below.
+setlocal DisableDelayedExpansion
+
+set "RINGSIM_JAR=%~dp0lib\ringsim.jar"
+if not exist "%RINGSIM_JAR%" goto noJar
+
+set "RINGSIM_JAVA=java"
+if defined JAVA_HOME set "JAVA_HOME=%JAVA_HOME:"=%"
+if exist "%JAVA_HOME%\bin\java.exe" set "RINGSIM_JAVA=%JAVA_HOME%\bin\java.exe"
+
+rem The first line is, for example, "openjdk 17.0.15 2025-04-15". Java 8 has no --version.
+set "RINGSIM_JAVA_VERSION="
+for /f "tokens=2 delims=.- " %%v in ('call "%RINGSIM_JAVA%" --version 2^>nul') do if not defined RINGSIM_JAVA_VERSION set "RINGSIM_JAVA_VERSION=%%v"
+if not defined RINGSIM_JAVA_VERSION goto noJava
+if %RINGSIM_JAVA_VERSION% LSS 17 goto noJava
+
+set "RINGSIM_FLAGS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
+for %%c in (run replay trace explain shrink serve --plugin) do if "%~1"=="%%c" set "RINGSIM_FLAGS=-XX:+UseParallelGC -XX:GCTimeRatio=19 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
+if "%~1"=="node" set "RINGSIM_FLAGS=-XX:+UseParallelGC"
+if %RINGSIM_JAVA_VERSION% GEQ 24 set "RINGSIM_FLAGS=%RINGSIM_FLAGS% --sun-misc-unsafe-memory-access=allow"
+
+"%RINGSIM_JAVA%" %RINGSIM_FLAGS% -Xlog:disable -Xlog:all=warning:stderr %RINGSIM_JAVA_OPTS% -jar "%RINGSIM_JAR%" %*
+exit /b %ERRORLEVEL%
+
+:noJar
+>&2 echo ringsim: "%RINGSIM_JAR%" is missing; unpack the whole archive
+exit /b 5
+
+:noJava
+>&2 echo ringsim: Java 17 or newer was not found; install it, or set JAVA_HOME
+exit /b 5

@@ -1,0 +1,199 @@
+package io.ringsim.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses the archive from a path with spaces, without Maven, the sources or the JDK's development modules. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the tests are shell scripts")
+class ArchiveTest {
+    private static final String NAME = System.getProperty("ringsim.archive");
+    private static final Path RELEASE = Path.of(System.getProperty("ringsim.root"), "sim-scenarios/target/release");
+    private static final String JRE = "--limit-modules java.se,jdk.httpserver,jdk.jfr,jdk.management,jdk.unsupported";
+
+    /** The only programs on the PATH. */
+    private static final List<String> PROGRAMS =
+            List.of("cat", "chmod", "cut", "dirname", "find", "grep", "gzip", "ln", "readlink", "sed", "sleep", "tar");
+
+    @TempDir
+    private static Path temporary;
+
+    private static Path home;
+
+    @BeforeAll
+    static void unpack() throws Exception {
+        var bin = Files.createDirectory(temporary.resolve("bin"));
+        for (var program : PROGRAMS) {
+            var installed = Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                    .map(directory -> Path.of(directory, program))
+                    .filter(Files::isExecutable)
+                    .findFirst();
+            Files.createSymbolicLink(bin.resolve(program), installed.orElseThrow());
+        }
+        home = Files.createDirectories(temporary.resolve("my tools").resolve(NAME));
+        run("tar -xzf '%s' -C ..".formatted(RELEASE.resolve(NAME + ".tar.gz")));
+    }
+
+    @Test
+    void runsAScenario() throws Exception {
+        assertThat(run("./ringsim run bootstrap")).contains("bootstrap, seed 42: passed");
+        assertThat(home.resolve("out/bootstrap/42/report.html")).isNotEmptyFile();
+    }
+
+    @Test
+    void runsAnExperiment() throws Exception {
+        run("./ringsim run story-join --vary model.ring_delay=10s,30s --seeds 1..2");
+
+        assertThat(home.resolve("out/story-join/experiment.html")).isNotEmptyFile();
+    }
+
+    @Test
+    void plansAChange() throws Exception {
+        assertThat(run("./ringsim plan add --ring examples/cluster/status.txt --count 3"))
+                .contains("Verdict: will work");
+    }
+
+    @Test
+    void startsARingThatAnswersAQuery() throws Exception {
+        assertThat(run("""
+            ./ringsim up --port %1$d > up.out &
+            pids=$!
+            until [ -s up.out ]; do kill -0 $pids; sleep 1; done
+            ./ringsim cql 127.0.0.1:%1$d -e "SELECT rpc_address FROM system.local"
+            """.formatted(freePorts(1).get(0)))).contains("rpc_address", "(1 row");
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "each host needs its own loopback address")
+    void threeHostsFormARingAndReplicateAWrite() throws Exception {
+        assertThat(run("""
+            for i in 1 2 3; do
+              cat > host$i.conf << END
+              ringsim.host {
+                name = host$i, listen-address = "127.0.0.$i", data-directory = data/host$i, ring-delay = 1s
+                port = %1$d, cql-port = %2$d, admin { address = "127.0.0.$i", port = %3$d }
+                seeds = ["127.0.0.1:%1$d", "127.0.0.2:%1$d", "127.0.0.3:%1$d"]
+                keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 3 }, tables = [orders] }
+              }
+            END
+              ./ringsim node --config host$i.conf & pids="$pids $!"
+            done
+            for i in 1 2 3; do
+              until [ "$(./ringsim status --live 127.0.0.$i:%3$d | grep -c '^UN')" = 3 ]; do kill -0 $pids; sleep 2; done
+            done
+            ./ringsim cql 127.0.0.1:%2$d -e "CREATE TABLE shop.notes (id int PRIMARY KEY, note text);
+              CONSISTENCY ALL; INSERT INTO shop.notes (id, note) VALUES (1, 'green tea')"
+            ./ringsim cql 127.0.0.3:%2$d -e "SELECT note FROM shop.notes"
+            """.formatted(freePorts(3).toArray()))).contains("green tea");
+    }
+
+    @Test
+    void theLauncherWorksThroughASymbolicLink() throws Exception {
+        assertThat(run("ln -s \"$PWD/ringsim\" ../link; cd ..; ./link version"))
+                .contains(NAME.substring("ringsim-".length()));
+    }
+
+    @Test
+    void theLauncherRejectsAnOldJava() throws Exception {
+        var java = Files.createDirectories(home.resolveSibling("old/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"11.0.2\" 2019-01-15' >&2\n");
+
+        assertThat(run("chmod +x ../old/bin/java; JAVA_HOME=../old ./ringsim version || echo \"exit code $?\""))
+                .contains("is Java 11.0.2; install Java 17 or newer", "exit code 5");
+    }
+
+    @Test
+    void theZipHasTheSameFiles() throws IOException {
+        try (var zip = FileSystems.newFileSystem(RELEASE.resolve(NAME + ".zip"));
+                var files = Files.walk(zip.getPath(NAME))) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(Files.mismatch(file, home.resolveSibling(file.toString())))
+                        .as("%s", file)
+                        .isEqualTo(-1);
+            }
+            assertThat(Files.readString(zip.getPath(NAME, "ringsim.cmd"))).startsWith("@echo off\r\n");
+            assertThat(Files.readString(zip.getPath(NAME, "completion/ringsim.bash")))
+                    .contains("_picocli_ringsim_run");
+            assertThat(Files.readString(zip.getPath(NAME, "examples/deployment/Dockerfile")))
+                    .contains("COPY lib/ringsim.jar");
+        }
+    }
+
+    @Test
+    void theChecksumsCoverTheArchivesAndTheSbom() throws Exception {
+        var expected = new ArrayList<String>();
+        for (var file : List.of(NAME + ".cdx.json", NAME + ".tar.gz", NAME + ".zip")) {
+            var digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(RELEASE.resolve(file)));
+            expected.add(HexFormat.of().formatHex(digest) + "  " + file);
+        }
+
+        assertThat(Files.readAllLines(RELEASE.resolve("SHA256SUMS"))).isEqualTo(expected);
+    }
+
+    @Test
+    void everyDependencyHasTheTextOfItsLicense() throws IOException {
+        var sbom = new ObjectMapper().readTree(home.resolve(NAME + ".cdx.json").toFile());
+
+        assertThat(sbom.path("components"))
+                .filteredOn(component ->
+                        !component.path("licenses").findValuesAsText("id").contains("Apache-2.0"))
+                .extracting(component -> component.path("name").asText())
+                .contains("asm", "uplot")
+                .allMatch(name -> Files.isDirectory(home.resolve("licenses/" + name))
+                        || Files.exists(
+                                home.resolve("licenses/" + name.replaceFirst("-(core|classic)$", "") + ".txt")));
+    }
+
+    private static List<Integer> freePorts(int count) throws IOException {
+        if (count == 0) {
+            return new ArrayList<>();
+        }
+        try (var socket = new ServerSocket(0)) { // stays open, so that the other ports differ
+            var ports = freePorts(count - 1);
+            ports.add(socket.getLocalPort());
+            return ports;
+        }
+    }
+
+    /** Runs a script in the unpacked directory, kills the processes in {@code $pids}, and returns all output. */
+    private static String run(String script) throws IOException, InterruptedException {
+        var log = Files.createTempFile(temporary, "script", ".log");
+        var builder = new ProcessBuilder(
+                        "/bin/sh", "-ec", "trap '[ -z \"$pids\" ] || kill -9 $pids; wait' EXIT\n" + script)
+                .directory(home.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        var environment = builder.environment();
+        environment.clear();
+        environment.put("PATH", temporary.resolve("bin").toString());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("RINGSIM_JAVA_OPTS", JRE + " -XX:TieredStopAtLevel=1");
+        var shell = builder.start();
+        if (!shell.waitFor(5, TimeUnit.MINUTES)) {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+            shell.destroyForcibly();
+        }
+        var output = Files.readString(log);
+        assertThat(shell.waitFor()).as("%s", output).isZero();
+        assertThat(output).doesNotContain("\tat ", "SLF4J", "WARNING:");
+        return output;
+    }
+}
