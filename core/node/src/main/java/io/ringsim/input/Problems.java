@@ -46,6 +46,14 @@ public final class Problems {
         }
     }
 
+    /** Removes an error that turned out to be the consequence of another one. */
+    public void retract(SourceSpan place, String description) {
+        errors.removeIf(error -> error.file().equals(place.source().name())
+                && error.line() == place.line()
+                && error.column() == place.column()
+                && error.what().equals(description));
+    }
+
     public boolean hasErrors() {
         return !errors.isEmpty();
     }

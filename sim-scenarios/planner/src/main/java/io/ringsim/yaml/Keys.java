@@ -107,8 +107,12 @@ public final class Keys {
         if (has(key)) {
             return true;
         }
-        error(problems, mapping.place(), key + " is missing" + inPath(), remedy);
+        error(problems, mapping.place(), missing(key), remedy);
         return false;
+    }
+
+    private String missing(String key) {
+        return key + " is missing" + inPath();
     }
 
     /** Returns the key's value as a string. */
@@ -157,10 +161,12 @@ public final class Keys {
         error(problems, placeOfValue(key), what, remedy);
     }
 
-    /** Reports every key that was never requested as unknown. */
+    /** Reports every key that was never requested as unknown. A misspelled key is not also reported as missing. */
     public void finish() {
         for (Map.Entry<String, Yaml.Entry> entry : mapping.entries().entrySet()) {
             if (!requested.contains(entry.getKey())) {
+                Suggestion.closest(entry.getKey(), requested)
+                        .ifPresent(meant -> problems.retract(place(), missing(meant)));
                 error(
                         problems,
                         entry.getValue().key(),

@@ -4,7 +4,6 @@ import io.ringsim.host.Profile;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.nodetool.ImportedRing;
@@ -35,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads scenario files. They are YAML 1.2, use the names of cassandra.yaml, and have a unit on every size, rate and
@@ -47,6 +47,10 @@ public final class ScenarioReader {
     private static final long ROW_OVERHEAD = 100;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+
+    /** The top-level keys that are read after the ring. */
+    private static final List<String> SECTIONS = List.of(
+            "keyspaces", "model", "workload", "workloads", "timeline", "operations", "faults", "invariants", "expect");
 
     private final Problems problems;
     private final ScenarioSymbols known;
@@ -149,12 +153,29 @@ public final class ScenarioReader {
                 .orElse(RingSettings.of(profile).membership());
         var rings = new RingReader(known, profile);
         Optional<ImportedRing> imported = ring(keys, rings, profile);
+        stopIfIncomplete(
+                keys,
+                children(keys.peek("ring").stream(), "datacenters").count(),
+                known.ring().nodes().stream()
+                        .map(node -> node.location().datacenter())
+                        .distinct()
+                        .count());
         List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
         var modelReader = new ModelReader(problems);
         Optional<Keys> modelKeys = keys.map("model");
         Model model = modelKeys
                 .map(map -> modelReader.read(map, profile, membership, keyspaces))
                 .orElse(Model.defaults(profile));
+        stopIfIncomplete(
+                keys,
+                keys.has("keyspaces")
+                        ? children(keys.peek("keyspaces").stream().flatMap(ScenarioReader::values), "tables")
+                                .count()
+                        : 1,
+                keyspaces.stream()
+                        .mapToLong(keyspace ->
+                                keyspace.tables().size() + keyspace.rowTables().size())
+                        .sum());
         List<Workload> workloads = new WorkloadReader(known, keyspaces).readAll(keys);
         if (keys.has("workload") || keys.has("workloads")) {
             known.clients(workloads);
@@ -199,6 +220,30 @@ public final class ScenarioReader {
                 limits,
                 invariants,
                 List.of());
+    }
+
+    /** Stops reading if errors have left datacenters or tables undefined, because each reference to them would be a false error. */
+    private void stopIfIncomplete(Keys root, long declared, long defined) {
+        if (problems.hasErrors() && defined < Math.max(1, declared)) {
+            root.present(SECTIONS);
+            root.finish();
+            problems.throwIfAny();
+        }
+    }
+
+    /** Returns the values in the mapping that each parent has under a key. */
+    private static Stream<Yaml> children(Stream<Yaml> parents, String key) {
+        return parents.flatMap(parent -> Stream.ofNullable(
+                        parent instanceof Yaml.Mapping mapping
+                                ? mapping.entries().get(key)
+                                : null))
+                .flatMap(entry -> values(entry.value()));
+    }
+
+    private static Stream<Yaml> values(Yaml yaml) {
+        return yaml instanceof Yaml.Mapping mapping
+                ? mapping.entries().values().stream().map(Yaml.Entry::value)
+                : Stream.empty();
     }
 
     private Scenario ofHosts(Keys keys, String name, String description, long seed, Limits limits) {
@@ -246,13 +291,11 @@ public final class ScenarioReader {
 
     private Optional<ImportedRing> ring(Keys keys, RingReader rings, Profile profile) {
         List<String> ways = keys.present(List.of("ring", "import"));
-        if (ways.size() != 1) {
-            SourceSpan place = ways.isEmpty() ? keys.place() : keys.placeOf("import");
-            Keys.error(
-                    problems,
-                    place,
-                    ways.isEmpty() ? "no ring is defined" : "ring and import cannot be used together",
-                    "use either ring: or import:");
+        if (ways.isEmpty()) {
+            keys.require("ring", "use either ring: or import:");
+        } else if (ways.size() > 1) {
+            problems.error(
+                    keys.placeOf("import"), "ring and import cannot be used together", "use either ring: or import:");
         }
         Optional<ImportedRing> imported =
                 keys.map("import").flatMap(map -> ImportReader.read(map, folder, known, profile));
@@ -294,7 +337,12 @@ public final class ScenarioReader {
     /** Returns the default name of a scenario, which is derived from its file name. */
     public static String nameOf(Path path) {
         Path file = path.getFileName();
-        String plain = (file == null ? "scenario" : file.toString()).replaceFirst("\\.ya?ml$", "");
+        String plain = file == null ? "" : file.toString();
+        if (plain.matches(".*\\.ya?ml")) {
+            plain = plain.substring(0, plain.lastIndexOf('.'))
+                    .replaceAll("^[^A-Za-z0-9]+|[^A-Za-z0-9._-]+$", "")
+                    .replaceAll("[^A-Za-z0-9._-]+", "-");
+        }
         return NAME.matcher(plain).matches() ? plain : "scenario";
     }
 
