@@ -36,8 +36,8 @@ public final class Console {
             "SERIAL",
             "LOCAL_SERIAL");
 
-    static final List<String> COMMANDS =
-            List.of("CONSISTENCY", "SERIAL CONSISTENCY", "EXPAND", "TRACING", "SOURCE", "HELP", "EXIT");
+    static final List<String> COMMANDS = List.of(
+            "CONSISTENCY", "SERIAL CONSISTENCY", "EXPAND", "TRACING", "SOURCE", "SHOW", "CLEAR", "HELP", "EXIT");
 
     private static final int MAX_SOURCE_DEPTH = 16;
     private static final Pattern WORDS = Pattern.compile("\\s+");
@@ -49,6 +49,9 @@ public final class Console {
           EXPAND ON|OFF               prints each row with one line per column
           TRACING ON|OFF              prints the query trace of each statement
           SOURCE 'FILE'               executes the statements and commands in a file
+          DESCRIBE ...                shows the schema, for example DESC TABLES
+          SHOW VERSION|HOST           shows the versions that drivers see, or the connection
+          CLEAR                       clears the screen
           EXIT\
         """;
 
@@ -143,6 +146,20 @@ public final class Console {
                     yield Optional.of("Tracing is " + (isTraced ? "on" : "off"));
                 }
                 case "SOURCE" -> source(text.substring("SOURCE".length()).strip());
+                case "DESC", "DESCRIBE" -> {
+                    execute(text);
+                    yield Optional.of("");
+                }
+                case "SHOW" -> Optional.of(show(words));
+                case "CLEAR", "CLS" -> {
+                    out.print("\033[H\033[2J");
+                    out.flush();
+                    yield Optional.of("");
+                }
+                case "COPY", "CAPTURE", "LOGIN", "PAGING", "HISTORY", "ELAPSED", "DEBUG" ->
+                    throw new CommandException(
+                            words.get(0).toUpperCase(Locale.ROOT)
+                                    + " is not supported by this shell; use cqlsh, which can connect to ringsim up or to a host");
                 case "HELP", "?" ->
                     Optional.of(HELP
                             + target.commands().stream()
@@ -160,6 +177,19 @@ public final class Console {
             fail(failure);
             return true;
         }
+    }
+
+    private String show(List<String> words) throws CommandException {
+        return switch (words.size() == 2 ? words.get(1).toUpperCase(Locale.ROOT) : "") {
+            case "HOST" -> target.banner();
+            case "VERSION" -> {
+                print(target.execute(
+                        "SELECT release_version, cql_version, native_protocol_version FROM system.local",
+                        new Settings("ONE", settings.serial(), settings.isTraced())));
+                yield "";
+            }
+            default -> throw new CommandException("usage: SHOW VERSION|HOST");
+        };
     }
 
     private void fail(CommandException failure) {

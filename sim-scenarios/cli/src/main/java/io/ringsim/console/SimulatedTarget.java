@@ -87,7 +87,11 @@ public final class SimulatedTarget implements Target {
     private NodeId coordinator;
     private String currentKeyspace = "";
 
-    private SimulatedTarget(SimulatedRing ring) {
+    /** Empty, or a clause that says that the scenario's keyspaces are left out. */
+    private final String omission;
+
+    private SimulatedTarget(SimulatedRing ring, String omission) {
+        this.omission = omission;
         this.ring = ring;
         var simulation = ring.simulation();
         this.timestamps = new TimestampGenerator(
@@ -98,10 +102,14 @@ public final class SimulatedTarget implements Target {
     /** Starts the initial ring of a scenario. The scenario's timeline is not executed. */
     public static SimulatedTarget of(Scenario scenario, long seed) {
         var start = ScenarioRing.of(scenario, seed);
-        return new SimulatedTarget(SimulatedRing.start(
-                withRows(start.design()),
-                start.settings(),
-                SimulationSettings.defaults().seed(seed)));
+        return new SimulatedTarget(
+                SimulatedRing.start(
+                        withRows(start.design()),
+                        start.settings(),
+                        SimulationSettings.defaults().seed(seed)),
+                start.design().hasRows()
+                        ? ""
+                        : "; the scenario's keyspaces are left out because they have no rows, so start with CREATE KEYSPACE");
     }
 
     private static RingDesign withRows(RingDesign design) {
@@ -122,7 +130,7 @@ public final class SimulatedTarget implements Target {
 
     @Override
     public String banner() {
-        return "A simulated ring of " + ring.nodes().size() + " nodes, seed " + ring.seed();
+        return "A simulated ring of " + ring.nodes().size() + " nodes, seed " + ring.seed() + omission;
     }
 
     @Override
@@ -380,7 +388,7 @@ public final class SimulatedTarget implements Target {
         var state = state();
         var keyspace = state.schema()
                 .keyspace(currentKeyspace)
-                .orElseThrow(() -> new CommandException("select a keyspace first, for example USE shop;"))
+                .orElseThrow(() -> new CommandException("select a keyspace first with USE" + omission))
                 .keyspace();
         var tokens = state.knowledge().view().ring();
         var text = key.replaceAll("^'|'$", "");

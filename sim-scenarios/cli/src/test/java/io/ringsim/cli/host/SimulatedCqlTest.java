@@ -92,6 +92,15 @@ class SimulatedCqlTest {
     }
 
     @Test
+    void theCommandsOfCqlshWorkOrAreRejectedByName() {
+        var ran = CommandResult.piped(
+                "desc keyspaces\nSHOW VERSION\nCOPY t TO 'f'\nclear\nREPLICAS a\n", "cql", "--simulated", "bootstrap");
+
+        assertThat(ran.out()).contains("system_schema", "release_version");
+        assertThat(ran.err()).hasLineCount(2).contains("COPY is not supported", "keyspaces are left out");
+    }
+
+    @Test
     void commandsAndStatementsMayShareALine() {
         var ran = CommandResult.piped(
                 "CONSISTENCY ALL; USE ringsim; EXPAND ON\nEXIT; nonsense;\n", "cql", "--simulated", "bootstrap");
