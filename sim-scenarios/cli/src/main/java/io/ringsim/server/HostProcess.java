@@ -87,11 +87,17 @@ public final class HostProcess implements AutoCloseable {
      * @throws IOException if the data directory is locked or belongs to another ring, or if an address cannot be bound
      */
     public static HostProcess start(HostConfig config) throws IOException {
+        return start(config, () -> {});
+    }
+
+    /** Starts a host, and runs a check after it has locked its data directory and before it binds any port. */
+    public static HostProcess start(HostConfig config, Runnable check) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
         config.directories().check(); // before a misplaced first directory is claimed
         var directory = HostDirectory.take(config.settings());
         var gcInspector = GcInspector.logging(config.gcLogThreshold(), config.gcWarnThreshold());
         try {
+            check.run();
             var stopped = new CompletableFuture<Done>();
             var requests = new RequestMetrics();
             var disks = config.directories().open();

@@ -59,7 +59,7 @@ public final class RunFolderException extends RuntimeException {
     }
 
     private static String remedyFor(String reason) {
-        return reason.contains("no space") || reason.contains("quota")
+        return reason.contains("no space") || reason.contains("not enough space") || reason.contains("quota")
                 ? "free some space or choose another directory"
                 : "check the directory or choose another one";
     }

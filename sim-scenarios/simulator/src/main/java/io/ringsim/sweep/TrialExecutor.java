@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs trials in parallel, each in its own simulation.
@@ -96,6 +97,7 @@ public final class TrialExecutor {
             BiConsumer<Long, RunResult> done) {
         var queue = new TrialQueue(trials, count, ends, done, isInterrupted);
         workers.accept(queue);
+        LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var pool = Executors.newFixedThreadPool(jobs);
         try {
             for (var worker : pool.invokeAll(Collections.nCopies(jobs, (Callable<Boolean>) () -> work(queue)))) {
@@ -106,6 +108,9 @@ public final class TrialExecutor {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while simulations were running", stopped);
         } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof OutOfMemoryError exhausted) {
+                throw exhausted;
+            }
             throw failed.getCause() instanceof RuntimeException unchecked
                     ? unchecked
                     : new IllegalStateException(failed.getCause());

@@ -3,6 +3,7 @@ package io.ringsim.cli.host;
 import io.ringsim.cli.run.SweepWorkers;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
+import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.host.DataFormat;
@@ -41,9 +42,9 @@ import picocli.CommandLine.Option;
                     + " for the next sweep at that address.",
             "",
             "Examples:",
-            "  ringsim node --config host1.conf",
-            "  ringsim node --storage-conf conf/storage-conf.xml",
-            "  ringsim node --worker 10.0.0.1:25600 --secret-file secret --jobs 8"
+            "  ringsim node --config examples/rings/host.conf",
+            "  ringsim node --storage-conf examples/internals/storage-conf.xml --check",
+            "  ringsim node --worker 127.0.0.1:25600 --secret-file secret --jobs 8"
         })
 public final class NodeCommand implements Callable<Integer> {
     private static final String LOG = "ringsim.log";
@@ -164,8 +165,8 @@ public final class NodeCommand implements Callable<Integer> {
                         configuration.file(),
                         Amounts.duration(parsing));
         try (var interrupt = Interrupt.watch(SHUTDOWN_TIMEOUT)) {
-            while (true) {
-                var reason = run(read, interrupt);
+            for (boolean isFirst = true; ; isFirst = false) {
+                var reason = run(read, interrupt, isFirst);
                 if (reason == HostProcess.TerminationReason.FAILED) {
                     shell.printErr(read.name() + " has terminated unexpectedly; the cause is in the log above");
                     return ExitCode.BUG;
@@ -179,6 +180,22 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
+    private static void checkPorts(HostConfig config) {
+        var artery = config.akka().getConfig("akka.remote.artery");
+        Ports.requireFree(
+                "port in the configuration",
+                artery.getString("bind.hostname"),
+                artery.getInt(artery.getString("bind.port").isEmpty() ? "canonical.port" : "bind.port"));
+        Ports.requireFree("admin.port", config.admin().address(), config.admin().port());
+        var settings = config.settings();
+        settings.channels().ifPresent(channels -> Ports.requireFree("stream-port", channels.bind(), channels.port()));
+        settings.clients().filter(ports -> ports.first() != 0).ifPresent(ports -> {
+            for (int node = 0; node < settings.nodes().size(); node++) {
+                Ports.requireFree("cql-port", ports.bindAddress(), ports.first() + node);
+            }
+        });
+    }
+
     /** Ends the command with exit code 5 if this release cannot use the data directory. */
     static void checkFormat(Path directory) {
         try {
@@ -188,8 +205,9 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    private HostProcess.TerminationReason run(HostConfig read, Interrupt interrupt) throws IOException {
-        try (var host = HostProcess.start(read)) {
+    private HostProcess.TerminationReason run(HostConfig read, Interrupt interrupt, boolean isFirst)
+            throws IOException {
+        try (var host = isFirst ? HostProcess.start(read, () -> checkPorts(read)) : HostProcess.start(read)) {
             interrupt.onInterrupt(host::stop);
             shell.printErr(read.name() + " is running; status at "
                     + (read.admin().tls().isPresent() ? "https://" : "http://")

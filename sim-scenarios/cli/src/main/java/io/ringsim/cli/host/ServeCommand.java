@@ -3,6 +3,7 @@ package io.ringsim.cli.host;
 import io.ringsim.cli.run.ScenarioFiles;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Interrupt;
+import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.input.Problems;
@@ -24,6 +25,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ringsim serve",
             "  ringsim serve bootstrap",
-            "  ringsim serve mine.yaml --speed 1",
+            "  ringsim serve examples/internals/join.yaml --speed 1",
             "  ringsim serve out/latest",
             "  ringsim serve 127.0.0.1:7180"
         })
@@ -107,6 +109,7 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
             return ExitCode.OK;
         }
         trust.checkAbsent();
+        Ports.requireFree("--port", "127.0.0.1", port);
         if ((!name.isEmpty() && Files.isDirectory(Path.of(name)))
                 || Path.of(name).endsWith("latest")) {
             String page = Report.render(RunFolder.read(Path.of(name)), "html");
@@ -131,6 +134,7 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
     }
 
     private void serve(Supplier<String> page, Optional<LiveRun> run, Runnable simulation) {
+        LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var stopRequested = new CountDownLatch(1);
         try (var interrupt = Interrupt.watch();
                 var server = LiveServer.start(port, page, run)) {

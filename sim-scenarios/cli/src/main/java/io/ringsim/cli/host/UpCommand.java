@@ -3,6 +3,8 @@ package io.ringsim.cli.host;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
+import io.ringsim.cli.terminal.IoErrors;
+import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.host.DataFormat;
@@ -137,6 +139,8 @@ public final class UpCommand implements Callable<Integer> {
         if (directory != null) {
             NodeCommand.checkFormat(directory);
         }
+        Ports.requireFree("--port", "127.0.0.1", port);
+        Ports.requireFree("--admin-port", "127.0.0.1", adminPort());
         LoggerFactory.getLogger(UpCommand.class)
                 .debug("Starting {} nodes", layout.nodes()); // initializes logging before several threads use it
         try (var interrupt = Interrupt.watch();
@@ -233,6 +237,9 @@ public final class UpCommand implements Callable<Integer> {
     private String remedy(IOException failure) {
         if (failure instanceof BindException) {
             return "choose another --port, or stop the process that uses the port";
+        }
+        if (IoErrors.isDiskFull(failure)) {
+            return "free some space, or choose another --directory";
         }
         return directory == null
                 ? "fix the first error in the log above, and start the ring again"

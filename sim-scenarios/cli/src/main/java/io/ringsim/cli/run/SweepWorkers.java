@@ -3,6 +3,7 @@ package io.ringsim.cli.run;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.LauncherAgent;
+import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.BadInput;
@@ -37,11 +38,9 @@ public final class SweepWorkers {
     /** Starts the host of a distributed sweep and prints the command with which workers join it. */
     static SweepHost listen(Shell shell, String address, String secretFile) {
         try {
-            var host = new SweepHost(
-                    Arguments.read("--listen", address, SweepWorkers::address),
-                    secret(secretFile),
-                    build(),
-                    shell::printErr);
+            var self = Arguments.read("--listen", address, SweepWorkers::address);
+            var secret = secret(secretFile);
+            var host = new SweepHost(free(self), secret, build(), shell::printErr);
             shell.printErr("add workers on other machines, with the same secret: ringsim node --worker " + address);
             return host;
         } catch (IOException failed) {
@@ -67,7 +66,7 @@ public final class SweepWorkers {
         try (var interrupt = Interrupt.watch()) {
             var self = workerAddress.isEmpty()
                     ? localAddressFor(sweep)
-                    : Arguments.read("--listen", workerAddress, SweepWorkers::address);
+                    : free(Arguments.read("--listen", workerAddress, SweepWorkers::address));
             String build = build();
             while (!interrupt.isRequested()) {
                 shell.printErr("waiting for a sweep at " + address + ", with " + Amounts.count(jobs, "job"));
@@ -93,6 +92,11 @@ public final class SweepWorkers {
                     "create one with head -c 24 /dev/urandom | base64, and pass it in this file or in " + SECRET);
         }
         return new SweepSecret(secret.strip());
+    }
+
+    private static InetSocketAddress free(InetSocketAddress address) {
+        Ports.requireFree("port for --listen", address.getHostString(), address.getPort());
+        return address;
     }
 
     private static InetSocketAddress address(String text) {

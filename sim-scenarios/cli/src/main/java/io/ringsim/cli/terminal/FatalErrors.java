@@ -1,6 +1,8 @@
 package io.ringsim.cli.terminal;
 
 import io.ringsim.runtime.RealWorld;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,34 +19,104 @@ public final class FatalErrors {
 
     private static volatile boolean isInstalled;
 
+    /** Built in advance, while there is memory. It suggests at least twice the current limit. */
+    private static final String HEAP_EXHAUSTED =
+            "ringsim: out of memory; allow a larger heap, for example with RINGSIM_JAVA_OPTS=-Xmx"
+                    + 2 * ((Runtime.getRuntime().maxMemory() >> 30) + 1) + "g";
+
     private FatalErrors() {}
 
-    /** Makes an uncaught {@link Error} on any thread fatal. Akka's threads have their own handler; see {@link Interrupt}. */
+    /** Makes an uncaught {@link Error} on any thread fatal. */
     public static void install() {
         isInstalled = true;
         reserve = new byte[RESERVE_BYTES];
-        Thread.setDefaultUncaughtExceptionHandler(FatalErrors::onUncaught);
+        var err = System.err;
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> onUncaught(thread, failure, err));
+        System.setErr(new AkkaErrorFilter(err));
     }
 
-    private static void onUncaught(Thread thread, Throwable failure) {
+    /** Prints one sentence and returns true if the failure or one of its causes is an {@link OutOfMemoryError}. */
+    public static boolean reportIfOutOfMemory(Throwable failure, PrintStream err) {
+        for (var cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof OutOfMemoryError) {
+                reserve = null;
+                var reason = cause.getMessage();
+                boolean isNative = reason != null && (reason.contains("native") || reason.contains("Metaspace"));
+                err.println(
+                        isNative
+                                ? "ringsim: out of memory outside the heap (" + reason
+                                        + "); raise the process's limits on memory and threads"
+                                : HEAP_EXHAUSTED);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Synchronized, because several threads usually run out of memory together. */
+    private static synchronized void haltIfOutOfMemory(Throwable failure, PrintStream err) {
+        boolean halts = true; // also if printing fails
+        try {
+            halts = reportIfOutOfMemory(failure, err);
+        } finally {
+            if (halts) {
+                Runtime.getRuntime().halt(ExitCode.ENVIRONMENT);
+            }
+        }
+    }
+
+    private static void onUncaught(Thread thread, Throwable failure, PrintStream err) {
+        haltIfOutOfMemory(failure, err);
         if (!(failure instanceof Error)) {
-            System.err.print("Exception in thread \"" + thread.getName() + "\" ");
-            failure.printStackTrace(System.err);
+            err.print("Exception in thread \"" + thread.getName() + "\" ");
+            failure.printStackTrace(err);
             return;
         }
-        reserve = null;
-        boolean isMemory = failure instanceof OutOfMemoryError;
         try {
-            if (isMemory) {
-                System.err.print("ringsim: out of memory (");
-                System.err.print(failure);
-                System.err.println("); allow a larger heap, for example with RINGSIM_JAVA_OPTS=-Xmx4g");
-            } else {
-                System.err.println("ringsim: fatal internal error. Please report this bug with the lines below.");
-                failure.printStackTrace(System.err);
-            }
+            err.println("ringsim: fatal internal error. Please report this bug with the lines below.");
+            failure.printStackTrace(err);
         } finally {
-            Runtime.getRuntime().halt(isMemory ? ExitCode.ENVIRONMENT : ExitCode.BUG);
+            Runtime.getRuntime().halt(ExitCode.BUG);
+        }
+    }
+
+    /**
+     * Replaces Akka's report of an {@link OutOfMemoryError}. Akka's threads have a handler that cannot be configured
+     * ({@code ActorSystemImpl#uncaughtExceptionHandler}). It prints a headline, which is dropped here, and then the error.
+     */
+    private static final class AkkaErrorFilter extends PrintStream {
+        private final PrintStream err;
+        private volatile boolean isInHeadline;
+
+        AkkaErrorFilter(PrintStream err) {
+            super(err, true, StandardCharsets.UTF_8);
+            this.err = err;
+        }
+
+        @Override
+        public void print(@Nullable String text) {
+            if ("Uncaught error from thread [".equals(text)) {
+                reserve = null;
+                isInHeadline = true;
+            } else if (!isInHeadline) {
+                err.print(text);
+            }
+        }
+
+        @Override
+        public void println(@Nullable String text) {
+            if (!isInHeadline) {
+                err.println(text);
+            }
+        }
+
+        @Override
+        public void println(@Nullable Object line) {
+            if (isInHeadline && line instanceof Throwable failure) {
+                haltIfOutOfMemory(failure, err);
+                isInHeadline = false;
+            }
+            err.println(line);
         }
     }
 

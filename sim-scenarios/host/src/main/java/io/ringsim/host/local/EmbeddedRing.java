@@ -159,7 +159,7 @@ public final class EmbeddedRing implements AutoCloseable {
                 .mapToInt(EmbeddedRing::numberOf)
                 .reduce(layout.nodes(), Math::max);
         for (int number = 1; number <= lastNumber; number++) {
-            addresses.put(idOf(number), loopback.assign(number));
+            addresses.put(idOf(number), freeAddress(loopback, number));
         }
         this.clockOffset = new SavedClockOffset(disks);
         var offset = clockOffset.read();
@@ -309,6 +309,16 @@ public final class EmbeddedRing implements AutoCloseable {
         return this.<RingHost.Command, RingHost.State>ask(host, TIMEOUT, RingHost.GetState::new)
                 .join()
                 .nodes();
+    }
+
+    /** Checks a node's address before the node starts, because Akka logs a failed bind with stack traces. */
+    private static InetSocketAddress freeAddress(LoopbackAddresses loopback, int number) throws IOException {
+        var address = loopback.assign(number);
+        if (!LoopbackAddresses.isFree(address)) {
+            throw new BindException(idOf(number) + " cannot listen: " + address.getHostString() + ":"
+                    + address.getPort() + " is in use");
+        }
+        return address;
     }
 
     private static int numberOf(NodeId node) {
@@ -693,11 +703,7 @@ public final class EmbeddedRing implements AutoCloseable {
         int number = ++lastNumber;
         var node = idOf(number);
         var tokens = layout.tokensToJoin(state().knowledge().view().ring(), number);
-        var address = loopback.assign(number);
-        if (!LoopbackAddresses.isFree(address)) {
-            throw new BindException(node + " cannot listen: " + address + " is in use");
-        }
-        addresses.put(node, address);
+        addresses.put(node, freeAddress(loopback, number));
         holdNodeEvents();
         try {
             bootstrap(node, tokens);

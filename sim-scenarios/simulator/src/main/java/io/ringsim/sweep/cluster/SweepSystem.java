@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /** Starts the actor systems of a sweep's host and workers, with the settings that they must share. */
 final class SweepSystem {
@@ -58,6 +59,7 @@ final class SweepSystem {
     static <T> ActorSystem<T> start(
             Behavior<T> guardian, InetSocketAddress self, InetSocketAddress sweep, SweepSecret secret)
             throws IOException {
+        LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var own = new TreeMap<String, Object>();
         own.put("akka.remote.artery.canonical.hostname", name(self));
         own.put("akka.remote.artery.canonical.port", self.getPort());

@@ -130,8 +130,10 @@ public final class SweepWorker {
         return CompletableFuture.supplyAsync(() -> run(trial), threads)
                 .whenComplete((result, failure) -> {
                     if (failure != null && failure.getCause() instanceof OutOfMemoryError) {
-                        end.complete(Optional.of("seed " + trial.seed()
-                                + " ran out of memory; allow a larger heap, or use fewer --jobs"));
+                        end.complete(
+                                Optional.of(
+                                        "seed " + trial.seed()
+                                                + " ran out of memory; allow a larger heap with RINGSIM_JAVA_OPTS=-Xmx..., or use fewer --jobs"));
                     } else if (failure != null) {
                         log.accept("seed " + trial.seed() + " could not be run here, so the sweep host will run it: "
                                 + failure.getMessage());
