@@ -2,10 +2,15 @@ package io.ringsim.cli;
 
 import io.ringsim.cli.terminal.FatalErrors;
 import io.ringsim.cli.terminal.Interrupt;
+import io.ringsim.cli.terminal.IoErrors;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.scenario.run.RingRunner;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
@@ -20,11 +25,25 @@ public final class Main {
                 new PrintStream(System.out, false, StandardCharsets.UTF_8),
                 new PrintStream(System.err, true, StandardCharsets.UTF_8),
                 System.in,
-                Terminal.of(System.getProperties(), System.getenv()),
+                Terminal.of(System.getProperties(), System.getenv(), Terminal::hasConsole),
                 RingRunner::new);
         int exitCode = Commands.execute(shell, args);
-        shell.out().flush();
+        if (shell.out().checkError()) {
+            reportFullDisk(shell);
+        }
         Interrupt.commandFinished(exitCode);
         System.exit(exitCode);
+    }
+
+    /** Writes once more to learn the error that {@link PrintStream} hides. A closed pipe, as after {@code head}, needs no message. */
+    private static void reportFullDisk(Shell shell) {
+        try {
+            new FileOutputStream(FileDescriptor.out).write('\n');
+        } catch (IOException failed) {
+            if (IoErrors.isDiskFull(failed)) {
+                shell.printErr("ringsim: "
+                        + IoErrors.describe(new UncheckedIOException("cannot write standard output", failed)));
+            }
+        }
     }
 }

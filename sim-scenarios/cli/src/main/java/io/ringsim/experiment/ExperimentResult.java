@@ -4,6 +4,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RunResult;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,9 +77,14 @@ public record ExperimentResult(List<VariantResult> variants) {
 
     /** Formats the counts of the outcomes that occurred: {@code 5 passed, 1 failed}. */
     public static String outcomes(ToLongFunction<RunResult.Verdict> count) {
+        return outcomes(count, RunJson::word);
+    }
+
+    /** Returns the number of runs for each outcome, with the given word for each. */
+    public static String outcomes(ToLongFunction<RunResult.Verdict> count, Function<RunResult.Verdict, String> word) {
         String text = Stream.of(RunResult.Verdict.values())
                 .filter(outcome -> count.applyAsLong(outcome) > 0)
-                .map(outcome -> count.applyAsLong(outcome) + " " + RunJson.word(outcome))
+                .map(outcome -> count.applyAsLong(outcome) + " " + word.apply(outcome))
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? "not run" : text;
     }

@@ -1,19 +1,25 @@
 package io.ringsim.cli.plan;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.host.Profile;
+import io.ringsim.operation.Alter;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.plan.Availability;
 import io.ringsim.plan.Balance;
 import io.ringsim.plan.Plan;
+import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Topology;
 import io.ringsim.report.Csv;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.scenario.file.Replications;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,7 +65,7 @@ final class PlanPrinter {
                 .flatMap(List::stream)
                 .toList();
         switch (format) {
-            case TEXT -> shell.out().print(text());
+            case TEXT -> shell.out().print(text(shell.terminal()));
             case JSON -> {
                 var keyspaces = ranges.entrySet().stream()
                         .map(each -> new Plan.KeyspacePlan(each.getKey(), each.getValue()))
@@ -90,8 +96,8 @@ final class PlanPrinter {
         }
     }
 
-    private String text() {
-        text.append("Verdict: ").append(forecast.verdict()).append('\n');
+    private String text(Terminal terminal) {
+        text.append("Verdict: ").append(painted(forecast.verdict(), terminal)).append('\n');
         forecast.plans().stream()
                 .filter(plan -> !plan.verdict().works())
                 .forEach(plan -> text.append("! ")
@@ -105,7 +111,8 @@ final class PlanPrinter {
         boolean isSingle = forecast.change().kind() == Change.Kind.OPERATION;
         Plan first = forecast.plans().get(0);
         if (!isSingle || !first.peers().isEmpty()) {
-            text.append(isSingle ? peers(first) : steps()).append('\n');
+            text.append(terminal.fit((isSingle ? peers(first) : steps(terminal)).toString()))
+                    .append('\n');
         }
         if (forecast.verdict().works()) {
             duration();
@@ -137,11 +144,32 @@ final class PlanPrinter {
                 + forecast.before().userKeyspaces().stream()
                         .map(keyspace -> ", " + keyspace.name() + " "
                                 + keyspace.replication().name() + " RF "
-                                + keyspace.replication().replicationFactor())
+                                + factors(keyspace.replication()))
                         .collect(Collectors.joining());
     }
 
+    private static String painted(PlanVerdict verdict, Terminal terminal) {
+        var color = switch (verdict) {
+            case WILL_WORK -> Color.GREEN;
+            case WITH_RISKS -> Color.YELLOW;
+            case WILL_FAIL, REFUSED -> Color.RED;
+        };
+        return terminal.paint(color, verdict.toString());
+    }
+
+    private String factors(ReplicationStrategy replication) {
+        return Replications.isPerDatacenter(replication) && ring.datacenters().size() > 1
+                ? ring.datacenters().stream()
+                        .map(name -> name + "=" + replication.replicationFactor(name))
+                        .collect(Collectors.joining(","))
+                : String.valueOf(replication.replicationFactor());
+    }
+
     private static String label(Plan plan) {
+        if (plan.operation() instanceof Alter alter) {
+            return plan.label() + " (RF "
+                    + alter.datacenter().map(name -> name + "=").orElse("") + alter.replicas() + ")";
+        }
         NodeId node = plan.operation().node();
         boolean wasMember = plan.before().ring().isMember(node);
         return wasMember == plan.after().ring().isMember(node)
@@ -169,7 +197,7 @@ final class PlanPrinter {
                 "total", "", Amounts.count(ranges), Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()));
     }
 
-    private TextTable steps() {
+    private TextTable steps(Terminal terminal) {
         var table = new TextTable("Step", ">Streams", ">Time", "Fullest disk", ">Balance", "Verdict");
         for (Plan plan : forecast.plans()) {
             table.row(
@@ -178,7 +206,7 @@ final class PlanPrinter {
                     plan.verdict().works() ? Amounts.duration(plan.estimate().likely()) : "",
                     plan.fullestDisk().map(Plan.DiskUse::toString).orElse(""),
                     ratio(plan.after().rackSkew()),
-                    plan.verdict().toString());
+                    painted(plan.verdict(), terminal));
         }
         return table.row(
                 "total",

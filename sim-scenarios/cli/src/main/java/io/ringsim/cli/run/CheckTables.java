@@ -1,5 +1,7 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.cli.terminal.Color;
+import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.report.CheckText;
@@ -12,18 +14,19 @@ final class CheckTables {
     private CheckTables() {}
 
     /** Returns one summary line for a passing run, and otherwise, or if asked, the table of all checks as well. */
-    static String ofRun(RunResult run, boolean isVerbose) {
-        var summary = "Checks: " + CheckText.summary(run);
+    static String ofRun(RunResult run, boolean isVerbose, Terminal terminal) {
+        var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run));
         if (!isVerbose && run.outcome() == RunResult.Verdict.PASSED) {
             return summary + "; --verbose lists them\n";
         }
+        var failed = terminal.paint(Color.RED, "FAILED");
         var table = new TextTable("Check", "Result", "Detail");
         run.expectations()
                 .forEach(one -> table.row(
-                        one.name(), one.failsRun() ? "FAILED" : one.status().toString(), one.detail()));
+                        one.name(), one.failsRun() ? failed : one.status().toString(), one.detail()));
         run.invariants()
-                .forEach(one -> table.row(
-                        one.name(), one.failsRun() ? "FAILED" : CheckText.status(one), CheckText.detail(one)));
+                .forEach(one ->
+                        table.row(one.name(), one.failsRun() ? failed : CheckText.status(one), CheckText.detail(one)));
         var text = new StringBuilder().append(table).append('\n');
         var tolerated = run.invariants().stream()
                 .flatMap(check -> CheckText.tolerated(check).stream().map(line -> "  " + check.name() + ": " + line))

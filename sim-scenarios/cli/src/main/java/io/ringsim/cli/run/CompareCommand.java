@@ -5,6 +5,7 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.experiment.MetricSelection;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "A difference between two single runs may be due to the seed. For confidence intervals, use run --vary with --seeds.",
             "",
             "Example:",
-            "  ringsim compare out/bootstrap/1 out/bootstrap/2"
+            "  ringsim run bootstrap --seeds 1..2 && ringsim compare out/bootstrap/1 out/bootstrap/2"
         })
 public final class CompareCommand implements Callable<Integer> {
     private static final int SETTINGS_SHOWN = 30;
@@ -69,8 +70,8 @@ public final class CompareCommand implements Callable<Integer> {
                     run.result().reason());
         }
 
-        String text() {
-            return folder + ": " + RunJson.word(outcome) + (reason.isEmpty() ? "" : ", " + reason);
+        String text(Terminal terminal) {
+            return folder + ": " + terminal.verdict(outcome) + (reason.isEmpty() ? "" : ", " + reason);
         }
     }
 
@@ -108,7 +109,7 @@ public final class CompareCommand implements Callable<Integer> {
         return output.format() == Format.TEXT ? selection.orOverview(available) : selection.orAll(available);
     }
 
-    private static String text(Side one, Side other, RunComparison comparison) {
+    private String text(Side one, Side other, RunComparison comparison) {
         var settings = new TextTable("Setting", "A", "B");
         comparison.settings().stream()
                 .limit(SETTINGS_SHOWN)
@@ -127,7 +128,7 @@ public final class CompareCommand implements Callable<Integer> {
                     signed(change.absolute(), value -> metric.format(value).replace("%", " points")),
                     signed(change.percent(), percent -> Amounts.decimal(percent, 1) + "%"));
         }
-        return "A  " + one.text() + "\nB  " + other.text() + "\n\n"
+        return "A  " + one.text(shell.terminal()) + "\nB  " + other.text(shell.terminal()) + "\n\n"
                 + (comparison.settings().isEmpty() ? "The settings are equal.\n" : settings)
                 + (more > 0 ? "... and " + more + " more; --format csv lists all of them\n" : "") + "\n" + table;
     }

@@ -3,6 +3,7 @@ package io.ringsim.cli.run;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
@@ -52,7 +53,7 @@ final class DiffPrinter {
 
     private String text(RunDiff diff) {
         if (diff.first().isEmpty()) {
-            return "Equal: " + Amounts.count(diff.events(), "event") + ".\n";
+            return shell.terminal().paint(Color.GREEN, "Equal") + ": " + Amounts.count(diff.events(), "event") + ".\n";
         }
         var text = new StringBuilder(text(diff.first().get()));
         if (diff.story().isEmpty()) {
@@ -69,8 +70,9 @@ final class DiffPrinter {
         var text = new StringBuilder();
         text.append(
                 found.alike() == 0
-                        ? "The first event differs:\n"
-                        : Amounts.count(found.alike(), "event") + " in common, then the runs diverge:\n");
+                        ? "The first event " + shell.terminal().paint(Color.RED, "differs") + ":\n"
+                        : Amounts.count(found.alike(), "event") + " in common, then the runs "
+                                + shell.terminal().paint(Color.RED, "diverge") + ":\n");
         found.before().forEach(line -> line(text, "", width, line.words()));
         line(text, first, width, found.first().map(Divergence.Line::words).orElse("(end of run)"));
         line(text, second, width, found.second().map(Divergence.Line::words).orElse("(end of run)"));

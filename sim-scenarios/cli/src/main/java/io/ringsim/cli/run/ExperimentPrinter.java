@@ -76,7 +76,7 @@ final class ExperimentPrinter {
             return;
         }
         String table = (result.keys().isEmpty() ? rowPerMetric() : rowPerVariant()).toString();
-        shell.out().print(table + "\n");
+        shell.out().print(shell.terminal().fit(table) + "\n");
         if (table.contains("+/-")) {
             shell.out().print("Values are means over the seeds +/- their 95% confidence intervals.\n");
         }
@@ -117,7 +117,7 @@ final class ExperimentPrinter {
         for (var variant : result.variants()) {
             table.row(cells(
                     keys.stream().map(variant::value),
-                    Stream.of(ExperimentResult.outcomes(variant.totals()::count)),
+                    Stream.of(ExperimentResult.outcomes(variant.totals()::count, shell.terminal()::verdict)),
                     metrics.stream().map(variant::format)));
         }
         return table;

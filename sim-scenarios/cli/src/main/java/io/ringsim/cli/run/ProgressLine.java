@@ -25,7 +25,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
     private static final long QUIET_NANOS = 2 * NANOS_PER_SECOND;
 
     private static final int STEP_PERCENT = 5;
-    private static final int BAR_WIDTH = 24;
+    private static final int BAR_WIDTH = 16;
 
     private final Shell shell;
     private final ProgressStyle style;
@@ -106,34 +106,26 @@ final class ProgressLine implements RunListener, AutoCloseable {
         double fraction = fraction(progress);
         double seconds = Math.max(1e-3, (now - startNanos) / 1e9);
         var text = new StringBuilder(String.format(Locale.ROOT, "%3d%%", (int) (fraction * 100)));
-        text.append("  ")
-                .append(Amounts.count(Math.round(progress.events() / seconds)))
-                .append(" events/s");
-        if (fraction > 0.01) {
-            text.append(", ")
-                    .append(Amounts.duration(Duration.ofMillis(Math.round(seconds * (1 - fraction) / fraction * 1e3))))
-                    .append(" remaining");
-        }
-        text.append("; virtual ").append(Amounts.duration(progress.virtualTime()));
-        if (!progress.operations().isEmpty()) {
-            Underway first = progress.operations().get(0);
-            text.append(": ")
-                    .append(first.operation())
-                    .append(' ')
-                    .append(first.node())
-                    .append(", ")
-                    .append(first.phase());
+        // A narrow terminal cuts the end of the line, so the most useful parts come first.
+        var operation = progress.operations().stream().findFirst();
+        text.append("  virtual ").append(Amounts.duration(progress.virtualTime()));
+        operation.ifPresent(first -> {
+            text.append(": ").append(first.operation()).append(' ').append(first.node());
             if (first.total() > 0) {
-                text.append(' ')
-                        .append(Amounts.bytes(first.bytes()))
-                        .append(" of ")
-                        .append(Amounts.bytes(first.total()));
+                text.append(", " + Amounts.bytes(first.bytes()) + " of " + Amounts.bytes(first.total()));
             }
+        });
+        if (fraction > 0.01) {
+            var remaining = Duration.ofMillis(Math.round(seconds * (1 - fraction) / fraction * 1e3));
+            text.append("; ").append(Amounts.duration(remaining)).append(" remaining");
+        }
+        operation.ifPresent(first -> {
+            text.append("; ").append(first.phase());
             if (!first.remaining().isZero()) {
                 text.append(", ").append(Amounts.duration(first.remaining())).append(" virtual time remaining");
             }
-        }
-        return text.toString();
+        });
+        return text + "; " + Amounts.count(Math.round(progress.events() / seconds)) + " events/s";
     }
 
     private void draw(String line) {

@@ -1,7 +1,9 @@
 package io.ringsim.cli.run;
 
+import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.data.Amounts;
 import io.ringsim.report.RunJson;
@@ -53,7 +55,7 @@ final class RunPrinter {
     /** Prints the outcome, and the commands that examine a failure, to standard error. */
     void printSummary(RunResult result) {
         explainCommand(result).ifPresent(command -> shell.printErr("Explain " + command));
-        shell.printErr(summaryLine(result));
+        shell.printErr(summaryLine(result, Terminal.NONE));
     }
 
     private void text(RunResult result) {
@@ -62,7 +64,7 @@ final class RunPrinter {
                 .append(", seed ")
                 .append(result.seed())
                 .append(": ")
-                .append(RunJson.word(result.outcome()));
+                .append(shell.terminal().verdict(result.outcome()));
         if (!result.reason().isEmpty()) {
             text.append(", ").append(result.reason());
         }
@@ -75,7 +77,7 @@ final class RunPrinter {
                 .forEach(fault -> text.append("Warning: " + fault.fault() + " " + fault.detail() + "\n\n"));
         result.clients().ifPresent(clients -> text.append(ClientTable.of(clients, result.invariants())));
         resources(result.resources(), text);
-        text.append(CheckTables.ofRun(result, isVerbose));
+        text.append(CheckTables.ofRun(result, isVerbose, shell.terminal()));
         text.append("Virtual time ").append(Amounts.duration(result.virtualTime()));
         text.append(", wall time ").append(Amounts.duration(result.wallTime()));
         text.append(", ")
@@ -87,16 +89,16 @@ final class RunPrinter {
                 .append('\n');
         explainCommand(result)
                 .ifPresent(command -> text.append("Explain ").append(command).append('\n'));
-        text.append(summaryLine(result)).append('\n');
-        shell.out().print(text);
+        text.append(summaryLine(result, shell.terminal())).append('\n');
+        shell.out().print(shell.terminal().fit(text));
     }
 
-    private static void operation(RunResult.OperationRun operation, StringBuilder text) {
+    private void operation(RunResult.OperationRun operation, StringBuilder text) {
         text.append(operation.operation())
                 .append(' ')
                 .append(operation.node())
                 .append(' ')
-                .append(RunJson.word(operation.outcome()))
+                .append(shell.terminal().paint(color(operation), RunJson.word(operation.outcome())))
                 .append(isAsExpected(operation) ? " as expected" : "");
         text.append(", ")
                 .append(Amounts.timestamp(operation.started()))
@@ -145,12 +147,19 @@ final class RunPrinter {
                         + " of the capacity\n\n"));
     }
 
+    private static Color color(RunResult.OperationRun operation) {
+        if (operation.outcome() == Expectation.Outcome.COMPLETED) {
+            return Color.GREEN;
+        }
+        return operation.expected() ? Color.YELLOW : Color.RED;
+    }
+
     private static boolean isAsExpected(RunResult.OperationRun operation) {
         return operation.expected() && operation.outcome() != Expectation.Outcome.COMPLETED;
     }
 
-    private String summaryLine(RunResult result) {
-        return "seed " + result.seed() + ": " + RunJson.word(result.outcome())
+    private String summaryLine(RunResult result, Terminal terminal) {
+        return "seed " + result.seed() + ": " + terminal.verdict(result.outcome())
                 + (result.outcome() == RunResult.Verdict.PASSED ? "" : "; reproduce with " + replayCommand(result));
     }
 

@@ -6,7 +6,6 @@ import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.SampleMean;
 import io.ringsim.experiment.VariantResult;
-import io.ringsim.report.RunJson;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sweep.CheckCoverage;
@@ -41,7 +40,7 @@ final class SweepPrinter {
     /** Prints the number of seeds per outcome, and each distinct failure. */
     void printOutcomes() {
         var text = new StringBuilder(variant.folder().label() + ": " + Amounts.count(sweep.seeds(), "seed") + ", "
-                + ExperimentResult.outcomes(sweep::count) + "\n\n");
+                + ExperimentResult.outcomes(sweep::count, shell.terminal()::verdict) + "\n\n");
         var failures = sweep.failures();
         failures.stream().limit(GROUPS_SHOWN).forEach(group -> text.append(group(group, sweep.seeds())));
         if (failures.size() > GROUPS_SHOWN) {
@@ -74,7 +73,7 @@ final class SweepPrinter {
                         formatPercentile(metric, 90),
                         formatPercentile(metric, 99),
                         formatPercentile(metric, 100)));
-        shell.out().print(text.append(sweep.metrics().isEmpty() ? "" : table + "\n"));
+        shell.out().print(shell.terminal().fit(text.append(sweep.metrics().isEmpty() ? "" : table + "\n")));
     }
 
     private static TextTable requests(SweepResult sweep) {
@@ -96,7 +95,7 @@ final class SweepPrinter {
         String which = group.seeds().size() == 1
                 ? "seed " + first.seed()
                 : group.seeds().size() + " of " + seeds + " seeds, first " + first.seed();
-        return which + ": " + RunJson.word(first.outcome()) + ", " + first.reason() + "\n  " + replay(first)
+        return which + ": " + shell.terminal().verdict(first.outcome()) + ", " + first.reason() + "\n  " + replay(first)
                 + "\n"
                 + runs.explainCommand(first)
                         .filter(any -> variant.folder().holds(first))

@@ -1,6 +1,7 @@
 package io.ringsim.cli.run;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import io.ringsim.cli.terminal.Color;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  ringsim validate scenario.yaml",
+            "  ringsim validate examples/internals/join.yaml",
             "  ringsim validate --schema > ringsim-scenario-1.schema.json"
         })
 public final class ValidateCommand implements Callable<Integer> {
@@ -117,7 +118,9 @@ public final class ValidateCommand implements Callable<Integer> {
         shell.warn(checked.warnings());
         checked.errors().forEach(error -> shell.printErr(error.toString()));
         checked.experiment()
-                .ifPresent(experiment -> shell.out().print(checked.file() + ": " + describe(experiment) + "\n"));
+                .ifPresent(experiment -> shell.out()
+                        .print(shell.terminal().paint(Color.GREEN, checked.file()) + ": " + describe(experiment)
+                                + "\n"));
         if (checked.experiment().isEmpty()) {
             int count = checked.errors().size();
             shell.printErr(checked.file() + ": " + count + " error" + (count == 1 ? "" : "s"));

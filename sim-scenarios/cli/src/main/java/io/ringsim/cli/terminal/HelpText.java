@@ -16,7 +16,6 @@ public final class HelpText {
     /** A width larger than any help line, which disables picocli's own wrapping. */
     private static final int UNLIMITED_WIDTH = 10_000;
 
-    private static final Pattern COLOR = Pattern.compile("\u001B\\[[0-9;]*m");
     private static final Pattern SYNOPSIS = Pattern.compile("Usage: (?:[a-z]+ )+");
     private static final Pattern TABLE_ROW = Pattern.compile(" +\\S+(?: \\S+)* {2,}");
     private static final Pattern EXAMPLE = Pattern.compile("  \\w.*");
@@ -43,7 +42,7 @@ public final class HelpText {
     }
 
     private static String wrapped(String line, int width) {
-        var plain = plain(line);
+        var plain = Color.strip(line);
         if (plain.length() <= width) {
             return line;
         }
@@ -58,7 +57,7 @@ public final class HelpText {
         var wrapped = new StringBuilder(" ".repeat(Math.min(room, start(plain))));
         int column = wrapped.length();
         for (int i = 0; i < words.length; i++) {
-            int length = plain(words[i]).length();
+            int length = Color.strip(words[i]).length();
             if (i > 0 && column + 1 + length + end.length() <= width) {
                 wrapped.append(' ');
                 column++;
@@ -70,10 +69,6 @@ public final class HelpText {
             column += length;
         }
         return wrapped.toString();
-    }
-
-    private static String plain(String text) {
-        return COLOR.matcher(text).replaceAll("");
     }
 
     private static int start(String line) {

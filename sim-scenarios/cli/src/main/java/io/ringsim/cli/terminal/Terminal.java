@@ -1,7 +1,14 @@
 package io.ringsim.cli.terminal;
 
+import io.ringsim.report.RunJson;
+import io.ringsim.scenario.log.RunResult;
+import java.io.Console;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The properties of the terminal. Java cannot detect whether a single stream is a terminal, so the launcher script
@@ -18,14 +25,67 @@ public record Terminal(boolean outIsTerminal, boolean errIsTerminal, int columns
     /** The properties used when no terminal is attached, for example in a pipe. */
     public static final Terminal NONE = new Terminal(false, false, DEFAULT_COLUMNS, false);
 
-    public static Terminal of(Properties properties, Map<String, String> environment) {
-        boolean color =
-                !environment.containsKey("NO_COLOR") && !"dumb".equals(environment.getOrDefault("TERM", "dumb"));
+    /**
+     * Returns the terminal that the launcher describes.
+     *
+     * @param hasConsole decides for a stream that the launcher does not describe, as on Windows or with {@code java -jar}
+     */
+    public static Terminal of(Properties properties, Map<String, String> environment, BooleanSupplier hasConsole) {
+        // Windows Terminal sets no TERM. The older Windows console would print the escape codes literally.
+        var term = environment.getOrDefault("TERM", environment.containsKey("WT_SESSION") ? "xterm" : "dumb");
+        Predicate<String> isTerminal = key ->
+                properties.containsKey(key) ? "true".equals(properties.getProperty(key)) : hasConsole.getAsBoolean();
         return new Terminal(
-                "true".equals(properties.getProperty("ringsim.stdout.tty")),
-                "true".equals(properties.getProperty("ringsim.stderr.tty")),
-                columns(properties.getProperty("ringsim.columns", "")),
-                color);
+                isTerminal.test("ringsim.stdout.tty"),
+                isTerminal.test("ringsim.stderr.tty"),
+                columns(properties.getProperty("ringsim.columns", environment.getOrDefault("COLUMNS", ""))),
+                !environment.containsKey("NO_COLOR") && !term.equals("dumb"));
+    }
+
+    /** Returns whether standard input and output are both a terminal. JDK 22 to 24 also have a console in a pipe. */
+    @SuppressWarnings("SystemConsoleNull")
+    public static boolean hasConsole() {
+        var console = System.console();
+        try {
+            return console != null
+                    && Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
+        } catch (ReflectiveOperationException beforeJdk22) {
+            return true;
+        }
+    }
+
+    /** Returns text for standard output, in colour if that is a terminal that allows it. */
+    public String paint(Color shade, String text) {
+        return outIsTerminal && color ? shade.apply(text) : text;
+    }
+
+    /** Returns the word for a verdict, for standard output. */
+    public String verdict(RunResult.Verdict verdict) {
+        return paint(Color.of(verdict), RunJson.word(verdict));
+    }
+
+    /** Wraps the table rows of a text between words, if standard output is a terminal. Other lines stay whole, so that commands and paths can be copied. */
+    public String fit(CharSequence text) {
+        return outIsTerminal
+                ? Stream.of(text.toString().split("\n", -1))
+                        .map(line -> line.strip().contains("  ") ? wrapped(line) : line)
+                        .collect(Collectors.joining("\n"))
+                : text.toString();
+    }
+
+    private String wrapped(String row) {
+        var text = new StringBuilder();
+        int column = 0;
+        for (var word : row.split("(?<=\\S)(?= )", -1)) {
+            if (column > 0 && column + Color.strip(word).length() > columns) {
+                text.append('\n');
+                word = "    " + word.strip();
+                column = 0;
+            }
+            text.append(word);
+            column += Color.strip(word).length();
+        }
+        return text.toString();
     }
 
     private static int columns(String text) {

@@ -35,7 +35,7 @@ public final class TextTable {
         for (List<String> row : rows) {
             var line = new StringBuilder();
             for (int i = 0; i < row.size(); i++) {
-                String padding = " ".repeat(widths[i] - row.get(i).length());
+                String padding = " ".repeat(widths[i] - Color.strip(row.get(i)).length());
                 line.append(right.get(i) ? padding + row.get(i) : row.get(i) + padding)
                         .append("  ");
             }
@@ -45,6 +45,9 @@ public final class TextTable {
     }
 
     private int width(int column) {
-        return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0);
+        return rows.stream()
+                .mapToInt(row -> Color.strip(row.get(column)).length())
+                .max()
+                .orElse(0);
     }
 }

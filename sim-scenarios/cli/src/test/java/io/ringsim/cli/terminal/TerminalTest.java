@@ -1,0 +1,31 @@
+package io.ringsim.cli.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+
+class TerminalTest {
+    private static String painted(Map<String, String> environment, boolean hasConsole) {
+        return Terminal.of(new Properties(), environment, () -> hasConsole).paint(Color.RED, "failed");
+    }
+
+    @Test
+    void usesColourOnlyOnATerminalThatAllowsIt() {
+        assertThat(painted(Map.of("TERM", "xterm"), true)).isEqualTo("\033[31mfailed\033[0m");
+        assertThat(painted(Map.of("WT_SESSION", "1"), true)).isEqualTo("\033[31mfailed\033[0m");
+        assertThat(painted(Map.of("TERM", "xterm"), false)).isEqualTo("failed");
+        assertThat(painted(Map.of("TERM", "xterm", "NO_COLOR", "1"), true)).isEqualTo("failed");
+        assertThat(painted(Map.of(), true)).isEqualTo("failed");
+    }
+
+    @Test
+    void aColouredTableStaysAlignedAndWrapsBetweenWords() {
+        var terminal = new Terminal(true, true, 20, true);
+        var table = new TextTable("Result", "Detail").row(terminal.paint(Color.RED, "no"), "three writes were lost");
+
+        assertThat(Color.strip(terminal.fit(table.toString())))
+                .isEqualTo("Result  Detail\nno      three writes\n    were lost\n");
+    }
+}
