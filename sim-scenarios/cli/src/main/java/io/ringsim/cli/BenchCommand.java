@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Baselines and limits are measured in the same run. Rings of 10,000 nodes are measured only by gossip --full, which needs about 4"
                     + " more minutes and 2 GiB of heap. The benchmarks and their baselines, RocksDB and ScaleCube, are"
-                    + " not in ringsim.jar; ./ringsim builds them on first use. Benchmarks that write files report the best of several rounds,"
+                    + " not in ringsim.jar; they need a checkout of the sources, where ./ringsim builds them on first use. Benchmarks that write files report the best of several rounds,"
                     + " and the others report the median. JSON output has the worst, the median and the best round.",
             "",
             "RINGSIM_JAVA_OPTS=-Dringsim.bench.quick=true runs a short smoke test of each benchmark;"
@@ -82,8 +82,7 @@ public final class BenchCommand implements Callable<Integer> {
     public Integer call() {
         var provider = ServiceLoader.load(Provider.class).findFirst();
         if (provider.isEmpty()) {
-            shell.printErr("ringsim bench: the benchmarks are not in ringsim.jar; run ./ringsim bench in a clone of the"
-                    + " repository, which builds them");
+            shell.printErr("ringsim bench: the benchmarks need a checkout of the sources; run ./ringsim bench there");
             return ExitCode.ENVIRONMENT;
         }
         provider.get().run(new Request(name, full, slowReceiver, files, output.format()), shell);

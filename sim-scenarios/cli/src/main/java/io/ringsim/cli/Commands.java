@@ -19,6 +19,7 @@ import io.ringsim.cli.plan.TokenCommand;
 import io.ringsim.cli.run.CompareCommand;
 import io.ringsim.cli.run.DiffCommand;
 import io.ringsim.cli.run.ExplainCommand;
+import io.ringsim.cli.run.InitCommand;
 import io.ringsim.cli.run.ReplayCommand;
 import io.ringsim.cli.run.ReportCommand;
 import io.ringsim.cli.run.RunCommand;
@@ -27,12 +28,13 @@ import io.ringsim.cli.run.SuiteCommand;
 import io.ringsim.cli.run.TraceCommand;
 import io.ringsim.cli.run.ValidateCommand;
 import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.FatalErrors;
 import io.ringsim.cli.terminal.HelpText;
+import io.ringsim.cli.terminal.IoErrors;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.host.DataFormat;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
-import io.ringsim.input.Suggestion;
 import io.ringsim.plugin.PluginException;
 import io.ringsim.report.RunFolderException;
 import io.ringsim.scenario.file.PluginJars;
@@ -43,14 +45,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IFactory;
-import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -60,6 +61,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "ringsim",
         description = "RingSim is a deterministic simulation framework for Cassandra-style rings.",
         synopsisSubcommandLabel = "COMMAND",
+        commandListHeading = "",
         footer = {
             "",
             "Exit codes: 0 passed; 1 a check failed or an operation was rejected; 2 invalid arguments or"
@@ -68,49 +70,67 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "",
             "Examples:",
             "  ringsim run bootstrap",
-            "  ringsim plan decommission --ring ring.txt --status status.txt --replication SimpleStrategy:3 --node n3",
-            "  ringsim COMMAND --help"
+            "  ringsim init && ringsim run scenario.yaml",
+            "  ringsim plan add --ring examples/cluster/status.txt --count 3",
+            "  ringsim help run"
         })
 public final class Commands {
-    /** All subcommands, in the order in which the help lists them. */
-    private static final List<Class<?>> ALL = List.of(
-            RunCommand.class,
-            ReplayCommand.class,
-            CompareCommand.class,
-            DiffCommand.class,
-            ShrinkCommand.class,
-            TraceCommand.class,
-            ExplainCommand.class,
-            SuiteCommand.class,
-            ValidateCommand.class,
-            PlanCommand.class,
-            RingCommand.class,
-            ProgressCommand.class,
-            TokenCommand.class,
-            ReplicasCommand.class,
-            ReportCommand.class,
-            ServeCommand.class,
-            BenchCommand.class,
-            ImportCommand.class,
-            DumpCommand.class,
-            UpCommand.class,
-            CqlCommand.class,
-            NodeCommand.class,
-            HashPasswordCommand.class,
-            AdminCommand.class,
-            LiveCommand.Status.class,
-            LiveCommand.Netstats.class,
-            LiveCommand.Info.class,
-            LiveCommand.Gossipinfo.class,
-            CompletionCommand.class,
-            VersionCommand.class);
+    /** The commands for one task, which the help lists together. */
+    private record Group(String heading, List<Class<?>> commands) {}
+
+    private static final List<Group> GROUPS = List.of(
+            new Group(
+                    "Simulate",
+                    List.of(
+                            InitCommand.class,
+                            RunCommand.class,
+                            SuiteCommand.class,
+                            ValidateCommand.class,
+                            ServeCommand.class)),
+            new Group(
+                    "Examine a run",
+                    List.of(
+                            ReportCommand.class,
+                            CompareCommand.class,
+                            TraceCommand.class,
+                            ExplainCommand.class,
+                            ShrinkCommand.class,
+                            ReplayCommand.class,
+                            DiffCommand.class)),
+            new Group(
+                    "Plan a change to a Cassandra cluster",
+                    List.of(
+                            PlanCommand.class,
+                            RingCommand.class,
+                            ProgressCommand.class,
+                            TokenCommand.class,
+                            ReplicasCommand.class,
+                            ImportCommand.class)),
+            new Group("Develop against a local ring", List.of(UpCommand.class, CqlCommand.class)),
+            new Group(
+                    "Deploy and operate",
+                    List.of(
+                            NodeCommand.class,
+                            AdminCommand.class,
+                            LiveCommand.Status.class,
+                            LiveCommand.Netstats.class,
+                            LiveCommand.Info.class,
+                            LiveCommand.Gossipinfo.class,
+                            DumpCommand.class,
+                            HashPasswordCommand.class)),
+            new Group(
+                    "Other",
+                    List.of(HelpCommand.class, VersionCommand.class, CompletionCommand.class, BenchCommand.class)));
+
+    private static final List<Class<?>> ALL =
+            GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
     private Commands() {}
 
     /** Runs a command line and returns its exit code. */
     public static int execute(Shell shell, String... args) {
         CommandLine line = commandLine(shell, commandsFor(args), args);
-        int exitCode = line.execute(args);
+        int exitCode = args.length == 0 ? line.execute("--help") : line.execute(args);
         line.getOut().flush();
         line.getErr().flush();
         shell.out().flush();
@@ -123,7 +143,8 @@ public final class Commands {
      */
     private static List<Class<?>> commandsFor(String... args) {
         var matching = ALL.stream()
-                .filter(type -> args.length > 0 && name(type).equals(args[0]) && type != CompletionCommand.class)
+                .filter(type -> args.length > 0 && name(type).equals(args[0]))
+                .filter(type -> type != CompletionCommand.class && type != HelpCommand.class)
                 .toList();
         return matching.isEmpty() ? ALL : matching;
     }
@@ -155,13 +176,34 @@ public final class Commands {
         line.setAbbreviatedOptionsAllowed(false);
         line.setColorScheme(CommandLine.Help.defaultColorScheme(
                 shell.terminal().outIsTerminal() && shell.terminal().color() ? Ansi.ON : Ansi.OFF));
-        line.setParameterExceptionHandler((error, given) -> reportInvalidArguments(error, given, shell));
+        line.setParameterExceptionHandler((error, given) -> reportInvalidArguments(error, shell));
         line.setExecutionExceptionHandler((failure, command, parsed) -> handleFailure(failure, command, shell));
         line.setExecutionStrategy(parsed -> executeWithPlugins(parsed, shell));
         addPluginOption(line);
         addHelp(line);
+        var plainList = requireNonNull(line.getHelpSectionMap().get(UsageMessageSpec.SECTION_KEY_COMMAND_LIST));
+        line.getHelpSectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                        help -> help.commandSpec().parent() == null ? groupedCommands(help) : plainList.render(help));
         HelpText.wrapAt(Math.min(120, Math.max(60, shell.terminal().columns())), line);
         return line;
+    }
+
+    private static String groupedCommands(CommandLine.Help help) {
+        int width = ALL.stream().mapToInt(type -> name(type).length()).max().orElseThrow() + 2;
+        var text = new StringBuilder();
+        for (var group : GROUPS) {
+            text.append('\n').append(group.heading()).append(":\n");
+            for (var type : group.commands()) {
+                text.append("  ")
+                        .append(help.colorScheme().commandText(name(type)))
+                        .append(" ".repeat(width - name(type).length()))
+                        .append(type.getAnnotation(Command.class).description()[0])
+                        .append('\n');
+            }
+        }
+        return text.toString();
     }
 
     /** Accepts {@code --plugin} before and after the name of any command. Only the top-level help lists it. */
@@ -180,6 +222,11 @@ public final class Commands {
     private static int executeWithPlugins(ParseResult parsed, Shell shell) {
         var jars = new ArrayList<Path>();
         for (var level = parsed; level != null; level = level.subcommand()) {
+            if (!level.unmatched().isEmpty()
+                    && !level.commandSpec().subcommands().isEmpty()) {
+                // With --help, picocli would ignore a misspelled command.
+                throw new UnmatchedArgumentException(level.commandSpec().commandLine(), level.unmatched());
+            }
             jars.addAll(level.matchedOptionValue(PluginJars.OPTION, List.<Path>of()));
         }
         try {
@@ -196,32 +243,19 @@ public final class Commands {
         line.getSubcommands().values().forEach(Commands::addHelp);
     }
 
-    private static int reportInvalidArguments(ParameterException error, String[] given, Shell shell) {
-        CommandLine line = error.getCommandLine();
-        String name = line.getCommandSpec().qualifiedName();
-        shell.printErr(name + ": " + String.valueOf(error.getMessage()).stripTrailing());
-        if (error instanceof MissingParameterException) {
-            spellingSuggestions(line, given).forEach(shell::printErr);
-        }
-        UnmatchedArgumentException.printSuggestions(error, shell.err());
+    private static int reportInvalidArguments(ParameterException error, Shell shell) {
+        String name = error.getCommandLine().getCommandSpec().qualifiedName();
+        shell.printErr(name + ": " + UsageErrors.describe(error));
         shell.printErr("Try " + name + " --help.");
         return ExitCode.BAD_INPUT;
-    }
-
-    /** Returns a suggestion for each unknown option, because a missing required option is often just misspelt. */
-    private static List<String> spellingSuggestions(CommandLine line, String[] given) {
-        List<String> known = List.copyOf(line.getCommandSpec().optionsMap().keySet());
-        return Arrays.stream(given)
-                .filter(argument -> argument.startsWith("--"))
-                .map(argument -> argument.replaceFirst("=.*", ""))
-                .filter(option -> !known.contains(option))
-                .map(option -> "Unknown option: " + option + "; " + Suggestion.remedy(option, known))
-                .toList();
     }
 
     private static int handleFailure(Exception failure, CommandLine line, Shell shell) {
         shell.out().flush();
         String name = line.getCommandSpec().qualifiedName();
+        if (FatalErrors.reportIfOutOfMemory(failure, shell.err())) {
+            return ExitCode.ENVIRONMENT;
+        }
         if (failure instanceof BadInput bad) {
             return reportBadInput(bad, name, shell);
         }
@@ -235,14 +269,14 @@ public final class Commands {
             return rejected.exitCode();
         }
         if (failure instanceof ParameterException error) {
-            return reportInvalidArguments(error, new String[0], shell);
+            return reportInvalidArguments(error, shell);
         }
         if (failure.getCause() instanceof DataFormat.Unsupported format) {
             shell.printErr(name + ": " + format.getMessage());
             return ExitCode.ENVIRONMENT;
         }
         if (failure instanceof UncheckedIOException io) {
-            shell.printErr(name + ": " + io.getMessage() + "; check the paths, permissions and free disk space");
+            shell.printErr(name + ": " + IoErrors.describe(io));
             return ExitCode.ENVIRONMENT;
         }
         return reportBug(failure, name, shell);

@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -55,14 +62,14 @@ class CommandsTest {
     void invalidArgumentsAreNamedAndExitWithTwo() {
         CommandResult command = CommandResult.with("tokn", "x");
         CommandResult option = CommandResult.with("token", "--partitoner", "Murmur3Partitioner", "x");
-        CommandResult missing = CommandResult.with("token", "x");
-        CommandResult nothing = CommandResult.with();
+        CommandResult missing = CommandResult.with("replicas", "x");
+        CommandResult nothing = CommandResult.with("suite");
         CommandResult format =
                 CommandResult.with("token", "--partitioner", "Murmur3Partitioner", "--format", "xml", "x");
 
         assertThat(command.err()).contains("tokn").contains("token");
         assertThat(option.err()).contains("--partitoner").contains("--partitioner");
-        assertThat(missing.err()).contains("--partitioner");
+        assertThat(missing.err()).contains("--ring");
         assertThat(format.err()).contains("xml");
         assertThat(List.of(command, option, missing, nothing, format)).allSatisfy(ran -> {
             assertThat(ran.exitCode()).isEqualTo(2);
@@ -89,6 +96,124 @@ class CommandsTest {
                 .contains("a screw is loose")
                 .contains("\tat ");
         assertThat(ran.out()).isEmpty();
+    }
+
+    @Test
+    void helpListsTheCommandsByTaskAndReachesSubcommands() {
+        assertThat(CommandResult.with()).isEqualTo(CommandResult.with("help"));
+        assertThat(CommandResult.with().out())
+                .containsSubsequence("Simulate:", "  run ", "Deploy and operate:", "  node ");
+        assertThat(CommandResult.with("help", "plan", "add")).isEqualTo(CommandResult.with("plan", "add", "--help"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rnu, run",
+        "hlep run, help",
+        "rnu --help, run",
+        "help rnu, run",
+        "suite lsit, list",
+        "plan decomission --ring x, decommission",
+        "run bootstrap --sed=1, --seed",
+        "replicas --rnig x a, --ring",
+        "node --confg x, --config",
+        "admin stpo --live 127.0.0.1:1, stop",
+        "run cassandra-pitfals, cassandra-pitfalls",
+        "run stress/hnts, stress/hints",
+        "run two-joins-2.1, cassandra-pitfalls/two-joins-2.1"
+    })
+    void aTypoGetsASuggestion(String line, String meant) {
+        var ran = CommandResult.with(line.split(" "));
+
+        assertThat(ran.err()).contains("did you mean " + meant + "?");
+        assertThat(ran.exitCode()).isEqualTo(2);
+    }
+
+    static Stream<String> examplesWithFiles() {
+        return everyCommand()
+                .filter(path -> !path.isEmpty()
+                        && List.of("plan", "ring", "replicas", "progress", "token", "validate")
+                                .contains(path.get(0)))
+                .map(path -> CommandResult.with((String.join(" ", path) + " --help").split(" "))
+                        .out())
+                .flatMap(help -> help.replaceAll(" \\\\\\R +", " ").lines())
+                .filter(line -> line.startsWith("  ringsim ") && !line.matches(".*([<>]|--live).*"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("examplesWithFiles")
+    void theExamplesThatOnlyReadFilesRunAsPrinted(String example) {
+        var ran = CommandResult.with(Stream.of(example.strip().split(" "))
+                .skip(1)
+                .map(word -> word.startsWith("examples/") ? "../../" + word : word)
+                .toArray(String[]::new));
+
+        assertThat(ran.exitCode()).as("%s%n%s", example, ran).isZero();
+    }
+
+    @Test
+    void initWritesAScenarioThatPassesAndOverwritesNothing(@TempDir Path folder) throws IOException {
+        var file = folder.resolve("my first ring.yaml");
+        CommandResult.with("init", file.toString());
+
+        assertThat(folder.resolve(Files.readAllLines(file).get(0).replace("# yaml-language-server: $schema=", "")))
+                .isNotEmptyFile();
+        assertThat(CommandResult.with("run", file.toString(), "--out", folder.toString())
+                        .out())
+                .startsWith("my-first-ring, seed 42: passed");
+
+        Files.writeString(file, "edited");
+        assertThat(CommandResult.with("init", file.toString()).exitCode()).isEqualTo(2);
+        assertThat(file).hasContent("edited");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ring:, rign:",
+        "datacenters:, datacentres:",
+        "nodes:, nods:",
+        "keyspaces:, keyspace:",
+        "rows: 500, rows: 500M",
+        "tables:, tabels:",
+        "row:, rwo:",
+        "class:, clas:"
+    })
+    void oneMistakeInAScenarioIsOneError(String right, String wrong, @TempDir Path folder) throws IOException {
+        var file = folder.resolve("a.yaml");
+        CommandResult.with("init", file.toString());
+
+        assertThat(CommandResult.piped(Files.readString(file).replace(right, wrong), "validate", "-")
+                        .err())
+                .contains(": 1 error");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"serve --port", "up --port", "up --port 0 --admin-port"})
+    void aBusyPortIsOneSentenceThatNamesItsOption(String line) throws IOException {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var ran = CommandResult.with((line + " " + taken.getLocalPort()).split(" "));
+
+            assertThat(ran.err()).hasLineCount(1).contains("choose another" + line.substring(line.lastIndexOf(' ')));
+            assertThat(ran.exitCode()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void aWrappedOutOfMemoryErrorIsNotReportedAsABug(@TempDir Path folder) {
+        var ran = CommandResult.with(
+                (scenario, seed, listener) -> {
+                    throw new IllegalStateException(new OutOfMemoryError("Java heap space"));
+                },
+                "",
+                "run",
+                "bootstrap",
+                "--seeds",
+                "1..2",
+                "--out",
+                folder.toString());
+
+        assertThat(ran.err()).contains("RINGSIM_JAVA_OPTS=-Xmx").doesNotContain("\tat ");
+        assertThat(ran.exitCode()).isEqualTo(5);
     }
 
     @Test

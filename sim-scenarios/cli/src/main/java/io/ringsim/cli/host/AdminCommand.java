@@ -9,6 +9,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.TrustOption;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Source;
+import io.ringsim.input.Suggestion;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
 import io.ringsim.server.LoopbackAdmin;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Spec;
         description = "Runs an admin operation on a running host.",
         footer = {
             "",
-            "Operations on one node, selected with --node: flush, compact, decommission, move, rebuild, repair, cleanup and drain. Operations on a dead NODE, which a node of the host coordinates: remove and"
+            "Operations on one node, selected with --node: flush, compact, decommission, move, rebuild, repair, cleanup, alter and drain. Operations on a dead NODE, which a node of the host coordinates: remove and"
                     + " assassinate. Operations on the whole host: init, leave, drain and"
                     + " stop. init founds a new ring with the hosts that have met. leave decommissions all nodes of the host one at a time, and"
                     + " then the process exits. Progress is printed to standard error, and the outcome as JSON to"
@@ -93,12 +94,31 @@ public final class AdminCommand implements Callable<Integer> {
     private static final String FORCE = "force";
     private static final int FIRST_ERROR_STATUS = 400;
 
+    /** The names of all operations, for the help and for shell completion. */
+    static final class Operations implements Iterable<String> {
+        static List<String> names() {
+            var names = new TreeSet<>(HOST_OPERATIONS);
+            names.addAll(RequestForms.names());
+            Arrays.stream(TestOperation.values()).forEach(each -> names.add(each.toString()));
+            return List.copyOf(names);
+        }
+
+        @Override
+        public Iterator<String> iterator() {
+            return names().iterator();
+        }
+    }
+
     private final Shell shell;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(index = "0", paramLabel = "OPERATION", description = "The operation to run.")
+    @Parameters(
+            index = "0",
+            paramLabel = "OPERATION",
+            completionCandidates = Operations.class,
+            description = "One of: ${COMPLETION-CANDIDATES}.")
     private String operation = "";
 
     @Parameters(
@@ -188,10 +208,8 @@ public final class AdminCommand implements Callable<Integer> {
         var form = RequestForms.named(operation);
         var test = TestOperation.named(operation);
         if (form.isEmpty() && test.isEmpty() && !HOST_OPERATIONS.contains(operation)) {
-            var names = new TreeSet<>(HOST_OPERATIONS);
-            names.addAll(RequestForms.names());
-            Arrays.stream(TestOperation.values()).forEach(each -> names.add(each.toString()));
-            throw BadInput.in("OPERATION", "unknown operation " + operation, "use one of " + String.join(", ", names));
+            throw BadInput.in(
+                    "OPERATION", "unknown operation " + operation, Suggestion.remedy(operation, Operations.names()));
         }
         if (!dead.isEmpty() && !node.isEmpty()) {
             throw BadInput.in("--node", "the node " + dead + " is already given", "specify only one of them");

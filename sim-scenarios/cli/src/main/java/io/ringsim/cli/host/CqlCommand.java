@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,8 +35,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ringsim cql",
-            "  ringsim cql 127.0.0.1:19042 -e \"DESCRIBE KEYSPACES\"",
-            "  ringsim cql --file schema.cql",
+            "  ringsim cql 127.0.0.1:9042 -e \"DESCRIBE KEYSPACES\"",
+            "  ringsim cql --simulated bootstrap --file examples/cluster/schema.cql",
             "  ringsim cql --simulated bootstrap"
         })
 public final class CqlCommand implements Callable<Integer> {
@@ -118,6 +119,7 @@ public final class CqlCommand implements Callable<Integer> {
             shell.warn(problems.warnings());
             return SimulatedTarget.of(scenario, scenario.seed());
         }
+        LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         return DriverTarget.connect(address(), login(), tls());
     }
 

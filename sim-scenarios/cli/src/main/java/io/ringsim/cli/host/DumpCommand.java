@@ -43,10 +43,12 @@ import picocli.CommandLine.Parameters;
             "The column types come from the schema in the node's directory. Without it, keys and values are printed as hex."
                     + " Specify keys as they are printed; a composite key as its JSON array, or like eu:7.",
             "",
+            "The examples read the table shop.orders, after ringsim up --directory data has stored rows in it.",
+            "",
             "Examples:",
-            "  ringsim dump data/shop/orders/rs-7-big-Data.db -k alice",
-            "  ringsim dump data/shop/orders -l | jq .partition.key",
-            "  ringsim dump data/shop/orders --verify"
+            "  ringsim dump data/n1/data/shop/orders@* -k alice",
+            "  ringsim dump data/n1/data/shop/orders@* -l | jq .partition.key",
+            "  ringsim dump data/n1/data/shop/orders@* --verify"
         })
 public final class DumpCommand implements Callable<Integer> {
     private final Shell shell;

@@ -38,9 +38,8 @@ import picocli.CommandLine.Parameters;
             "Joining and leaving nodes start their operation at the beginning of the scenario. Nodes that are down are crashed.",
             "",
             "Examples:",
-            "  ringsim import ring ring.txt --status status.txt --keyspace shop"
-                    + " --replication NetworkTopologyStrategy:dc1=3 -o scenario.yaml",
-            "  ringsim import storage-conf storage-conf.xml --nodes 5 -o old.yaml"
+            "  ringsim import ring examples/cluster/status.txt --with examples/cluster/schema.cql -o imported.yaml",
+            "  ringsim import storage-conf examples/internals/storage-conf.xml --nodes 5 -o old.yaml"
         })
 public final class ImportCommand implements Callable<Integer> {
     private static final List<String> KINDS =

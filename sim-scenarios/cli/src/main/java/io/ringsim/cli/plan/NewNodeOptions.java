@@ -9,6 +9,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -51,6 +52,15 @@ final class NewNodeOptions {
         return !racks.isEmpty();
     }
 
+    /** Rejects a likely typo that would create a rack, because rack names are case-sensitive. */
+    static void checkCase(String rack, Collection<String> known) {
+        var similar = known.stream().filter(rack::equalsIgnoreCase).findFirst();
+        if (similar.isPresent() && !known.contains(rack)) {
+            throw BadInput.in(
+                    "--rack", "'" + rack + "' differs from an existing rack only in case", "use " + similar.get());
+        }
+    }
+
     /**
      * Places nodes in a datacenter.
      *
@@ -69,13 +79,7 @@ final class NewNodeOptions {
                 .filter(place -> place.datacenter().equals(datacenter))
                 .map(Location::rack)
                 .toList();
-        for (String rack : racks) {
-            var similar = known.stream().filter(rack::equalsIgnoreCase).findFirst();
-            if (similar.isPresent() && !known.contains(rack)) {
-                throw BadInput.in(
-                        "--rack", "'" + rack + "' differs from an existing rack only in case", "use " + similar.get());
-            }
-        }
+        racks.forEach(rack -> checkCase(rack, known));
         (racks.isEmpty()
                         ? existing.stream()
                                 .filter(place -> place.datacenter().equals(template))

@@ -25,9 +25,8 @@ import picocli.CommandLine.Option;
             "The node's tokens come from --tokens, or from the ring file if it shows the node as joining. Otherwise they are allocated as the Cassandra version does it.",
             "",
             "Examples:",
-            "  ringsim plan bootstrap --ring ring.txt --status status.txt --keyspace shop"
-                    + " --replication NetworkTopologyStrategy:dc1=3 --node 10.0.0.7 --rack r1 --num-tokens 16",
-            "  ringsim plan bootstrap --ring ring.txt --replication SimpleStrategy:2 --node 10.0.0.7 --tokens -42,1042"
+            "  ringsim plan bootstrap --ring examples/cluster/status.txt --node 10.0.1.13 --rack rack1 --num-tokens 16",
+            "  ringsim plan bootstrap --ring examples/rings/two-datacenters.txt --node 10.0.1.15 --dc dc1 --tokens -42,1042"
         })
 final class PlanBootstrapCommand implements Callable<Integer> {
     private final Shell shell;

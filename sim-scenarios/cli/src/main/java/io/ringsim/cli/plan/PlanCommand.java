@@ -36,9 +36,9 @@ import picocli.CommandLine.Spec;
                     + " to itself, likely if it loses a tenth of that capacity, and high if it loses half.",
             "",
             "Examples:",
-            "  ringsim plan add --ring status.txt --count 3",
-            "  ringsim plan decommission --ring ring.txt --replication SimpleStrategy:3 --node 10.0.0.3 --format json",
-            "  ringsim plan scenario.yaml"
+            "  ringsim plan add --ring examples/cluster/status.txt --count 3",
+            "  ringsim plan decommission --ring examples/cluster/status.txt --node 10.0.1.12 --format json",
+            "  ringsim plan examples/internals/join.yaml"
         })
 public final class PlanCommand implements Callable<Integer> {
     private final Shell shell;
@@ -105,7 +105,7 @@ public final class PlanCommand implements Callable<Integer> {
                 "The replaced node is assumed to be down unless the nodetool output shows it as up.",
                 "",
                 "Example:",
-                "  ringsim plan replace --ring ring.txt --replication SimpleStrategy:3 --node n9 --replaced n3"
+                "  ringsim plan replace --ring examples/rings/node-down.txt --node 10.0.1.13 --replaced 10.0.1.12"
             })
     static final class ReplaceCommand implements Callable<Integer> {
         private final Shell shell;
@@ -142,6 +142,13 @@ public final class PlanCommand implements Callable<Integer> {
                         ring, "--replaced", Arguments.read("--replaced", replaced, NodeId::new));
                 Location old = ring.view().location(dead);
                 String datacenter = dc.isEmpty() ? old.datacenter() : datacenter(ring, "--dc", dc);
+                NewNodeOptions.checkCase(
+                        rack,
+                        ring.view().ring().nodes().stream()
+                                .map(ring.view()::location)
+                                .filter(location -> location.datacenter().equals(datacenter))
+                                .map(Location::rack)
+                                .toList());
                 var action = new OperatorAction.Replace(
                         Arguments.read("--node", name, NodeId::new),
                         dead,

@@ -26,8 +26,6 @@ import picocli.CommandLine.Spec;
 /** The {@code plan} subcommand for a {@link RequestForm}. Each field of the form becomes an option. */
 @Command
 public final class PlanFormCommand implements Callable<Integer> {
-    private static final String EXAMPLE =
-            " --ring ring.txt --status status.txt --replication SimpleStrategy:3 --node n3";
 
     private final Shell shell;
     private final RequestForm form;
@@ -52,7 +50,8 @@ public final class PlanFormCommand implements Callable<Integer> {
 
     static CommandSpec of(RequestForm form, Shell shell) {
         var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(shell, form));
-        var example = new StringBuilder("  ringsim plan " + form.name() + EXAMPLE);
+        var example = new StringBuilder("  ringsim plan " + form.name() + " --ring examples/rings/"
+                + (form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt") + " --node 10.0.1.12");
         for (var field : fields(form)) {
             spec.addOption(option(field).required(field.isRequired()).build());
             if (field.isRequired()) {
@@ -60,7 +59,7 @@ public final class PlanFormCommand implements Callable<Integer> {
             }
         }
         spec.name(form.name());
-        spec.usageMessage().description("Plans this operation: " + form.description());
+        spec.usageMessage().description(form.description());
         spec.usageMessage().footer("", "Example:", example.toString());
         return spec;
     }

@@ -63,7 +63,7 @@ final class PlanSequenceCommands {
     @Command(
             name = "add",
             description = "Plans the bootstrap of several nodes, one after another, and the final cleanup.",
-            footer = {"", "Example:", "  ringsim plan add --ring status.txt --count 3"})
+            footer = {"", "Example:", "  ringsim plan add --ring examples/cluster/status.txt --count 3"})
     static final class Add implements Callable<Integer> {
         private final Shell shell;
 
@@ -103,7 +103,7 @@ final class PlanSequenceCommands {
                 "Dead nodes are removed first. Each further node is taken from the largest rack, so that the largest ownership stays smallest.",
                 "",
                 "Example:",
-                "  ringsim plan shrink --ring status.txt --count 2"
+                "  ringsim plan shrink --ring examples/cluster/status.txt --count 2"
             })
     static final class Shrink implements Callable<Integer> {
         private final Shell shell;
@@ -155,7 +155,7 @@ final class PlanSequenceCommands {
                 "By default, the new datacenter has the nodes, racks and replication factors of the source.",
                 "",
                 "Example:",
-                "  ringsim plan add-datacenter --ring status.txt --dc dc2 --count 3"
+                "  ringsim plan add-datacenter --ring examples/cluster/status.txt --dc dc2 --count 3"
             })
     static final class AddDatacenter implements Callable<Integer> {
         private final Shell shell;
@@ -226,7 +226,11 @@ final class PlanSequenceCommands {
     @Command(
             name = RemoveDatacenter.NAME,
             description = "Plans the removal of a datacenter: the replication changes and the decommissions.",
-            footer = {"", "Example:", "  ringsim plan remove-datacenter --ring status.txt --dc dc2"})
+            footer = {
+                "",
+                "Example:",
+                "  ringsim plan remove-datacenter --ring examples/rings/two-datacenters.txt --dc dc2"
+            })
     static final class RemoveDatacenter implements Callable<Integer> {
         static final String NAME = "remove-datacenter";
 

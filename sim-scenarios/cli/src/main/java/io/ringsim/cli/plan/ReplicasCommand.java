@@ -30,9 +30,8 @@ import picocli.CommandLine.Option;
                     + " the replicas of its keyspace; the output of nodetool ring needs --replication unless Owns shows it.",
             "",
             "Examples:",
-            "  ringsim replicas --ring ring.txt --keyspace shop --replication NetworkTopologyStrategy:dc1=3 alice bob",
-            "  nodetool describering shop | ringsim replicas --ring - alice",
-            "  ringsim replicas --ring scenario.yaml --keyspace shop --keys keys.txt --format csv"
+            "  ringsim replicas --ring examples/rings/two-datacenters.txt --replication NetworkTopologyStrategy:dc1=3,dc2=3 alice bob",
+            "  ringsim replicas --ring examples/internals/join.yaml --format csv alice"
         })
 public final class ReplicasCommand implements Callable<Integer> {
     private final Shell shell;

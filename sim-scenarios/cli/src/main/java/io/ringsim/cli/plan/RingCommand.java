@@ -48,8 +48,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ringsim ring examples/cluster/status.txt --with examples/cluster/schema.cql",
-            "  ringsim ring ring.txt --status status.txt --keyspace shop --replication SimpleStrategy:3",
-            "  nodetool ring | ringsim ring - --format json",
+            "  ringsim ring examples/rings/two-datacenters.txt --keyspace shop --replication NetworkTopologyStrategy:dc1=3,dc2=3",
+            "  ringsim ring - --format json < examples/rings/node-down.txt",
             "  ringsim ring --live 127.0.0.1:7180"
         })
 public final class RingCommand implements Callable<Integer> {

@@ -23,19 +23,18 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  ringsim token --partitioner Murmur3Partitioner alice bob",
-            "  ringsim token --partitioner RandomPartitioner --hex --keys keys.txt --format csv"
+            "  ringsim token alice bob",
+            "  ringsim token --partitioner RandomPartitioner --hex 616c696365 --format csv"
         })
 public final class TokenCommand implements Callable<Integer> {
     private final Shell shell;
 
     @Option(
             names = "--partitioner",
-            required = true,
             paramLabel = "NAME",
             description =
-                    "Murmur3Partitioner, RandomPartitioner, OrderPreservingPartitioner or ByteOrderedPartitioner.")
-    private String partitioner = "";
+                    "Murmur3Partitioner (default), RandomPartitioner, OrderPreservingPartitioner or ByteOrderedPartitioner.")
+    private String partitioner = "Murmur3Partitioner";
 
     @Mixin
     private KeyOptions keys = new KeyOptions();

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 the runs are equal; 1 they differ; 4 they differ although scenario and seed are the same.",
             "",
             "Example:",
-            "  ringsim diff out/bootstrap/1 out/bootstrap/2"
+            "  ringsim run bootstrap --seeds 1..2 && ringsim diff out/bootstrap/1 out/bootstrap/2"
         })
 public final class DiffCommand implements Callable<Integer> {
     private final Shell shell;

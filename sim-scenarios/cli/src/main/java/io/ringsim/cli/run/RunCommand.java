@@ -53,11 +53,12 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ringsim run bootstrap",
             "  ringsim run cassandra-pitfalls",
-            "  ringsim run scenario.yaml --seed 7 --set model.ring_delay=10s",
+            "  ringsim run examples/internals/join.yaml --seed 7 --set model.ring_delay=10s",
             "  ringsim run bootstrap --vary model.stream_throughput_outbound=25MiB/s,100MiB/s --seeds 1..3",
             "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first",
-            "  ringsim run chaos --seeds 1..10000 --listen 10.0.0.1:25600 --secret-file secret",
-            "  ringsim run scenario.yaml --dry-run"
+            "  head -c 24 /dev/urandom | base64 > secret",
+            "  ringsim run chaos --seeds 1..10000 --listen 127.0.0.1:25600 --secret-file secret",
+            "  ringsim run examples/internals/join.yaml --dry-run"
         })
 public final class RunCommand implements Callable<Integer> {
 

@@ -5,7 +5,6 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.input.Suggestion;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
@@ -49,12 +48,13 @@ public final class ScenarioFiles {
         if (suite.isPresent() && (!Files.exists(file) || Files.isDirectory(file))) {
             return reader.apply(suite.get(), Path.of("."));
         }
-        if (!name.equals("-")
-                && !Files.exists(file)
-                && !name.contains(".")
-                && !withoutPrefix(name).contains("/")) {
+        if (!name.equals("-") && !Files.exists(file) && !file.isAbsolute() && !name.matches(".*\\.[A-Za-z]+")) {
             throw BadInput.in(
-                    name, "no such file or built-in scenario", Suggestion.remedy(withoutPrefix(name), Suites.names()));
+                    name,
+                    "no such file or built-in scenario",
+                    Files.exists(Path.of(name + ".yaml"))
+                            ? "did you mean " + name + ".yaml?"
+                            : Suites.remedy(withoutPrefix(name)));
         }
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("."));
         return reader.apply(shell.read(name), folder);

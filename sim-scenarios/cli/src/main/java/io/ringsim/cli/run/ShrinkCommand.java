@@ -38,6 +38,7 @@ import picocli.CommandLine.Parameters;
                     + " levels, enough nodes for all replicas, and the step that ends each remaining fault. Ctrl-C writes the smallest scenario found so far.",
             "",
             "Example:",
+            "  ringsim run bootstrap --set expect.0.within=1s",
             "  ringsim shrink out/latest -o small.yaml && ringsim run small.yaml"
         })
 public final class ShrinkCommand implements Callable<Integer> {

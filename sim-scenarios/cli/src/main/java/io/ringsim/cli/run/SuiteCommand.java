@@ -8,7 +8,6 @@ import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.input.Suggestion;
 import io.ringsim.report.Csv;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
@@ -37,8 +36,7 @@ import picocli.CommandLine.Parameters;
 public final class SuiteCommand {
     private static Source named(String name) {
         return Suites.source(name)
-                .orElseThrow(() -> BadInput.in(
-                        "NAME", "unknown built-in scenario " + name, Suggestion.remedy(name, Suites.names())));
+                .orElseThrow(() -> BadInput.in("NAME", "unknown built-in scenario " + name, Suites.remedy(name)));
     }
 
     @Command(
@@ -109,7 +107,7 @@ public final class SuiteCommand {
             description =
                     "Copies a built-in scenario to a file. The copy is named after the file, so its runs are stored in a"
                             + " separate folder.",
-            footer = {"", "Example:", "  ringsim suite copy bootstrap mine.yaml"})
+            footer = {"", "Example:", "  ringsim suite copy decommission leave.yaml"})
     static final class Copy implements Callable<Integer> {
         private final Shell shell;
 

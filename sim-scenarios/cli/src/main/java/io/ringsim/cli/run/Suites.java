@@ -1,6 +1,7 @@
 package io.ringsim.cli.run;
 
 import io.ringsim.input.Source;
+import io.ringsim.input.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -102,6 +103,24 @@ final class Suites {
                 .filter(member -> member.startsWith(name + "/"))
                 .toList();
         return members.isEmpty() ? List.of(name) : members;
+    }
+
+    /** Suggests a scenario or suite for an unknown name, which may be misspelled or lack its suite. */
+    static String remedy(String name) {
+        var suites = IN_FOLDERS.stream().map(member -> member.replaceFirst("/.*", ""));
+        return IN_FOLDERS.stream()
+                .filter(member -> member.endsWith("/" + name))
+                .findFirst()
+                .or(() -> Suggestion.closest(
+                        name,
+                        Stream.concat(names().stream(), suites)
+                                .filter(known -> !known.equals(name))
+                                .toList()))
+                .or(() -> IN_FOLDERS.stream()
+                        .filter(member -> member.startsWith(name + "/"))
+                        .findFirst())
+                .map(known -> "did you mean " + known + "?")
+                .orElse("ringsim suite list shows the built-in scenarios");
     }
 
     static Optional<Source> source(String name) {

@@ -74,7 +74,7 @@ class HelpTextTest {
                 .orElseThrow();
 
         assertThat(help(plan).replaceAll(" \\\\\\R +", " "))
-                .endsWith("ringsim plan decommission --ring ring.txt --status status.txt"
-                        + " --replication SimpleStrategy:3 --node n3" + System.lineSeparator());
+                .endsWith("ringsim plan decommission --ring examples/rings/two-datacenters.txt --node 10.0.1.12"
+                        + System.lineSeparator());
     }
 }
