@@ -68,6 +68,7 @@
     <jackson.oldest.version>2.11.4</jackson.oldest.version>
     <javadriver.version>4.19.3</javadriver.version>
     <akkapersistencecassandra.version>1.0.6</akkapersistencecassandra.version>
+    <jimfs.version>1.3.1</jimfs.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <logback.version>1.6.6</logback.version>
@@ -450,6 +451,12 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -188,24 +189,26 @@ public final class StreamState {
 
     private static void addLines(List<String> lines, Transfer transfer, boolean done) {
         boolean received = transfer.direction() == Direction.RECEIVED;
-        lines.add("        %s %d files, %d bytes total. Already %s %d files (%.2f%%), %d bytes total (%.2f%%)"
-                .formatted(
-                        received ? "Receiving" : "Sending",
-                        transfer.totalFiles(),
-                        transfer.totalBytes(),
-                        received ? "received" : "sent",
-                        transfer.transferredFiles(),
-                        percent(transfer.transferredFiles(), transfer.totalFiles(), done),
-                        transfer.transferredBytes(),
-                        percent(transfer.transferredBytes(), transfer.totalBytes(), done)));
+        lines.add(String.format(
+                Locale.ROOT,
+                "        %s %d files, %d bytes total. Already %s %d files (%.2f%%), %d bytes total (%.2f%%)",
+                received ? "Receiving" : "Sending",
+                transfer.totalFiles(),
+                transfer.totalBytes(),
+                received ? "received" : "sent",
+                transfer.transferredFiles(),
+                percent(transfer.transferredFiles(), transfer.totalFiles(), done),
+                transfer.transferredBytes(),
+                percent(transfer.transferredBytes(), transfer.totalBytes(), done)));
         transfer.files()
-                .forEach(file -> lines.add("            %s %d/%d bytes (%d%%) %s idx:0/%s"
-                        .formatted(
-                                file.file(),
-                                file.bytes(),
-                                file.total(),
-                                100 * file.bytes() / file.total(),
-                                received ? "received from" : "sent to",
-                                transfer.peer())));
+                .forEach(file -> lines.add(String.format(
+                        Locale.ROOT,
+                        "            %s %d/%d bytes (%d%%) %s idx:0/%s",
+                        file.file(),
+                        file.bytes(),
+                        file.total(),
+                        100 * file.bytes() / file.total(),
+                        received ? "received from" : "sent to",
+                        transfer.peer())));
     }
 }

@@ -1,5 +1,7 @@
 package io.ringsim.input;
 
+import java.util.Locale;
+
 /**
  * An error or warning about user input, with its location and a suggested fix.
  *
@@ -26,7 +28,7 @@ public record Problem(
         }
         int start = column + length <= WIDTH ? 0 : Math.max(0, column - 1 - WIDTH * 2 / 3);
         int end = Math.min(text.length(), start + WIDTH);
-        String number = String.format("%5d | ", line);
+        String number = String.format(Locale.ROOT, "%5d | ", line);
         String shown = clean(text.substring(Math.min(start, end), end));
         int caret = column - 1 - start;
         int carets = Math.max(1, Math.min(length, WIDTH - caret));

@@ -88,15 +88,17 @@ public record Source(String name, String text, List<String> lines) {
     }
 
     /**
-     * Reads a whole file as UTF-8. Unlike {@link Files#readString}, stops reading a device or a pipe at the limit.
+     * Reads a whole file as UTF-8, or as UTF-16 if its byte order mark says so, and removes the mark.
+     * Unlike {@link Files#readString}, stops reading a device or a pipe at the limit.
      *
      * @throws BadInput if the file is larger than {@code maxBytes} or {@link #MAX_BYTES}
      */
     public static String text(Path file, long maxBytes) throws IOException {
-        return StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(bytes(file, maxBytes)))
-                .toString();
+        var bytes = bytes(file, maxBytes);
+        boolean isUtf16 = startsWith(bytes, 0xFF, 0xFE) || startsWith(bytes, 0xFE, 0xFF);
+        var charset = isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        var text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
     /**

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,5 +65,14 @@ class SourceTest {
 
         assertThat(shown[1]).hasSizeLessThan(120);
         assertThat(shown[1].charAt(shown[2].indexOf('^'))).isEqualTo('a');
+    }
+
+    @Test
+    void readsSecretsThatAWindowsEditorSaved(@TempDir Path folder) throws IOException {
+        for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            var file = Files.writeString(folder.resolve("token"), "\uFEFFsecret", charset);
+
+            assertThat(Source.text(file, 100)).isEqualTo("secret");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.cli;
 
+import com.typesafe.config.ConfigUtil;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
@@ -14,7 +15,6 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -33,9 +33,9 @@ final class CdsTrainingRun {
 
     private static final String HOST = """
         ringsim.host {
-          name = host1, port = %1$d, seeds = ["127.0.0.1:%1$d"], nodes = 2, num-tokens = 4, data-directory = "%3$s/data"
+          name = host1, port = %1$d, seeds = ["127.0.0.1:%1$d"], nodes = 2, num-tokens = 4, data-directory = %3$s
           keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
-          admin { port = %2$d, token-file = "%3$s/token" }
+          admin { port = %2$d, token-file = %4$s }
         }
         """;
 
@@ -90,10 +90,10 @@ final class CdsTrainingRun {
     private void runCommands() throws IOException, InterruptedException {
         int admin = freePort();
         var live = "127.0.0.1:" + admin;
-        var config = Files.writeString(folder.resolve("host.conf"), HOST.formatted(freePort(), admin, folder));
-        var token = Files.createFile(
-                folder.resolve("token"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        var token = Files.createTempFile(folder, "token", ""); // readable only by its owner
+        var config = Files.writeString(
+                folder.resolve("host.conf"),
+                HOST.formatted(freePort(), admin, quoted(folder.resolve("data")), quoted(token)));
         Files.writeString(token, "known to this process only");
         var host = new RunningCommand("node", "--config", config.toString());
         var up = new RunningCommand("up", "--port", "0");
@@ -123,6 +123,10 @@ final class CdsTrainingRun {
         new RunningCommand("admin", "stop", "--live", live, "--token-file", token.toString()).awaitOutput();
         up.awaitOutput();
         host.awaitOutput();
+    }
+
+    private static String quoted(Path path) {
+        return ConfigUtil.quoteString(path.toString());
     }
 
     private static int freePort() throws IOException {

@@ -41,6 +41,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -224,6 +225,15 @@ public final class Commands {
         String name = line.getCommandSpec().qualifiedName();
         if (failure instanceof BadInput bad) {
             return reportBadInput(bad, name, shell);
+        }
+        if (failure instanceof InvalidPathException invalid) {
+            return reportBadInput(
+                    BadInput.in(
+                            invalid.getInput(),
+                            "is not a valid path (" + invalid.getReason() + ")",
+                            "use another name"),
+                    name,
+                    shell);
         }
         var ofPlugin = PluginException.in(failure);
         if (ofPlugin.isPresent()) {

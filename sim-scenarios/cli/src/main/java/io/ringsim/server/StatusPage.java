@@ -192,9 +192,9 @@ public enum StatusPage {
         }
     };
 
-    private static final String STATUS_ROW = "%-3s %-16s %12s %7s %8s  %s%n";
-    private static final String RING_ROW = "%-16s %-8s %-7s %-8s %12s  %s%n";
-    private static final String INFO_ROW = "  %-14s : %s%n";
+    private static final String STATUS_ROW = "%-3s %-16s %12s %7s %8s  %s\n";
+    private static final String RING_ROW = "%-16s %-8s %-7s %-8s %12s  %s\n";
+    private static final String INFO_ROW = "  %-14s : %s\n";
 
     /** Renders the page in nodetool's format. */
     public abstract String text(LiveRing ring);

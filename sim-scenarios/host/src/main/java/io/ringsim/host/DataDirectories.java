@@ -3,6 +3,7 @@ package io.ringsim.host;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.ring.NodeId;
 import io.ringsim.storage.disk.Disk;
+import io.ringsim.storage.disk.PlatformFiles;
 import io.ringsim.storage.disk.RealDisk;
 import io.ringsim.storage.engine.MultiDirectoryDisk;
 import java.io.IOException;
@@ -99,7 +100,7 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
         var to = first.toRealPath();
         if (!firstOf(from).equals(Optional.of(to))) {
             var target = Objects.equals(from.getRoot(), to.getRoot()) ? from.relativize(to) : to;
-            new LinesFile(RealDisk.at(from), FIRST).write(List.of(target.toString()));
+            new LinesFile(RealDisk.at(from), FIRST).write(List.of(PlatformFiles.withSlashes(target)));
         }
     }
 

@@ -1,7 +1,9 @@
 package io.ringsim.report;
 
+import io.ringsim.input.Source;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.storage.disk.PlatformFiles;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -12,7 +14,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -25,6 +26,7 @@ public final class FolderFiles {
     private static final int NAME_LENGTH = 100;
     private static final int SETTINGS_LENGTH = 60;
     private static final int HASH_LENGTH = 10;
+    private static final int LINK_BYTES = 4096;
 
     private FolderFiles() {}
 
@@ -63,7 +65,7 @@ public final class FolderFiles {
     }
 
     /**
-     * Converts a scenario name to a single directory name that is not hidden, has no path separator and is not
+     * Converts a scenario name to a single directory name that is not hidden, is valid on every platform and is not
      * {@code latest}.
      */
     public static String name(String scenario) {
@@ -71,7 +73,13 @@ public final class FolderFiles {
         scenario.codePoints()
                 .limit(NAME_LENGTH)
                 .forEach(c -> safe.appendCodePoint(Character.isLetterOrDigit(c) || "-_.+".indexOf(c) >= 0 ? c : '_'));
-        if (safe.isEmpty() || safe.charAt(0) == '.' || safe.toString().equals(LATEST)) {
+        if (safe.toString().endsWith(".")) {
+            safe.append('_');
+        }
+        if (safe.isEmpty()
+                || safe.charAt(0) == '.'
+                || safe.toString().equalsIgnoreCase(LATEST)
+                || !PlatformFiles.isValidOnWindows(safe.toString())) {
             safe.insert(0, '_');
         }
         try {
@@ -87,7 +95,9 @@ public final class FolderFiles {
             Files.createDirectories(folder);
         } catch (FileAlreadyExistsException file) {
             throw RunFolderException.environment(
-                    Path.of(file.getFile()), "is a file, not a directory", "move the file or choose another directory");
+                    folder.getFileSystem().getPath(file.getFile()),
+                    "is a file, not a directory",
+                    "move the file or choose another directory");
         } catch (IOException cause) {
             throw failure(folder, cause);
         }
@@ -127,7 +137,7 @@ public final class FolderFiles {
                     out.write(each.next());
                 }
             }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            PlatformFiles.replace(temporary, file);
         } catch (IOException cause) {
             discard(temporary);
             throw RunFolderException.of(file, cause);
@@ -147,16 +157,36 @@ public final class FolderFiles {
      * Points {@code latest} to the folder. Uses a symbolic link, or a text file if the file system does not support
      * links.
      */
-    public static void pointLatest(Path base, Path folder) {
+    public static synchronized void pointLatest(Path base, Path folder) {
         Path target = base.relativize(folder);
         Path fresh = base.resolve(".latest-" + target.toString().replaceAll("[/\\\\]", "-"));
         try {
             Files.deleteIfExists(fresh);
             link(fresh, target);
-            Files.move(fresh, base.resolve(LATEST), StandardCopyOption.ATOMIC_MOVE);
+            Path latest = base.resolve(LATEST);
+            if (PlatformFiles.isWindows(base) && Files.isSymbolicLink(latest)) {
+                Files.deleteIfExists(latest); // Windows cannot rename over a link to a directory
+            }
+            PlatformFiles.replace(fresh, latest);
         } catch (IOException cause) {
             discard(fresh);
             throw RunFolderException.of(base.resolve(LATEST), cause);
+        }
+    }
+
+    /** Resolves each {@code latest} in a path that is the text file of {@link #pointLatest}. Returns other paths unchanged. */
+    public static Path followLatest(Path path) {
+        Path parent = path.getParent();
+        Path file = parent == null ? path : followLatest(parent).resolve(String.valueOf(path.getFileName()));
+        try {
+            if (!file.endsWith(LATEST) || !Files.isRegularFile(file) || Files.size(file) > LINK_BYTES) {
+                return file;
+            }
+            String target = Source.text(file, LINK_BYTES).strip();
+            // A run folder is named after its seed.
+            return target.matches(".+/-?\\d+") ? file.resolveSibling(target).normalize() : file;
+        } catch (IOException | InvalidPathException notALink) {
+            return file; // the caller reports the error when it opens the path
         }
     }
 
@@ -164,7 +194,7 @@ public final class FolderFiles {
         try {
             Files.createSymbolicLink(link, target);
         } catch (UnsupportedOperationException | FileSystemException withoutLinks) {
-            Files.write(link, (target + "\n").getBytes(StandardCharsets.UTF_8));
+            Files.write(link, (PlatformFiles.withSlashes(target) + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -14,7 +14,7 @@ public final class Report {
 
     /** Writes the report in the format given by the file's extension. */
     public static void write(StoredRun run, Path file) {
-        FolderFiles.write(file, render(run, checkFormat(file)));
+        FolderFiles.write(FolderFiles.followLatest(file), render(run, checkFormat(file)));
     }
 
     /**
@@ -57,6 +57,7 @@ public final class Report {
      * @throws RunFolderException if the file cannot be written
      */
     public static void writeTrace(String title, List<TraceRow> rows, Path file) {
-        FolderFiles.write(file, TraceDiagram.of(title, rows).toSvg());
+        FolderFiles.write(
+                FolderFiles.followLatest(file), TraceDiagram.of(title, rows).toSvg());
     }
 }

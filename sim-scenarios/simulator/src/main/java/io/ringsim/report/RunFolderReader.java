@@ -33,7 +33,7 @@ final class RunFolderReader {
     }
 
     static StoredRun read(Path path) {
-        Path folder = folder(path);
+        Path folder = folder(FolderFiles.followLatest(path));
         String verdict = content(folder.resolve(RunFolder.VERDICT));
         var reader = new RunFolderReader(folder.resolve(RunFolder.EVENTS));
         reader.readEvents();
@@ -60,11 +60,9 @@ final class RunFolderReader {
                 return path.resolveSibling(Files.readSymbolicLink(path)).normalize();
             }
             if (path.endsWith(FolderFiles.LATEST) && Files.isRegularFile(path)) {
-                return path.resolveSibling(
-                                Source.text(path, Source.MAX_SETTINGS_BYTES).strip())
-                        .normalize();
+                throw RunFolderException.badInput(path.toString(), "cannot be resolved", REMEDY);
             }
-        } catch (IOException | IllegalArgumentException unreadable) {
+        } catch (IOException unreadable) {
             throw RunFolderException.badInput(path.toString(), "cannot be resolved", REMEDY);
         }
         if (Files.isRegularFile(path)) {

@@ -5,6 +5,7 @@ import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.file.PluginJars;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.storage.disk.PlatformFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,7 @@ public record StoredRun(
 
     /** Quotes a path for a shell command, if necessary. */
     public static String quoted(Path path) {
-        return quoted(path.toString());
+        return quoted(PlatformFiles.withSlashes(path));
     }
 
     /** Quotes an argument for a shell command, if necessary. */

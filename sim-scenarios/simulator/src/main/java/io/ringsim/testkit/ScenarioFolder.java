@@ -13,6 +13,7 @@ import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.ExperimentReader;
 import io.ringsim.scenario.file.PluginChecks;
 import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.storage.disk.PlatformFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -93,7 +94,9 @@ public final class ScenarioFolder {
     }
 
     private Stream<DynamicTest> testsOf(Path file, TestMethod factory) {
-        var name = String.valueOf(file.equals(folder) ? file.getFileName() : folder.relativize(file));
+        var name = file.equals(folder)
+                ? String.valueOf(file.getFileName())
+                : PlatformFiles.withSlashes(folder.relativize(file));
         Experiment experiment;
         try {
             experiment = read(Source.read(file), absolute(file.resolve("..")), List.of())

@@ -3,6 +3,9 @@ package io.ringsim.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Feature;
+import com.google.common.jimfs.Jimfs;
 import io.ringsim.scenario.log.RunListener.Progress;
 import io.ringsim.scenario.log.RunResult.Verdict;
 import java.io.IOException;
@@ -296,5 +299,36 @@ class RunFolderTest {
             folder.finish(result);
             return folder.path();
         }
+    }
+
+    @Test
+    void findsTheLatestRunOnWindowsAndMacOs() throws IOException {
+        var withoutLinks = Configuration.windows().toBuilder()
+                .setSupportedFeatures(Feature.FILE_CHANNEL)
+                .build();
+        for (var platform : List.of(withoutLinks, Configuration.windows(), Configuration.osX())) {
+            try (var files = Jimfs.newFileSystem(platform)) {
+                var base = files.getPath("out");
+                RunFolder.open(base, "Latest", 1, "first").close();
+                RunFolder.open(base, "a: b?", -2, "second").close();
+
+                assertThat(RunFolder.read(base.resolve("latest")).result().seed())
+                        .isEqualTo(-2);
+                assertThat(RunFolder.read(base.resolve("latest/verdict.json"))
+                                .result()
+                                .seed())
+                        .isEqualTo(-2);
+                assertThat(FolderFiles.followLatest(base.resolve("latest/scenario.lock.yaml")))
+                        .hasContent("second");
+                assertThat(StoredRun.quoted(base.resolve("latest"))).isEqualTo("out/latest");
+            }
+        }
+    }
+
+    @Test
+    void avoidsNamesThatWindowsReserves() {
+        assertThat(List.of("nul", "COM1.x", "end.", "console"))
+                .map(FolderFiles::name)
+                .containsExactly("_nul", "_COM1.x", "end._", "console");
     }
 }

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -25,7 +24,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A {@link Disk} backed by a directory of the local file system. Thread-safe.
@@ -40,18 +39,21 @@ import java.util.concurrent.ConcurrentSkipListSet;
 @RealWorld("accesses the real file system")
 public final class RealDisk implements Disk {
     private static final String LOCK = "lock";
+    private static final int PID_BYTES = 20;
     private static final String LOCKED_HERE =
             ": the data directory is already locked by this process; give each node its own directory";
     private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> PRIVATE_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
     /** The directories that this process has locked. On POSIX, closing a second channel of a file would release its lock. */
-    private static final Set<Path> LOCKED = new ConcurrentSkipListSet<>();
+    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
     private final Path root;
+    private final SchemaNames schemaNames;
 
     private RealDisk(Path root) {
         this.root = root;
+        this.schemaNames = new SchemaNames(root);
     }
 
     /** Returns a disk rooted at the directory, and creates the directory if it does not exist. */
@@ -67,13 +69,11 @@ public final class RealDisk implements Disk {
 
     @Override
     public DiskFile create(String path) throws IOException {
-        return createFile(path);
-    }
-
-    private RealFile createFile(String path) throws IOException {
-        var file = resolve(path);
         try {
-            return new RealFile(path, createChannel(file));
+            if (SchemaNames.isBelowData(path)) {
+                makeDirectory(root.resolve(SchemaNames.DATA)); // resolve() probes this directory
+            }
+            return file(path, createChannel(resolve(path)));
         } catch (IOException failed) {
             throw failure(path, failed);
         }
@@ -101,13 +101,9 @@ public final class RealDisk implements Disk {
     }
 
     private static FileAttribute<?>[] attributes(Path path, Set<PosixFilePermission> permissions) {
-        return isPosix(path)
+        return PlatformFiles.isPosix(path)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(permissions)}
                 : new FileAttribute<?>[0];
-    }
-
-    private static boolean isPosix(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     /**
@@ -117,7 +113,7 @@ public final class RealDisk implements Disk {
      * @throws IOException if the permissions cannot be changed, for example because another user owns the directory
      */
     public void makePrivate() throws IOException {
-        if (isPosix(root)) {
+        if (PlatformFiles.isPosix(root)) {
             var permissions = Files.getPosixFilePermissions(root);
             if (!permissions.contains(PosixFilePermission.OTHERS_WRITE) && permissions.retainAll(PRIVATE_DIRECTORY)) {
                 Files.setPosixFilePermissions(root, permissions);
@@ -141,10 +137,15 @@ public final class RealDisk implements Disk {
             if (Files.isDirectory(file)) {
                 throw new FileSystemException(path, null, "is a directory");
             }
-            return new RealFile(path, FileChannel.open(file, options));
+            return file(path, FileChannel.open(file, options));
         } catch (IOException failed) {
             throw failure(path, failed);
         }
+    }
+
+    /** Disables memory mapping on Windows, which cannot delete a mapped file until the map is garbage collected. */
+    private RealFile file(String path, FileChannel channel) {
+        return new RealFile(path, channel, !PlatformFiles.isWindows(root));
     }
 
     @Override
@@ -157,7 +158,7 @@ public final class RealDisk implements Disk {
         var names = new ArrayList<String>();
         try (var entries = Files.newDirectoryStream(resolve(directory))) {
             for (var entry : entries) {
-                names.add(fileName(entry) + (Files.isDirectory(entry) ? "/" : ""));
+                names.add(schemaNames.listed(directory, fileName(entry)) + (Files.isDirectory(entry) ? "/" : ""));
             }
         } catch (NoSuchFileException none) {
             return List.of();
@@ -174,7 +175,7 @@ public final class RealDisk implements Disk {
     @Override
     public void rename(String from, String to) throws IOException {
         try {
-            Files.move(resolve(from), resolve(to), StandardCopyOption.ATOMIC_MOVE);
+            PlatformFiles.replace(resolve(from), resolve(to));
         } catch (IOException failed) {
             throw failure(from, failed);
         }
@@ -192,7 +193,7 @@ public final class RealDisk implements Disk {
     @Override
     public void syncDirectory(String directory) throws IOException {
         try {
-            sync(resolve(directory));
+            PlatformFiles.syncDirectory(resolve(directory));
         } catch (IOException failed) {
             throw failure(directory, failed);
         }
@@ -214,6 +215,7 @@ public final class RealDisk implements Disk {
             throw new IOException(root.resolve(LOCK) + LOCKED_HERE);
         }
         try {
+            schemaNames.check();
             var channel = lockFile();
             return () -> {
                 if (channel.isOpen()) {
@@ -236,7 +238,8 @@ public final class RealDisk implements Disk {
             throw failure(file.toString(), failed);
         }
         try {
-            boolean taken = channel.tryLock() == null;
+            // The lock starts after the process id, because Windows forbids reading a locked region.
+            boolean taken = channel.tryLock(PID_BYTES, 1, false) == null;
             if (!taken) {
                 channel.truncate(0);
                 channel.write(StandardCharsets.US_ASCII.encode(
@@ -257,13 +260,13 @@ public final class RealDisk implements Disk {
     }
 
     private static String owner(FileChannel channel) throws IOException {
-        var pid = ByteBuffer.allocate(20);
+        var pid = ByteBuffer.allocate(PID_BYTES);
         channel.read(pid, 0);
         return StandardCharsets.US_ASCII.decode(pid.flip()).toString();
     }
 
     private Path resolve(String path) {
-        return root.resolve(DiskPath.checked(path));
+        return schemaNames.resolve(DiskPath.checked(path));
     }
 
     private static void makeDirectory(Path directory) throws IOException {
@@ -280,13 +283,7 @@ public final class RealDisk implements Disk {
                 throw made;
             }
         }
-        sync(above);
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        PlatformFiles.syncDirectory(above);
     }
 
     private static Path parent(Path file) throws IOException {
@@ -308,10 +305,12 @@ public final class RealDisk implements Disk {
      */
     static IOException failure(String path, IOException cause) {
         var message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-        if (message.contains("no space left") || message.contains("quota exceeded")) {
+        if (message.contains("no space left")
+                || message.contains("quota exceeded")
+                || message.contains("not enough space on the disk")) {
             return caused(new NoSpaceLeft(path), cause);
         }
-        if (message.contains("read-only file system")) {
+        if (message.contains("read-only file system") || message.contains("write protected")) {
             return caused(new ReadOnlyDisk(path), cause);
         }
         if (cause instanceof NoSuchFileException) {

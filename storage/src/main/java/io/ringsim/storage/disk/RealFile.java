@@ -12,16 +12,18 @@ import java.util.List;
 /**
  * An open file of a {@link RealDisk}. Views are slices of lazily created memory maps of up to 1 GiB each. They remain
  * readable after the file is closed or deleted, and hold its disk space until they are garbage collected. A device
- * error in a mapped region surfaces as an {@link InternalError}.
+ * error in a mapped region surfaces as an {@link InternalError}. Without memory mapping, views are copies.
  */
 final class RealFile implements DiskFile {
     private static final int WINDOW = 1 << 30;
 
     private final String path;
     private final FileChannel channel;
+    private final boolean mayMap;
     private volatile List<MappedByteBuffer> windows = List.of();
 
-    RealFile(String path, FileChannel channel) {
+    RealFile(String path, FileChannel channel, boolean mayMap) {
+        this.mayMap = mayMap;
         this.path = path;
         this.channel = channel;
     }
@@ -53,12 +55,16 @@ final class RealFile implements DiskFile {
     public ByteBuffer view(long position, int length) throws IOException {
         int index = (int) (position / WINDOW);
         int within = (int) (position % WINDOW);
-        if (within + (long) length > WINDOW) {
+        if (!mayMap || within + (long) length > WINDOW) {
             return copy(position, length);
         }
         var mapped = windows;
         if (index >= mapped.size() || within + length > mapped.get(index).capacity()) {
-            mapped = map();
+            try {
+                mapped = map();
+            } catch (UnsupportedOperationException cannotMap) {
+                return copy(position, length);
+            }
         }
         if (index >= mapped.size() || within + length > mapped.get(index).capacity()) {
             throw new EOFException(

@@ -3,6 +3,8 @@ package io.ringsim.storage.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,8 +48,37 @@ class DiskContractTest {
         }
     }
 
+    @Nested
+    class OfWindowsTest extends Contract {
+        @Override
+        Disk disk() throws IOException {
+            return RealDisk.at(Jimfs.newFileSystem(Configuration.windows()).getPath("a/node"));
+        }
+    }
+
+    @Nested
+    class OfMacOsTest extends Contract {
+        @Override
+        Disk disk() throws IOException {
+            return RealDisk.at(Jimfs.newFileSystem(Configuration.osX()).getPath("a/node"));
+        }
+    }
+
     abstract static class Contract {
         abstract Disk disk() throws IOException;
+
+        @Test
+        void separatesKeyspacesAndTablesThatDifferOnlyInCase() throws IOException {
+            var disk = disk();
+            for (var table : List.of("Shop/orders", "shop/orders@1.0", "shop/Orders@1.0", "aux/nul")) {
+                disk.create("data/" + table + "/rs-1-big-Data.db").close();
+            }
+            disk.lock().close();
+
+            assertThat(disk.list("data")).containsExactly("Shop/", "aux/", "shop/");
+            assertThat(disk.list("data/shop")).containsExactly("Orders@1.0/", "orders@1.0/");
+            assertThat(disk.list("data/Shop/orders")).containsExactly("rs-1-big-Data.db");
+        }
 
         @Test
         void readsWhatWasWritten() throws IOException {

@@ -3,6 +3,8 @@ package io.ringsim.storage.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -88,6 +90,18 @@ class RealDiskTest {
             return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(path)));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
+        }
+    }
+
+    @Test
+    void rejectsTablesThatWereCopiedFromAnotherKindOfFileSystem() throws IOException {
+        try (var mac = Jimfs.newFileSystem(Configuration.osX());
+                var linux = Jimfs.newFileSystem(Configuration.unix())) {
+            Files.createDirectories(mac.getPath("/n/data/shop/Orders@1.0"));
+            Files.createDirectories(linux.getPath("/n/data/aux+"));
+
+            assertThatThrownBy(RealDisk.at(mac.getPath("/n"))::lock).hasMessageEndingWith("rename it to +orders@1.0");
+            assertThatThrownBy(RealDisk.at(linux.getPath("/n"))::lock).hasMessageEndingWith("rename it to aux");
         }
     }
 }

@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import akka.Done;
 import akka.util.ByteString;
 import io.ringsim.data.Bytes;
+import io.ringsim.storage.disk.PlatformFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files below a directory of a POSIX file system. Thread-safe, and all methods block.
+ * The files below a directory. Thread-safe, and all methods block.
  *
  * <p>A transfer to {@code d} stages its files in {@code .d.ringsim-NUMBER/new}. The commit fsyncs them, renames
  * {@code d} to {@code .d.ringsim-old}, and renames the staged directory to {@code d}. The old directory therefore holds
@@ -97,6 +99,7 @@ final class DirectoryFileSet implements FileSet {
     @Override
     public CompletionStage<ByteString> read(Entry file, long offset, int length) {
         return attempt(() -> {
+            checkName(file.name());
             var location = committed().resolve(file.name());
             var content = new byte[length];
             var buffer = ByteBuffer.wrap(content);
@@ -116,10 +119,11 @@ final class DirectoryFileSet implements FileSet {
     @Override
     public synchronized CompletionStage<Done> write(String name, long offset, ByteString content) {
         return attempt(() -> {
-            Entry.checkName(name);
+            checkName(name);
             var staged = work().resolve(STAGED);
             if (offset == 0) {
                 createParents(staged, name);
+                checkSpelling(staged.resolve(name), name);
             }
             if (!name.endsWith("/")) {
                 var mode = offset == 0 ? StandardOpenOption.CREATE_NEW : StandardOpenOption.APPEND;
@@ -134,6 +138,25 @@ final class DirectoryFileSet implements FileSet {
         });
     }
 
+    /** On Windows, a name such as {@code C:/x} or {@code nul} would refer to a file outside the directory. */
+    private void checkName(String name) throws IOException {
+        Entry.checkName(name);
+        if (PlatformFiles.isWindows(path)
+                && !Arrays.stream(name.split("/", -1)).allMatch(PlatformFiles::isValidOnWindows)) {
+            throw new IOException("Windows does not allow the file name '" + name + "': rename the file in the source");
+        }
+    }
+
+    /** Rejects a name that a case-insensitive file system would merge with an earlier name. */
+    private static void checkSpelling(Path file, String name) throws IOException {
+        var wanted = String.valueOf(file.getFileName());
+        var existing = Files.exists(file) ? String.valueOf(file.toRealPath().getFileName()) : wanted;
+        if (!existing.equals(wanted) && existing.equalsIgnoreCase(wanted)) {
+            throw new IOException("'" + name + "' collides with '" + existing
+                    + "' on a case-insensitive file system: rename one of them in the source");
+        }
+    }
+
     /** Never creates the staged directory itself, which a later transfer may have removed. */
     private static void createParents(Path staged, String name) throws IOException {
         for (int end = name.indexOf('/'); end >= 0; end = name.indexOf('/', end + 1)) {
@@ -141,6 +164,7 @@ final class DirectoryFileSet implements FileSet {
             if (!Files.isDirectory(parent)) {
                 Files.createDirectory(parent);
             }
+            checkSpelling(parent, name);
         }
     }
 
@@ -153,7 +177,9 @@ final class DirectoryFileSet implements FileSet {
                 sync(each);
             }
             if (Files.exists(target)) {
-                Files.setPosixFilePermissions(staged, Files.getPosixFilePermissions(target));
+                if (PlatformFiles.isPosix(target)) {
+                    Files.setPosixFilePermissions(staged, Files.getPosixFilePermissions(target));
+                }
                 rename(target, old(target));
             }
             rename(staged, target);
@@ -286,7 +312,12 @@ final class DirectoryFileSet implements FileSet {
     }
 
     private static void sync(Path fileOrDirectory) throws IOException {
-        try (var channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
+        if (Files.isDirectory(fileOrDirectory)) {
+            PlatformFiles.syncDirectory(fileOrDirectory);
+            return;
+        }
+        // Windows only flushes a file that is open for writing.
+        try (var channel = FileChannel.open(fileOrDirectory, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.util.ByteString;
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -144,5 +146,32 @@ class DirectoryFileSetTest {
 
     private static <T> T await(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
+    }
+
+    @Test
+    void replacesADirectoryOnWindowsAndMacOsButRejectsNamesThatCollide() throws IOException {
+        for (var platform : List.of(Configuration.windows(), Configuration.osX())) {
+            try (var files = Jimfs.newFileSystem(platform)) {
+                root = files.getPath("sets");
+                await(staging("old").commit());
+                await(staging("a/b").commit());
+
+                assertThat(names()).containsExactly("a/b");
+                for (var name : List.of("a/B", "A/c")) {
+                    assertThatThrownBy(() -> await(staging("a/b").write(name, 0, ByteString.fromString("x"))))
+                            .hasMessageContaining("case-insensitive");
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"C:/outside", "a/NUL.txt", "a:stream", "dot.", ".. /x", "why?"})
+    void rejectsNamesThatWindowsCannotStore(String name) throws IOException {
+        try (var files = Jimfs.newFileSystem(Configuration.windows())) {
+            root = files.getPath("sets");
+
+            assertThatThrownBy(() -> staging(name)).hasMessageContaining("Windows does not allow");
+        }
     }
 }

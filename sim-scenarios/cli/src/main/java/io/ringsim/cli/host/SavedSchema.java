@@ -7,6 +7,7 @@ import io.ringsim.host.DataDirectories;
 import io.ringsim.schema.Schema;
 import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.disk.RealDisk;
+import io.ringsim.storage.disk.SchemaNames;
 import io.ringsim.storage.dump.DumpTypes;
 import io.ringsim.storage.engine.TableDirectories;
 import io.ringsim.storage.sstable.SSTableReader;
@@ -80,7 +81,7 @@ record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
 
     /** Returns true if the directory's name shows that its table was dropped, and the name used again. */
     private static boolean isOfOtherTable(String directory, TableId current) {
-        var named = TableDirectories.parse(current.keyspace(), directory);
+        var named = TableDirectories.parse(current.keyspace(), SchemaNames.unescaped(directory));
         return !named.isInitial() && named.table().equals(current.table()) && !named.isSameTable(current);
     }
 

@@ -159,7 +159,7 @@ final class RunPrinter {
     }
 
     String replayCommand(RunResult result) {
-        return "./ringsim run " + folder.apply(result).resolve("scenario.lock.yaml") + " --seed " + result.seed()
-                + StoredRun.pluginOptions();
+        return "./ringsim run " + StoredRun.quoted(folder.apply(result).resolve("scenario.lock.yaml")) + " --seed "
+                + result.seed() + StoredRun.pluginOptions();
     }
 }

@@ -6,6 +6,7 @@ import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.input.Suggestion;
+import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
@@ -43,7 +44,7 @@ public final class ScenarioFiles {
     }
 
     private static <T> T find(String name, Shell shell, BiFunction<Source, Path, T> reader) {
-        Path file = Path.of(name);
+        Path file = FolderFiles.followLatest(Path.of(name));
         Optional<Source> suite = Suites.source(withoutPrefix(name));
         // A directory with the same name may just hold earlier runs of the built-in scenario.
         if (suite.isPresent() && (!Files.exists(file) || Files.isDirectory(file))) {
@@ -52,7 +53,7 @@ public final class ScenarioFiles {
         if (!name.equals("-")
                 && !Files.exists(file)
                 && !name.contains(".")
-                && !withoutPrefix(name).contains("/")) {
+                && Path.of(withoutPrefix(name)).getParent() == null) {
             throw BadInput.in(
                     name, "no such file or built-in scenario", Suggestion.remedy(withoutPrefix(name), Suites.names()));
         }

@@ -169,8 +169,11 @@ final class ScenarioOptions {
             return "";
         }
         try {
-            String name = String.valueOf(
-                    file.toRealPath().resolve("../..").normalize().getFileName());
+            String name = String.valueOf(FolderFiles.followLatest(file)
+                    .toRealPath()
+                    .resolve("../..")
+                    .normalize()
+                    .getFileName());
             return FolderFiles.isVariantName(name) ? name : "";
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

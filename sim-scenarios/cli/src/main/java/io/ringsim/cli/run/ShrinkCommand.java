@@ -110,7 +110,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                             + Amounts.count(found.runs(), "run")
                             + ".\n" + describeExcluded(found) + "seed " + small.seed() + ": failed, " + reason
                             + "\nreproduce with ./ringsim run "
-                            + target + StoredRun.pluginOptions()
+                            + StoredRun.quoted(target) + StoredRun.pluginOptions()
                             + "\n");
             return;
         }

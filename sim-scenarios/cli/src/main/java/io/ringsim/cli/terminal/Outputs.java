@@ -1,6 +1,7 @@
 package io.ringsim.cli.terminal;
 
 import io.ringsim.input.BadInput;
+import io.ringsim.report.FolderFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,7 +12,8 @@ public final class Outputs {
     private Outputs() {}
 
     /** Writes text to a file. An existing file is overwritten only if {@code force} is true. */
-    public static void write(Path file, String text, boolean force) {
+    public static void write(Path path, String text, boolean force) {
+        Path file = FolderFiles.followLatest(path);
         if (Files.exists(file) && !force) {
             throw BadInput.in(file.toString(), "the file already exists", "choose another file, or add --force");
         }

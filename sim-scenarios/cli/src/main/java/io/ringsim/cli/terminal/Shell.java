@@ -2,6 +2,7 @@ package io.ringsim.cli.terminal;
 
 import io.ringsim.input.Problem;
 import io.ringsim.input.Source;
+import io.ringsim.report.FolderFiles;
 import io.ringsim.scenario.run.ScenarioRunner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,7 @@ public record Shell(
     /** Reads a file, or standard input if the name is {@code -}. */
     public Source read(String file) {
         if (!file.equals("-")) {
-            return Source.read(Path.of(file));
+            return Source.read(FolderFiles.followLatest(Path.of(file)));
         }
         try {
             return Source.decoded("standard input", Source.bytes("standard input", in, Source.MAX_BYTES));

@@ -19,7 +19,7 @@ public record LinesFile(Disk disk, String name) {
         try (var file = disk.openRead(name)) {
             var bytes = ByteBuffer.allocate((int) Math.min(LONGEST, file.size()));
             file.readFully(bytes, 0);
-            return List.of(new String(bytes.array(), StandardCharsets.UTF_8).split("\n", -1));
+            return List.of(new String(bytes.array(), StandardCharsets.UTF_8).split("\r?\n", -1));
         }
     }
 

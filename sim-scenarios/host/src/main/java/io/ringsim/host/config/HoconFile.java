@@ -84,6 +84,9 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
         } catch (IOException unreadable) {
             throw BadInput.in(file.toString(), "cannot be read", "specify a readable HOCON file");
         }
+        if (text.indexOf(0) >= 0) {
+            throw BadInput.in(file.toString(), "is binary or UTF-16", "save the file as UTF-8");
+        }
         characters += text.length();
         if (characters > MAX_CHARACTERS) {
             throw BadInput.in(

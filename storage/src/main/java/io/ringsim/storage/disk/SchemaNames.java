@@ -1,0 +1,87 @@
+package io.ringsim.storage.disk;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * The names of the directories {@code data/KEYSPACE/TABLE} on a real disk. CQL names are case-sensitive, so a case-insensitive
+ * file system stores {@code Orders} as {@code +orders}. It stores a Windows device name such as {@code aux} as {@code aux+}.
+ * Other file systems store all names unchanged.
+ */
+public record SchemaNames(Path root) {
+    static final String DATA = "data";
+
+    private static final Pattern NAME = Pattern.compile("[\\w+]+(@[0-9.]+)?");
+    private static final Pattern UPPER_CASE = Pattern.compile("[A-Z]");
+    private static final Pattern ESCAPE = Pattern.compile("\\+([a-z]?)");
+
+    static boolean isBelowData(String path) {
+        return path.startsWith(DATA + "/");
+    }
+
+    /** Returns the file that a {@link Disk} path refers to. */
+    Path resolve(String path) {
+        if (!isBelowData(path)) {
+            return root.resolve(path);
+        }
+        var parent = DiskPath.parent(path);
+        var name = DiskPath.name(path);
+        return resolve(parent).resolve(hasSchemaNames(parent) ? stored(name) : name);
+    }
+
+    /** Returns the name under which a {@link Disk} lists an entry of a directory. */
+    String listed(String directory, String name) {
+        return hasSchemaNames(directory) && ignoresCase() ? unescaped(name) : name;
+    }
+
+    /** Rejects directories that were copied from the other kind of file system, because their tables would appear empty. */
+    void check() throws IOException {
+        check(DATA);
+    }
+
+    private void check(String directory) throws IOException {
+        var path = resolve(directory);
+        if (!hasSchemaNames(directory) || !Files.isReadable(path) || !Files.isDirectory(path)) {
+            return;
+        }
+        try (var entries = Files.newDirectoryStream(path, Files::isDirectory)) {
+            for (var entry : entries) {
+                var name = String.valueOf(entry.getFileName());
+                var expected = stored(unescaped(name));
+                if (!name.equals(expected)) {
+                    throw new IOException(entry
+                            + " comes from a file system with different case sensitivity; rename it to " + expected);
+                }
+                check(directory + "/" + name);
+            }
+        }
+    }
+
+    private static boolean hasSchemaNames(String directory) {
+        return directory.equals(DATA) || DiskPath.parent(directory).equals(DATA);
+    }
+
+    private String stored(String name) {
+        if (!NAME.matcher(name).matches()) {
+            return name;
+        }
+        var lower = UPPER_CASE.matcher(name).replaceAll("+$0").toLowerCase(Locale.ROOT);
+        var escaped = PlatformFiles.isValidOnWindows(lower) ? lower : lower + "+";
+        return escaped.equals(name) || !ignoresCase() ? name : escaped;
+    }
+
+    /** Returns the name that a directory stands for. */
+    public static String unescaped(String name) {
+        return NAME.matcher(name).matches()
+                ? ESCAPE.matcher(name).replaceAll(found -> found.group(1).toUpperCase(Locale.ROOT))
+                : name;
+    }
+
+    /** Probes the file system. Returns false until the directory {@link #DATA} exists. */
+    private boolean ignoresCase() {
+        return Files.exists(root.resolve("dAtA"));
+    }
+}
