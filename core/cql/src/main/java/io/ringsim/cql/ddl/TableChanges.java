@@ -65,8 +65,19 @@ final class TableChanges {
         }
         var columns = TableColumns.of(create, UserTypeDefinitions.of(schema, id.keyspace()));
         var properties = TableProperties.with(TableProperties.defaults(), create.properties());
+        var warnings = create.isCompact()
+                ? List.of(
+                        "RingSim does not implement COMPACT STORAGE: " + id
+                                + " is an ordinary table, so an inserted row"
+                                + " remains when all its values are null. Remove the option to get the same behavior in Cassandra.")
+                : List.<String>of();
         return SchemaChange.of(
-                schema.with(define(id, columns, List.of(), properties)), "CREATED", TARGET, id.keyspace(), id.table());
+                schema.with(define(id, columns, List.of(), properties)),
+                "CREATED",
+                TARGET,
+                id.keyspace(),
+                id.table(),
+                warnings);
     }
 
     private static TableDefinition define(

@@ -47,13 +47,29 @@ public final class TableColumns {
         addKeys(columns, key.partition(), Kind.PARTITION_KEY, given, create, statics);
         addKeys(columns, key.clustering(), Kind.CLUSTERING, given, create, statics);
         check(
-                statics.isEmpty() || !key.clustering().isEmpty(),
+                create.isCompact() || statics.isEmpty() || !key.clustering().isEmpty(),
                 "Static columns are only useful (and thus allowed) if the table has at least one clustering column");
         given.forEach((name, type) ->
                 columns.add(new Column(name, statics.contains(name) ? Kind.STATIC : Kind.REGULAR, -1, false, type)));
         checkCounters(columns);
         checkOrder(key.clustering(), create.clusteringOrder());
+        if (create.isCompact()) {
+            checkCompact(given, !statics.isEmpty(), !key.clustering().isEmpty());
+        }
         return columns;
+    }
+
+    /** Checks the columns outside the primary key. Follows {@code CreateTableStatement#validateCompactTable}. */
+    private static void checkCompact(SortedMap<String, CqlType> values, boolean hasStatics, boolean hasClustering) {
+        check(
+                values.values().stream().noneMatch(CqlType::isMultiCell),
+                "Non-frozen collections and UDTs are not supported with COMPACT STORAGE");
+        check(!hasStatics, "Static columns are not supported in COMPACT STORAGE tables");
+        check(hasClustering || !values.isEmpty(), "No definition found that is not part of the PRIMARY KEY");
+        check(
+                !hasClustering || values.size() <= 1,
+                "COMPACT STORAGE with composite PRIMARY KEY allows no more than one column not part of the PRIMARY KEY"
+                        + " (got: " + String.join(", ", values.keySet()) + ")");
     }
 
     /** Checks that the columns in CLUSTERING ORDER BY are a prefix of the clustering columns. */

@@ -66,6 +66,7 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
                         .map(order -> new Statement.Ordering(
                                 NameReader.of(order.name()), order.DESC() != null, Optional.empty()))
                         .toList(),
+                create.tableProperty().stream().anyMatch(property -> property.COMPACT() != null),
                 NameReader.of(create.tableProperty().stream()
                         .map(property -> (CqlParser.@Nullable PropertyContext) property.property())
                         .filter(Objects::nonNull)

@@ -126,6 +126,7 @@ public sealed interface Statement {
             List<ColumnSpec> columns,
             List<PrimaryKey> primaryKeys,
             List<Ordering> clusteringOrder,
+            boolean isCompact,
             Properties properties)
             implements Statement {}
 

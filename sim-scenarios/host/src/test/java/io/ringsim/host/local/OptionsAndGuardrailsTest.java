@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -186,5 +187,19 @@ class OptionsAndGuardrailsTest {
         assertThat(warnings("CREATE" + replication + "2}")).isEmpty();
         assertThat(warnings("ALTER" + replication + "3}"))
                 .contains("number of nodes 2 for datacenter datacenter1", "run a full (-full) repair");
+    }
+
+    @Test
+    void compactStorageIsValidatedAndWarnsThatTheTableIsOrdinary() {
+        UnaryOperator<String> create =
+                columns -> warnings("CREATE TABLE thrift (" + columns + ") WITH COMPACT STORAGE");
+
+        assertThatThrownBy(() -> create.apply("p int PRIMARY KEY")).hasMessageStartingWith("No definition found");
+        assertThatThrownBy(() -> create.apply("p int PRIMARY KEY, v set<int>")).hasMessageStartingWith("Non-frozen");
+        assertThatThrownBy(() -> create.apply("p int PRIMARY KEY, v int STATIC"))
+                .hasMessageEndingWith("STORAGE tables");
+        assertThatThrownBy(() -> create.apply("p int, c int, v int, w int, PRIMARY KEY (p, c)"))
+                .hasMessageEndingWith("(got: v, w)");
+        assertThat(create.apply("p int PRIMARY KEY, v int")).contains("k.thrift is an ordinary table");
     }
 }
