@@ -1152,6 +1152,12 @@ public final class SimulatedRing implements AutoCloseable {
         return Collections.unmodifiableList(operations);
     }
 
+    /** {@return a snapshot of the operations that have not ended, oldest first} */
+    @API(status = API.Status.INTERNAL)
+    public List<RunningOperation> unfinishedOperations() {
+        return List.copyOf(unfinished.keySet());
+    }
+
     /**
      * {@return the number of operations that have ended} This takes constant time, so it suits a {@link #runUntil}
      * condition.

@@ -26,8 +26,11 @@ import io.ringsim.workload.Clients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,6 +47,8 @@ public final class RunLog implements RingListener {
     private final SortedMap<NodeId, List<Observations.ModeSince>> modes = new TreeMap<>();
     private final TreeSet<NodeId> streaming = new TreeSet<>();
     private final List<RequestedOperation> requested = new ArrayList<>();
+    private final Set<RunningOperation> known = new HashSet<>();
+    private final Set<RequestedOperation> open = new LinkedHashSet<>();
     private final SessionLog sessions;
     private final GossipLog gossip;
     private final LoadLog load;
@@ -147,15 +152,18 @@ public final class RunLog implements RingListener {
      * again.
      */
     public void requested(Duration now, String word, RunningOperation operation) {
-        if (requested.stream().map(RequestedOperation::operation).anyMatch(operation::equals)) {
+        if (!known.add(operation)) {
             return;
         }
-        requested.add(new RequestedOperation(word, operation));
+        var entry = new RequestedOperation(word, operation);
+        requested.add(entry);
+        open.add(entry);
         var dead = operation.dead().filter(node -> !node.equals(operation.node()));
         events.accept(new RunEvent.OperationStarted(now, operation.node(), word, dead));
     }
 
     public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
+        open.remove(entry);
         events.accept(new RunEvent.OperationEnded(
                 now, entry.operation().node(), entry.word(), Expectation.Outcome.of(outcome), outcome.reason()));
     }
@@ -225,6 +233,11 @@ public final class RunLog implements RingListener {
 
     public List<RequestedOperation> requested() {
         return Collections.unmodifiableList(requested);
+    }
+
+    /** Returns a snapshot of the operations whose end has not been logged, oldest first. */
+    public List<RequestedOperation> openOperations() {
+        return List.copyOf(open);
     }
 
     public List<ResourceUse> resources() {

@@ -70,7 +70,7 @@ final class HangDetector {
 
     /** Samples the progress of the running operations, and reports those that hang. */
     void poll() {
-        var running = log.requested().stream()
+        var running = log.openOperations().stream()
                 .filter(requested -> !requested.operation().isDone() && !hangs(requested.operation()))
                 .toList();
         if (running.isEmpty()) {

@@ -55,7 +55,6 @@ final class OperationDriver {
     /** The operations that are retried until they complete. */
     private final IdentityHashMap<RunningOperation, Step> retried = new IdentityHashMap<>();
 
-    private final List<RunLog.RequestedOperation> reported = new ArrayList<>();
     /** The operations of a running test, which may still inspect their outcomes. */
     private final List<RunLog.RequestedOperation> deferred = new ArrayList<>();
 
@@ -122,7 +121,7 @@ final class OperationDriver {
                         .ifPresent(how -> expected.add(
                                 new OperationEnds(requested.word(), operation.node(), how, Optional.empty())));
             }
-            if (reported.contains(requested)) {
+            if (operation.isDone() && !log.openOperations().contains(requested)) {
                 check(
                         requested,
                         operation.outcome().orElseThrow(),
@@ -169,7 +168,8 @@ final class OperationDriver {
 
     /** Returns whether a dead member still has to be replaced or removed. */
     private boolean hasPendingDeadMember() {
-        return retried.values().stream()
+        return attempts.keySet().stream()
+                .filter(step -> step.retry().isPresent())
                 .map(step -> (OperatorAction) step.action())
                 .anyMatch(operation -> isForDead(operation) && !operator.isDone(operation, checker.members()));
     }
@@ -236,31 +236,24 @@ final class OperationDriver {
 
     /** Checks the outcome of each operation that has ended since the previous call, or schedules its retry. */
     void checkEnded() {
-        for (var requested : log.requested()) {
-            requested
-                    .operation()
-                    .outcome()
-                    .filter(any -> !reported.contains(requested))
-                    .ifPresent(outcome -> {
-                        reported.add(requested);
-                        log.sessions()
-                                .failSessionsOfStoppedNodes(
-                                        ring.now(), node -> ring.node(node).isRunning());
-                        log.ended(ring.now(), requested, outcome);
-                        noteEnd(requested.operation());
-                        if (isRetried(requested, outcome)) {
-                            var step = requireNonNull(retried.get(requested.operation()));
-                            settling.failed(
-                                    step,
-                                    requested.word() + " "
-                                            + requested.operation().node() + ": " + outcome.reason());
+        for (var requested : log.openOperations()) {
+            requested.operation().outcome().ifPresent(outcome -> {
+                log.sessions()
+                        .failSessionsOfStoppedNodes(
+                                ring.now(), node -> ring.node(node).isRunning());
+                log.ended(ring.now(), requested, outcome);
+                noteEnd(requested.operation());
+                if (isRetried(requested, outcome)) {
+                    var step = requireNonNull(retried.get(requested.operation()));
+                    settling.failed(
+                            step, requested.word() + " " + requested.operation().node() + ": " + outcome.reason());
 
-                            abort((OperatorAction) step.action());
-                            retryLater(step, (OperatorAction) step.action());
-                        } else if (!deferred.contains(requested)) {
-                            check(requested, outcome, ring.now());
-                        }
-                    });
+                    abort((OperatorAction) step.action());
+                    retryLater(step, (OperatorAction) step.action());
+                } else if (!deferred.contains(requested)) {
+                    check(requested, outcome, ring.now());
+                }
+            });
         }
     }
 

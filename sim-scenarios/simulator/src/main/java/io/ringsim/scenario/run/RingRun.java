@@ -486,10 +486,7 @@ final class RingRun implements AutoCloseable {
 
     private void reportProgress() {
         reportedAt = ring.now();
-        var underway = ring.operations().stream()
-                .filter(operation -> !operation.isDone())
-                .map(this::underway)
-                .toList();
+        var underway = ring.unfinishedOperations().stream().map(this::underway).toList();
         var progress = new RunListener.Progress(
                 ring.now(),
                 ring.simulation().trace().events(),
@@ -524,7 +521,7 @@ final class RingRun implements AutoCloseable {
     }
 
     private boolean isOver() {
-        boolean busy = ring.operations().stream().anyMatch(operation -> !operation.isDone() && !hangs.hangs(operation));
+        boolean busy = ring.unfinishedOperations().stream().anyMatch(operation -> !hangs.hangs(operation));
         return agenda.isEmpty() && !busy && (timeline.conditions().isEmpty() || !mayStillTrigger());
     }
 

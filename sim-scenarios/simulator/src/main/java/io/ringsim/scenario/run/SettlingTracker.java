@@ -89,9 +89,7 @@ final class SettlingTracker {
     /** Returns one message for each unfinished activity. */
     List<String> unsettled() {
         var open = new ArrayList<String>();
-        ring.operations().stream()
-                .filter(operation -> !operation.isDone())
-                .forEach(operation -> open.add(waiting(operation)));
+        ring.unfinishedOperations().forEach(operation -> open.add(waiting(operation)));
         retries.forEach(one -> open.add(one.step().action().name() + " has not completed: " + one.why()));
         ring.nodes().stream().filter(SimulatedNode::startsAgain).forEach(node -> open.add(node + " cannot start"));
         open.addAll(Invariant.viewsAgree().violations(ring));
