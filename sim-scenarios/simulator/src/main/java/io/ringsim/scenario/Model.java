@@ -133,12 +133,8 @@ public record Model(
         }
     }
 
-    public Model with(Streaming other, double threshold) {
-        return copy(other, threshold, disk, storage);
-    }
-
     public Model with(Disk other) {
-        return copy(streaming, phiConvictThreshold, other, storage);
+        return copy(other, storage);
     }
 
     public Model with(ModelPlugins other) {
@@ -160,10 +156,10 @@ public record Model(
     }
 
     public Model with(Storage other) {
-        return copy(streaming, phiConvictThreshold, disk, other);
+        return copy(disk, other);
     }
 
-    private Model copy(Streaming streaming, double phiConvictThreshold, Disk disk, Storage storage) {
+    private Model copy(Disk disk, Storage storage) {
         return new Model(
                 streaming,
                 ringDelay,

@@ -62,10 +62,6 @@ public record CleanupPlan(List<Rewrite> rewrites, SizedStore after) {
         return rewrites.stream().mapToLong(Rewrite::kept).sum();
     }
 
-    public long bytesFreed() {
-        return rewrites.stream().mapToLong(Rewrite::freed).sum();
-    }
-
     /** Returns the free bytes needed at the start, so that each copy fits beside its original. */
     public long room() {
         long room = 0;

@@ -4,9 +4,7 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.ring.Location;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The quality of all links and the faults injected into them. Stores nothing for a link with default settings. */
@@ -34,7 +32,6 @@ final class LinkStates {
     private final Link sameRack;
     private final Link sameDatacenter;
     private final Link betweenDatacenters;
-    private final Map<NetworkNode, Map<NetworkNode, Link>> overrides = new HashMap<>();
 
     final List<CutLinks> partitions = new ArrayList<>();
     final List<HeldLinks> holds = new ArrayList<>();
@@ -49,10 +46,6 @@ final class LinkStates {
         betweenDatacenters = Link.of(settings.betweenDatacenters());
     }
 
-    void override(NetworkNode from, NetworkNode to, LinkQuality quality) {
-        overrides.computeIfAbsent(from, any -> new HashMap<>()).put(to, Link.of(quality));
-    }
-
     /** Returns whether every message is certain to arrive within {@code nanos} of leaving the sender. */
     boolean areQuiet(long nanos) {
         return partitions.isEmpty()
@@ -60,20 +53,12 @@ final class LinkStates {
                 && rules.isEmpty()
                 && filters.isEmpty()
                 && impairments.isEmpty()
-                && overrides.isEmpty()
                 && sameRack.isQuiet(nanos)
                 && sameDatacenter.isQuiet(nanos)
                 && betweenDatacenters.isQuiet(nanos);
     }
 
     Link between(NetworkNode from, NetworkNode to) {
-        if (!overrides.isEmpty()) {
-            var overridden = overrides.get(from);
-            var link = overridden == null ? null : overridden.get(to);
-            if (link != null) {
-                return link;
-            }
-        }
         return defaultLink(from.location, to.location);
     }
 

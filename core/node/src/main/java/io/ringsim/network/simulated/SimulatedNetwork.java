@@ -80,11 +80,6 @@ public final class SimulatedNetwork implements Network {
         return wire.codec != null;
     }
 
-    /** Overrides the quality of one link in one direction. */
-    public void override(NodeId from, NodeId to, LinkQuality quality) {
-        wire.links.override(networkNode(from), networkNode(to), quality);
-    }
-
     @Override
     public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
         networkNode(node).attach(open(channel), inbox);

@@ -174,14 +174,13 @@ class FaultsTest {
                 .withinDatacenters(LinkQuality.of(new Latency.Constant(Duration.ofMillis(2))))
                 .withinRacks(LinkQuality.of(new Latency.Constant(Duration.ofMillis(1))))
                 .betweenDatacenters(LinkQuality.of(new Latency.Constant(Duration.ofMillis(30))));
-        var world = new NetworkWorld(1, settings).attach(N1, N2, N3, new NodeId("n4"), new NodeId("n5"));
+        var world = new NetworkWorld(1, settings).attach(N1, N2, N3, new NodeId("n4"));
         world.network.place(N1, new Location("dc1", "r1"));
         world.network.place(N2, new Location("dc1", "r1"));
         world.network.place(N3, new Location("dc1", "r2"));
         world.network.place(new NodeId("n4"), new Location("dc2", "r1"));
-        world.network.override(N1, new NodeId("n5"), LinkQuality.of(new Latency.Constant(Duration.ofMillis(7))));
 
-        for (int n = 2; n <= 5; n++) {
+        for (int n = 2; n <= 4; n++) {
             world.sendDatagram(N1, new NodeId("n" + n), "to n" + n);
         }
         world.run();
@@ -191,7 +190,6 @@ class FaultsTest {
                 .containsExactly(
                         org.assertj.core.api.Assertions.tuple("to n2", 1L),
                         org.assertj.core.api.Assertions.tuple("to n3", 2L),
-                        org.assertj.core.api.Assertions.tuple("to n5", 7L),
                         org.assertj.core.api.Assertions.tuple("to n4", 30L));
     }
 

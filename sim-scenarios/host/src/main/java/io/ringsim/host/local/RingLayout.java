@@ -91,11 +91,6 @@ public record RingLayout(int nodes, List<String> sequence, List<String> racks, i
         return sequence.get((number - 1) % sequence.size());
     }
 
-    /** Returns the number of nodes that a datacenter has at the start. */
-    public int nodesIn(String datacenter) {
-        return countIn(datacenter, nodes);
-    }
-
     private int countIn(String datacenter, int lastNumber) {
         return (int) IntStream.rangeClosed(1, lastNumber)
                 .filter(number -> datacenterOf(number).equals(datacenter))

@@ -18,7 +18,6 @@ import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.TokenAllocation;
 import io.ringsim.storage.engine.EngineSettings;
-import io.ringsim.storage.sized.SizeModel;
 import io.ringsim.storage.sized.StorageSettings;
 import io.ringsim.storage.table.CompactionSettings;
 import io.ringsim.storage.table.MemtableLimits;
@@ -270,11 +269,6 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
     /** Returns whether a joining node must stream each range from the replica that loses it. */
     public static boolean isStrict(Profile profile, Model model) {
         return profile.operations().consistentRangeMovement() && model.consistentRangeMovement();
-    }
-
-    /** Returns the profile's size model for streamed SSTable sections. */
-    public static SizeModel sizes(Profile profile) {
-        return RingSettings.of(profile).storage().model();
     }
 
     private static NetworkSettings network(NetworkSettings defaults, Model.Network network) {
