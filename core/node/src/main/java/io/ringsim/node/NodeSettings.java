@@ -12,6 +12,7 @@ import io.ringsim.schema.Schema;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
@@ -60,78 +61,23 @@ public record NodeSettings(
     }
 
     public NodeSettings withOperations(OperationSettings settings) {
-        return new NodeSettings(
-                node,
-                location,
-                emptyView,
-                keyspaces,
-                tables,
-                settings,
-                requests,
-                loadBroadcastDelay,
-                loadBroadcastPeriod,
-                founding,
-                host);
+        return changed(copy -> copy.operations = settings);
     }
 
     public NodeSettings withTables(List<TableMetadata> all) {
-        return new NodeSettings(
-                node,
-                location,
-                emptyView,
-                keyspaces,
-                all,
-                operations,
-                requests,
-                loadBroadcastDelay,
-                loadBroadcastPeriod,
-                founding,
-                host);
+        return changed(copy -> copy.tables = all);
     }
 
     public NodeSettings withRequests(CoordinatorSettings other) {
-        return new NodeSettings(
-                node,
-                location,
-                emptyView,
-                keyspaces,
-                tables,
-                operations,
-                other,
-                loadBroadcastDelay,
-                loadBroadcastPeriod,
-                founding,
-                host);
+        return changed(copy -> copy.requests = other);
     }
 
     public NodeSettings withFounding(Founding founders) {
-        return new NodeSettings(
-                node,
-                location,
-                emptyView,
-                keyspaces,
-                tables,
-                operations,
-                requests,
-                loadBroadcastDelay,
-                loadBroadcastPeriod,
-                Optional.of(founders),
-                host);
+        return changed(copy -> copy.founding = Optional.of(founders));
     }
 
     public NodeSettings withHost(String name) {
-        return new NodeSettings(
-                node,
-                location,
-                emptyView,
-                keyspaces,
-                tables,
-                operations,
-                requests,
-                loadBroadcastDelay,
-                loadBroadcastPeriod,
-                founding,
-                name);
+        return changed(copy -> copy.host = name);
     }
 
     /** Returns the schema that a ring is founded with. Afterwards, the metadata log has the schema. */
@@ -146,5 +92,37 @@ public record NodeSettings(
     /** Returns the schema version for the given keyspaces. Equal keyspaces yield equal versions. */
     public static String schemaOf(List<Keyspace> keyspaces) {
         return Integer.toHexString(keyspaces.toString().hashCode());
+    }
+
+    private NodeSettings changed(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return new NodeSettings(
+                copy.node,
+                copy.location,
+                copy.emptyView,
+                copy.keyspaces,
+                copy.tables,
+                copy.operations,
+                copy.requests,
+                copy.loadBroadcastDelay,
+                copy.loadBroadcastPeriod,
+                copy.founding,
+                copy.host);
+    }
+
+    /** A mutable copy of the components. */
+    private final class Copy {
+        NodeId node = node();
+        Location location = location();
+        RingView emptyView = emptyView();
+        List<Keyspace> keyspaces = keyspaces();
+        List<TableMetadata> tables = tables();
+        OperationSettings operations = operations();
+        CoordinatorSettings requests = requests();
+        Duration loadBroadcastDelay = loadBroadcastDelay();
+        Duration loadBroadcastPeriod = loadBroadcastPeriod();
+        Optional<Founding> founding = founding();
+        String host = host();
     }
 }

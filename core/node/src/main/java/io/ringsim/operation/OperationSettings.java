@@ -8,6 +8,7 @@ import io.ringsim.ring.movement.SourceChoice;
 import io.ringsim.ring.movement.SourcePolicies;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
@@ -108,17 +109,7 @@ public record OperationSettings(
      * @param delay how long a node waits for its state change to propagate
      */
     public OperationSettings withRingDelay(Duration delay) {
-        return new OperationSettings(
-                delay,
-                replaceDelay,
-                batchlogTimeout,
-                consistentRangeMovement,
-                sources,
-                resumable,
-                legacyDelays,
-                removalByMajority,
-                quorumSources,
-                rules);
+        return changed(copy -> copy.ringDelay = delay);
     }
 
     /**
@@ -127,17 +118,7 @@ public record OperationSettings(
      * @param delay how long a replacing node waits to verify that the replaced node is dead
      */
     public OperationSettings withReplaceDelay(Duration delay) {
-        return new OperationSettings(
-                ringDelay,
-                delay,
-                batchlogTimeout,
-                consistentRangeMovement,
-                sources,
-                resumable,
-                legacyDelays,
-                removalByMajority,
-                quorumSources,
-                rules);
+        return changed(copy -> copy.replaceDelay = delay);
     }
 
     /**
@@ -146,17 +127,7 @@ public record OperationSettings(
      * @param consistent whether each range is streamed from the replica that loses it
      */
     public OperationSettings withConsistentRangeMovement(boolean consistent) {
-        return new OperationSettings(
-                ringDelay,
-                replaceDelay,
-                batchlogTimeout,
-                consistent,
-                sources,
-                resumable,
-                legacyDelays,
-                removalByMajority,
-                quorumSources,
-                rules);
+        return changed(copy -> copy.consistentRangeMovement = consistent);
     }
 
     /** Returns how long a decommissioned node gossips LEFT before it stops. */
@@ -172,47 +143,20 @@ public record OperationSettings(
      * @return the modified copy
      */
     public OperationSettings with(LegacyDelays delays) {
-        return new OperationSettings(
-                ringDelay,
-                replaceDelay,
-                batchlogTimeout,
-                consistentRangeMovement,
-                sources,
-                false,
-                Optional.of(delays),
-                removalByMajority,
-                quorumSources,
-                rules);
+        return changed(copy -> {
+            copy.resumable = false;
+            copy.legacyDelays = Optional.of(delays);
+        });
     }
 
     /** {@return a copy in which only gossip spreads the departure of a node, and no operation requires a majority} */
     public OperationSettings withRemovalByGossip() {
-        return new OperationSettings(
-                ringDelay,
-                replaceDelay,
-                batchlogTimeout,
-                consistentRangeMovement,
-                sources,
-                resumable,
-                legacyDelays,
-                false,
-                quorumSources,
-                rules);
+        return changed(copy -> copy.removalByMajority = false);
     }
 
     /** {@return a copy in which a replacement or removal streams each range from one replica, and needs a repair afterwards} */
     public OperationSettings withSingleSource() {
-        return new OperationSettings(
-                ringDelay,
-                replaceDelay,
-                batchlogTimeout,
-                consistentRangeMovement,
-                sources,
-                resumable,
-                legacyDelays,
-                removalByMajority,
-                false,
-                rules);
+        return changed(copy -> copy.quorumSources = false);
     }
 
     /**
@@ -221,17 +165,7 @@ public record OperationSettings(
      * @param policy chooses among several stream sources
      */
     public OperationSettings withSources(StreamSourcePolicy policy) {
-        return new OperationSettings(
-                ringDelay,
-                replaceDelay,
-                batchlogTimeout,
-                consistentRangeMovement,
-                policy,
-                resumable,
-                legacyDelays,
-                removalByMajority,
-                quorumSources,
-                rules);
+        return changed(copy -> copy.sources = policy);
     }
 
     /**
@@ -240,17 +174,7 @@ public record OperationSettings(
      * @param other the version's rules
      */
     public OperationSettings with(TopologyRules other) {
-        return new OperationSettings(
-                ringDelay,
-                replaceDelay,
-                batchlogTimeout,
-                consistentRangeMovement,
-                sources,
-                resumable,
-                legacyDelays,
-                removalByMajority,
-                quorumSources,
-                other);
+        return changed(copy -> copy.rules = other);
     }
 
     /**
@@ -262,5 +186,35 @@ public record OperationSettings(
     @API(status = API.Status.INTERNAL)
     public SourceChoice sourceChoice(boolean strict, Predicate<NodeId> alive) {
         return new SourceChoice(strict, alive, Proximity.BY_LOCATION, sources, rules);
+    }
+
+    private OperationSettings changed(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return new OperationSettings(
+                copy.ringDelay,
+                copy.replaceDelay,
+                copy.batchlogTimeout,
+                copy.consistentRangeMovement,
+                copy.sources,
+                copy.resumable,
+                copy.legacyDelays,
+                copy.removalByMajority,
+                copy.quorumSources,
+                copy.rules);
+    }
+
+    /** A mutable copy of the components. */
+    private final class Copy {
+        Duration ringDelay = ringDelay();
+        Duration replaceDelay = replaceDelay();
+        Duration batchlogTimeout = batchlogTimeout();
+        boolean consistentRangeMovement = consistentRangeMovement();
+        StreamSourcePolicy sources = sources();
+        boolean resumable = resumable();
+        Optional<LegacyDelays> legacyDelays = legacyDelays();
+        boolean removalByMajority = removalByMajority();
+        boolean quorumSources = quorumSources();
+        TopologyRules rules = rules();
     }
 }
