@@ -5,6 +5,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.report.FolderFiles;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
@@ -42,7 +43,7 @@ public final class ScenarioFiles {
     }
 
     private static <T> T find(String name, Shell shell, BiFunction<Source, Path, T> reader) {
-        Path file = Path.of(name);
+        Path file = FolderFiles.followLatest(Path.of(name));
         Optional<Source> suite = Suites.source(withoutPrefix(name));
         // A directory with the same name may just hold earlier runs of the built-in scenario.
         if (suite.isPresent() && (!Files.exists(file) || Files.isDirectory(file))) {
