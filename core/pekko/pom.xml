@@ -58,7 +58,7 @@
                       <tokenfilter>
                         <!-- Class names, with dots or with slashes. A package name in a string needs AkkaNames.PACKAGE. -->
                         <replaceregex pattern="\bakka(?=(\.[a-z0-9]+)*\.[A-Z])" replace="org.apache.pekko" flags="g"/>
-                        <replaceregex pattern="(?&lt;=[&quot;L])akka/" replace="org/apache/pekko/" flags="g"/>
+                        <replaceregex pattern="(?&lt;=[&quot;L|(])akka/" replace="org/apache/pekko/" flags="g"/>
                         <!-- Configuration paths, addresses, artifacts and actor names. -->
                         <replaceregex pattern="(?&lt;=\b|\\n)(?&lt;!test-)akka" replace="pekko" flags="g"/>
                         <!-- Artery's default port. -->

@@ -8,7 +8,7 @@ import java.lang.instrument.Instrumentation;
  * instrumentation: {@code exclude=org.acme.real,org.acme.io}.
  */
 public final class Agent {
-    /** The system property that is set once the agent is installed. */
+    /** The system property that is set once the agent is installed, to the name of the toolkit that it instruments. */
     public static final String PRESENT = "ringsim.agent.present";
 
     private Agent() {}
@@ -26,7 +26,7 @@ public final class Agent {
             // This transformer runs first, because it classifies calls by their original targets.
             instrumentation.addTransformer(new ObservingTransformer(RewrittenClasses.parse(arguments)));
             instrumentation.addTransformer(new CallSiteTransformer(RewrittenClasses.parse(arguments)));
-            System.setProperty(PRESENT, "true");
+            System.setProperty(PRESENT, "Akka");
         }
     }
 }

@@ -10,14 +10,8 @@ import java.util.stream.Collectors;
  * A loop that runs a test once per seed, each time in a new {@link Simulation}. It works in any test framework, such as
  * ScalaTest, JUnit 4 or TestNG, and checks, shrinks and reports as {@code @SimulationTest} does.
  *
- * <pre>{@code
- * SimulationSweep.seeds(200).run(simulation -> {
- *     var kit = ActorTestKit.create();
- *     var probe = kit.<String>createTestProbe();
- *     kit.spawn(echo()).tell(probe.ref());
- *     probe.expectMessage("pong");
- * });
- * }</pre>
+ * <p>For example, {@code SimulationSweep.seeds(200).run(simulation -> ...)}. Create test kits and actor systems inside the
+ * body, so that each seed has its own.
  *
  * <p>Start Java with {@code -javaagent:ringsim-agent.jar}. {@code -Dringsim.seed=17} runs a single seed, and
  * {@code -Dringsim.seeds=1000} or {@code 200..300} other seeds. So do the environment variables {@code RINGSIM_SEED} and
