@@ -22,7 +22,6 @@
     <ringsim.translated>${project.build.directory}/generated-sources/pekko</ringsim.translated>
     <!-- The Akka modules have passed these checks. -->
     <spotless.check.skip>true</spotless.check.skip>
-    <ringsim.errorprone.options>-XepDisableAllChecks</ringsim.errorprone.options>
   </properties>
 
   <build>
@@ -77,5 +76,17 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- No lint and no Error Prone: Pekko deprecates methods that have no replacement in Akka 2.6. -->
+          <compilerArgs combine.self="override">
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
+          <proc>none</proc>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>
