@@ -832,6 +832,13 @@
                 <exclude>io/ringsim/runtime/SweepProperties.java</exclude>
                 <exclude>io/ringsim/runtime/TestIdentity.java</exclude>
                 <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
+                <exclude>io/ringsim/runtime/FaultChoices.java</exclude>
+                <exclude>io/ringsim/runtime/WorldBarrier.java</exclude>
+                <exclude>io/ringsim/runtime/WorldCompletionService.java</exclude>
+                <exclude>io/ringsim/runtime/WorldForkJoinPool.java</exclude>
+                <exclude>io/ringsim/runtime/WorldPublisher.java</exclude>
+                <exclude>io/ringsim/runtime/WorldScheduledPool.java</exclude>
+                <exclude>io/ringsim/runtime/WorldSynchronousQueue.java</exclude>
                 <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
                 <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>
                 <exclude>io/ringsim/runtime/WorldThreadPool.java</exclude>
