@@ -23,7 +23,6 @@
     <!-- The Akka modules have passed these checks. -->
     <jacoco.skip>true</jacoco.skip>
     <spotless.check.skip>true</spotless.check.skip>
-    <ringsim.errorprone.options>-XepDisableAllChecks</ringsim.errorprone.options>
   </properties>
 
   <build>
@@ -59,7 +58,7 @@
                       <tokenfilter>
                         <!-- Class names, with dots or with slashes. A package name in a string needs AkkaNames.PACKAGE. -->
                         <replaceregex pattern="\bakka(?=(\.[a-z0-9]+)*\.[A-Z])" replace="org.apache.pekko" flags="g"/>
-                        <replaceregex pattern="(?&lt;=[&quot;L])akka/" replace="org/apache/pekko/" flags="g"/>
+                        <replaceregex pattern="(?&lt;=[&quot;L|(])akka/" replace="org/apache/pekko/" flags="g"/>
                         <!-- Configuration paths, addresses, artifacts and actor names. -->
                         <replaceregex pattern="(?&lt;=\b|\\n)(?&lt;!test-)akka" replace="pekko" flags="g"/>
                         <!-- Artery's default port. -->
@@ -78,5 +77,17 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- No lint and no Error Prone: Pekko deprecates methods that have no replacement in Akka 2.6. -->
+          <compilerArgs combine.self="override">
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
+          <proc>none</proc>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>
