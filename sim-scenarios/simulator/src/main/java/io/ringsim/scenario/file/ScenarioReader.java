@@ -166,16 +166,16 @@ public final class ScenarioReader {
         Model model = modelKeys
                 .map(map -> modelReader.read(map, profile, membership, keyspaces))
                 .orElse(Model.defaults(profile));
-        stopIfIncomplete(
-                keys,
-                keys.has("keyspaces")
-                        ? children(keys.peek("keyspaces").stream().flatMap(ScenarioReader::values), "tables")
-                                .count()
-                        : 1,
-                keyspaces.stream()
-                        .mapToLong(keyspace ->
-                                keyspace.tables().size() + keyspace.rowTables().size())
-                        .sum());
+        if (keys.has("workload") || keys.has("workloads")) {
+            stopIfIncomplete(
+                    keys,
+                    children(keys.peek("keyspaces").stream().flatMap(ScenarioReader::values), "tables")
+                            .count(),
+                    keyspaces.stream()
+                            .mapToLong(keyspace -> keyspace.tables().size()
+                                    + keyspace.rowTables().size())
+                            .sum());
+        }
         List<Workload> workloads = new WorkloadReader(known, keyspaces).readAll(keys);
         if (keys.has("workload") || keys.has("workloads")) {
             known.clients(workloads);
