@@ -124,13 +124,23 @@ class InterruptTest {
 
     @Test
     void aFatalErrorOnAnAkkaThreadDoesNotExitWithZero() throws Exception {
-        assertThat(exitCodeAfterErrorOn("ringsim-akka.actor", "up", "--nodes", "1", "--port", "0"))
+        assertThat(exitCodeAfterErrorOn("stack", "ringsim-akka.actor", "up", "--nodes", "1", "--port", "0"))
                 .isEqualTo(5);
     }
 
     @Test
     void aFatalErrorOnAnyOtherThreadEndsTheProcess() throws Exception {
-        assertThat(exitCodeAfterErrorOn("ringsim-http", "serve")).isEqualTo(70);
+        assertThat(exitCodeAfterErrorOn("stack", "ringsim-http", "serve")).isEqualTo(70);
+    }
+
+    @Test
+    void anExhaustedHeapOnAnAkkaThreadIsOneSentence() throws Exception {
+        var process = java(FailingCommand.class, "heap", "ringsim-akka.actor", "up", "--nodes", "1", "--port", "0");
+
+        assertThat(process.waitFor()).isEqualTo(5);
+        assertThat(Files.readString(folder.resolve("err")))
+                .contains("RINGSIM_JAVA_OPTS")
+                .doesNotContain("Uncaught", "\tat ");
     }
 
     private int exitCodeAfterErrorOn(String... threadAndCommand) throws Exception {
@@ -140,7 +150,7 @@ class InterruptTest {
         return process.exitValue();
     }
 
-    /** Runs a command, and reports an uncaught error of the first thread whose name starts with the first argument. */
+    /** Runs a command, and reports an uncaught error. The arguments are heap or stack, a thread name prefix, and the command. */
     public static final class FailingCommand {
         private FailingCommand() {}
 
@@ -148,14 +158,18 @@ class InterruptTest {
             new Thread(() -> {
                         while (true) {
                             Thread.getAllStackTraces().keySet().stream()
-                                    .filter(thread -> thread.getName().startsWith(arguments[0]))
+                                    .filter(thread -> thread.getName().startsWith(arguments[1]))
                                     .forEach(thread -> thread.getUncaughtExceptionHandler()
-                                            .uncaughtException(thread, new StackOverflowError("planted")));
+                                            .uncaughtException(
+                                                    thread,
+                                                    arguments[0].equals("heap")
+                                                            ? new OutOfMemoryError()
+                                                            : new StackOverflowError("planted")));
                             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
                         }
                     })
                     .start();
-            Main.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+            Main.main(Arrays.copyOfRange(arguments, 2, arguments.length));
         }
     }
 
