@@ -20,8 +20,13 @@ for %%c in (run replay trace explain shrink serve --plugin) do if "%~1"=="%%c" s
 if "%~1"=="node" set "RINGSIM_FLAGS=-XX:+UseParallelGC"
 if %RINGSIM_JAVA_VERSION% GEQ 24 set "RINGSIM_FLAGS=%RINGSIM_FLAGS% --sun-misc-unsafe-memory-access=allow"
 
+rem The output is UTF-8. chcp would consume redirected input, so it reads from nul.
+for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set "RINGSIM_CODE_PAGE=%%p"
+chcp 65001 <nul >nul
 "%RINGSIM_JAVA%" %RINGSIM_FLAGS% -Xlog:disable -Xlog:all=warning:stderr %RINGSIM_JAVA_OPTS% -jar "%RINGSIM_JAR%" %*
-exit /b %ERRORLEVEL%
+set "RINGSIM_EXIT_CODE=%ERRORLEVEL%"
+chcp %RINGSIM_CODE_PAGE% <nul >nul
+exit /b %RINGSIM_EXIT_CODE%
 
 :noJar
 >&2 echo ringsim: "%RINGSIM_JAR%" is missing; unpack the whole archive

@@ -159,7 +159,7 @@ class ArchiveTest {
                 .contains("asm", "uplot")
                 .allMatch(name -> Files.isDirectory(home.resolve("licenses/" + name))
                         || Files.exists(
-                                home.resolve("licenses/" + name.replaceFirst("-(core|classic)$", "") + ".txt")));
+                                home.resolve("licenses/" + name.replaceFirst("^logback-.*", "EPL-2.0") + ".txt")));
     }
 
     private static List<Integer> freePorts(int count) throws IOException {
