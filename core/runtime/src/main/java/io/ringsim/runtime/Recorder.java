@@ -1,7 +1,5 @@
 package io.ringsim.runtime;
 
-import akka.actor.ActorCell;
-import akka.dispatch.Envelope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -102,33 +100,21 @@ public final class Recorder implements Consumer<Trace.Event> {
     private static final int MAX_RETAINED = 200; // notable entries of each category that survive discarding
     private static final int MAX_MESSAGES = 20_000;
 
-    private final boolean isOrderOnly;
     private final List<Message> messages = new ArrayList<>();
-    private final Map<Long, Long> histories = new LinkedHashMap<>();
     private final Map<String, Injection> injections = new LinkedHashMap<>();
     private long discarded;
     private @Nullable World world;
     private Duration at = Duration.ZERO;
     private boolean isFormatting;
 
-    private Recorder(boolean isOrderOnly) {
-        this.isOrderOnly = isOrderOnly;
-    }
+    private Recorder() {}
 
     /**
      * {@return a new recorder that keeps messages with their content} It keeps at most 20,000 messages, and then
      * discards the older half, except for the first faults, failures and undelivered messages.
      */
     public static Recorder ofMessages() {
-        return new Recorder(false);
-    }
-
-    /**
-     * {@return a new recorder that keeps only one hash per actor, of the sequence of message types that the actor
-     * received} Use it with {@link #distance}.
-     */
-    public static Recorder ofOrder() {
-        return new Recorder(true);
+        return new Recorder();
     }
 
     /**
@@ -147,19 +133,6 @@ public final class Recorder implements Consumer<Trace.Event> {
                         message.mark,
                         message.remark))
                 .toList();
-    }
-
-    /**
-     * Measures how much two runs differ, by comparing the sequence of message types that each actor received.
-     *
-     * @param other the recorder of the other run
-     * @return the number of actors whose sequence has no match in the other run, summed over both runs; 0 if all match
-     */
-    public long distance(Recorder other) {
-        long common = histories.entrySet().stream()
-                .filter(one -> one.getValue().equals(other.histories.get(one.getKey())))
-                .count();
-        return histories.size() + other.histories.size() - 2 * common;
     }
 
     /**
@@ -193,44 +166,24 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     // ---- callbacks from the simulation
 
-    /** Attaches to a new simulation. Returns the observer of its messages, or null if only their order is kept. */
-    @Nullable
+    /** Attaches to a new simulation. Returns the observer of its messages. */
     MessageObserver begin(World in) {
         world = in;
-        if (isOrderOnly) {
-            return null;
-        }
         RecorderHooks.ACTIVE.incrementAndGet();
         return new MessageObserver(in, this);
     }
 
     /** Detaches from a closed simulation. The recorded messages are kept. */
     void end(World which) {
-        if (!isOrderOnly) {
-            RecorderHooks.ACTIVE.decrementAndGet();
-        }
+        RecorderHooks.ACTIVE.decrementAndGet();
         if (which == world) {
             at = now();
             world = null;
         }
     }
 
-    /** Records a message that an actor is about to process. Returns an equivalent envelope to deliver. */
-    Envelope received(World in, ActorCell actor, Envelope queued, Envelope envelope) {
-        if (!(actor.dispatcher() instanceof VirtualDispatcher dispatcher && dispatcher.isAkkaInternal())) {
-            histories.merge(
-                    VirtualActorCell.nameOf(actor),
-                    StableNames.hash(envelope.message().getClass()),
-                    (before, type) -> 31 * before + type);
-        }
-        return in.recording == null ? envelope : in.recording.received(actor, queued, envelope);
-    }
-
     /** Records an injection, or corrects the duration of one that is already recorded. */
     void injected(Injection injection) {
-        if (isOrderOnly) {
-            return;
-        }
         var planned = injections.put(injection.id(), injection);
         if (planned != null) {
             Collections.replaceAll(messages, entry(planned), entry(injection));

@@ -36,7 +36,7 @@ public final class SeedRun implements AutoCloseable {
 
     private final String name;
     private final SimulationSettings settings;
-    private final Recorder recorder;
+    private final @Nullable Recorder recorder;
     private final Function<SeedRun, Verdict> judge;
     private final List<World> worlds = new ArrayList<>();
     private @Nullable SeedRun outer;
@@ -46,9 +46,9 @@ public final class SeedRun implements AutoCloseable {
     private @Nullable Verdict verdict;
     private boolean hasTimedOut;
 
-    SeedRun(String name, SimulationSettings settings, Recorder recorder, Function<SeedRun, Verdict> judge) {
+    SeedRun(String name, SimulationSettings settings, @Nullable Recorder recorder, Function<SeedRun, Verdict> judge) {
         this.name = name;
-        this.settings = settings.recorder(recorder);
+        this.settings = recorder == null ? settings : settings.recorder(recorder);
         this.recorder = recorder;
         this.judge = judge;
     }
@@ -81,7 +81,7 @@ public final class SeedRun implements AutoCloseable {
     }
 
     public Recorder recorder() {
-        return recorder;
+        return Objects.requireNonNull(recorder, "to record messages, add a Recorder parameter to the test method");
     }
 
     public Simulation simulation() {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sequence of runs of one test: a run per seed, then the {@link FailureReruns} of each kind of failure. Each run
@@ -95,8 +96,8 @@ public final class Sweep {
         isPartial = true;
     }
 
-    private Recorder recorder() {
-        return recordsMessages ? Recorder.ofMessages() : Recorder.ofOrder();
+    private @Nullable Recorder recorder() {
+        return recordsMessages ? Recorder.ofMessages() : null;
     }
 
     private Verdict onSeed(SeedRun run) {

@@ -67,8 +67,8 @@ final class VirtualActorCell extends ActorCell {
         super.currentMessage_$eq(envelope);
         if (queue == null && envelope != null) {
             var world = ((VirtualScheduler) system().scheduler()).world();
-            if (world.recorder != null && world.isRunningThread()) {
-                world.recorder.received(world, this, envelope, envelope);
+            if (world.recording != null && world.isRunningThread()) {
+                world.recording.received(this, envelope, envelope);
             }
         }
     }
