@@ -5,6 +5,7 @@ import akka.actor.typed.internal.AdaptMessage;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fails a run in which a callback modifies an actor's state without synchronization. The simulation runs one thread at
@@ -21,6 +22,7 @@ final class CallbackCheck {
     /** The accesses to one variable. Times are values of {@link #now}. */
     private static final class Variable {
         private Object writer = this;
+        private @Nullable VirtualDispatcher thread; // the writer's dispatcher, if it has one thread
         private String place = "";
         private long writtenAt = -1;
         private long usedByActorAt = -1;
@@ -100,7 +102,8 @@ final class CallbackCheck {
         var state = known != null
                 ? known.state
                 : ActorState.find(world, target, callback).orElse(null);
-        if (state == null || state.actor() == world.loop.actor()) {
+        var thread = VirtualDispatcher.confining(world.loop);
+        if (state == null || state.actor() == world.loop.actor() || state.actor().dispatcher() == thread) {
             return;
         }
         writesBySite.remove(site);
@@ -110,15 +113,17 @@ final class CallbackCheck {
                 .computeIfAbsent(part, first -> new Variable());
         var writer = running();
         long ordered = writer instanceof Turn ? acquiredAt.getOrDefault(writer, 0L) : now;
+        boolean isSameThread = variable.writer == writer || (thread != null && variable.thread == thread);
         variable.hasRace |=
-                variable.usedByActorAt > ordered || (variable.writer != writer && variable.writtenAt > ordered);
+                variable.usedByActorAt > ordered || (!isSameThread && variable.writtenAt > ordered);
         variable.writer = writer;
+        variable.thread = thread;
         variable.writtenAt = ++now;
         variable.place = callback.place();
         if (ActorState.isActor(target)) {
             variable.isRead = true;
             // An actor in mid-turn may be waiting for this task.
-            variable.hasRace |= !ActorState.hasSynchronizer(target) && !VirtualMailbox.isInTurn(state.actor());
+            variable.hasRace |= thread == null && !ActorState.hasSynchronizer(target) && !VirtualMailbox.isInTurn(state.actor());
         }
         judge(state, target, part, variable);
     }

@@ -159,6 +159,9 @@ final class WorldConfig {
                 replaceComponents(inner, deeper, overrides);
             } else if (key.equals("type") && STOCK_TYPES.contains(String.valueOf(value.unwrapped()))) {
                 overrides.put(inner, VirtualDispatcherConfigurator.class.getName());
+                if ("PinnedDispatcher".equals(value.unwrapped()) && !path.isEmpty()) {
+                    overrides.put(path + "." + VirtualDispatcherConfigurator.PINNED, true);
+                }
             } else if (key.equals("class") || key.equals("store-actor-class")) {
                 PersistenceConfig.replace(path, value.unwrapped(), overrides);
             }

@@ -10,10 +10,12 @@ import akka.actor.AbstractActor;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.time.Duration;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import scala.runtime.IntRef;
 
 /** The agent does not check RingSim's own packages, so these programs are outside them. */
@@ -116,6 +119,33 @@ class CallbackStateTest {
     @SimulationTest(seeds = 10)
     void stateMayBeConfinedToOneThreadOrVolatile(Simulation simulation) {
         run(simulation, Behaviors.setup(Confined::new), "add");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "type = PinnedDispatcher, executor = thread-pool-executor",
+        "executor = thread-pool-executor, thread-pool-executor.fixed-pool-size = 1",
+        "fork-join-executor { parallelism-min = 1, parallelism-max = 1 }"
+    })
+    void stateMayBeConfinedToADispatcherWithOneThread(String dispatcher) {
+        try (var simulation = Simulation.seeded(1)) {
+            runWith(simulation, dispatcher, DispatcherSelector.fromConfig("own"), "scalaFuture", "read");
+            runWith(simulation, dispatcher, DispatcherSelector.defaultDispatcher(), "ownDispatcher");
+        }
+        isReported("the field Counter.total",
+                simulation -> runWith(simulation, dispatcher, DispatcherSelector.defaultDispatcher(), "ownDispatcher", "read"));
+    }
+
+    private static void runWith(Simulation simulation, String dispatcher, DispatcherSelector ofActor, String... commands) {
+        var config = ConfigFactory.parseString("own { " + dispatcher + " }");
+        simulation.start("counter", Behaviors.setup(parent -> {
+            var counter = parent.spawn(Behaviors.setup(Counter::new), "counter", ofActor);
+            for (int i = 0; i < 5; i++) {
+                List.of(commands).forEach(counter::tell);
+            }
+            return Behaviors.empty();
+        }), config);
+        simulation.run();
     }
 
     @SimulationTest(seeds = 10)
@@ -217,6 +247,7 @@ class CallbackStateTest {
                 case "scheduled" ->
                     context.getSystem().scheduler().scheduleOnce(Duration.ofSeconds(1), () -> total++, executor);
                 case "scalaFuture" -> scala.concurrent.Future.successful(1).foreach(one -> total += one, executor);
+                case "ownDispatcher" -> runAsync(() -> total++, context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig("own")));
                 case "methodReference" -> supplyAsync(() -> 1).thenAccept(items::add);
                 case "map" -> runAsync(() -> counts.merge("tea", 1, Integer::sum));
                 case "nested" -> runAsync(() -> totals.sum++);
