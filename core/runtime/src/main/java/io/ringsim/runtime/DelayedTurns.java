@@ -324,6 +324,11 @@ final class DelayedTurns implements ReadyTurns {
         return waits.lag();
     }
 
+    /** Returns the time as the test sees it, as described in {@link TestWaits#now}. */
+    long testTime() {
+        return waits.now();
+    }
+
     private long now() {
         return world.clock.nanos();
     }

@@ -34,6 +34,8 @@ final class TestWaits {
     private Budget budget = new Budget(0, 0);
     private long horizon; // the nominal deadline of the current or last wait
     private long lag; // of the test's thread
+    private long extension; // the part of the lag by which expired waits ran past their deadlines
+    private long requestedEnd; // of the current wait
     private long number;
     private boolean isWaiting;
     private boolean hasCondition;
@@ -61,11 +63,13 @@ final class TestWaits {
             for (long end = deadline; !runUntil.test(end); end = horizon + lag) {
                 long needed = end == Long.MAX_VALUE ? 0 : timers.lagBy(horizon);
                 if (needed <= lag) {
+                    extension += end - deadline;
                     return false;
                 }
                 lag = needed;
             }
             lag = Math.min(events.cause().lag(), clock.nanos() - start); // nominal time never moves backwards
+            extension = Math.min(extension, lag);
             return true;
         } finally {
             isWaiting = false;
@@ -86,6 +90,7 @@ final class TestWaits {
 
     private void begin(long deadline, boolean withCondition) {
         isWaiting = true;
+        requestedEnd = deadline;
         hasCondition = withCondition;
         timeouts.removeIf(timeout -> !timeout.timer.event.isPending());
         long nominal = deadline == Long.MAX_VALUE ? deadline : deadline - lag;
@@ -141,6 +146,11 @@ final class TestWaits {
         } else if (timer.event.isTimeout() && timer.cause.party() == test) {
             timer.raiseLag(timers.lagBy(timer.nominal() - 1));
         }
+    }
+
+    /** Returns the time as the test sees it: a wait that expires takes exactly as long as the test requested. */
+    long now() {
+        return (isWaiting ? Math.min(clock.nanos(), requestedEnd) : clock.nanos()) - extension;
     }
 
     /** Returns the number of the current wait. */

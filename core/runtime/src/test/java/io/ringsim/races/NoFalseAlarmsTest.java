@@ -130,7 +130,7 @@ class NoFalseAlarmsTest {
     }
 
     @SimulationTest(seeds = SEEDS)
-    void everyTickFallsIntoItsRun(Simulation simulation) {
+    void tickCountsAndTheTimeAreExactAfterEachRun(Simulation simulation) {
         var ticks = new ArrayList<String>();
         for (var name : List.of("left", "right")) {
             kit.spawn(
@@ -150,7 +150,11 @@ class NoFalseAlarmsTest {
 
         for (int run = 1; run <= 3; run++) {
             simulation.runFor(ofSeconds(10));
-            assertThat(ticks).hasSize(40 * run);
+            assertThat(ticks).hasSize(100 * run - 60);
+            assertThat(simulation.now()).isEqualTo(ofSeconds(25L * run - 15));
+            probe.expectNoMessage(ofSeconds(15));
+            assertThat(ticks).hasSize(100 * run);
+            assertThat(simulation.now()).isEqualTo(ofSeconds(25L * run));
         }
     }
 }
