@@ -137,6 +137,9 @@ final class DelayedTurns implements ReadyTurns {
     /** Delays the turn and returns true, or returns false if the turn is to run now. */
     private boolean delay(Queued next, @Nullable Envelope envelope, Cause sender) {
         boolean isSpinning = next.party.lastWork == work && isSaturated();
+        if (next.resumption != null && envelope != null && next.party.lastWork != work) {
+            jitter.countTurn(next.party, work); // the message arrived during the delay
+        }
         next.party.lastWork = work;
         if (suspended
                 || isSpinning
@@ -145,7 +148,8 @@ final class DelayedTurns implements ReadyTurns {
                 || (envelope != null && envelope.message().getClass().getName().startsWith(GUARDIAN_START))) {
             return false;
         }
-        next.delay = jitter.turnDelay(next.party, sender.party(), work);
+        var cell = next.turn.cell();
+        next.delay = jitter.turnDelay(next.party, sender.party(), work, cell != null && cell.actor() == null);
         long nanos = next.delay.nanos();
         if (nanos == 0) {
             return false;
@@ -210,7 +214,7 @@ final class DelayedTurns implements ReadyTurns {
     /** Tells a task, the start of an actor, and other system messages such as a stop, apart. */
     private static long kindWithoutMessage(Queued next) {
         var cell = next.turn.cell();
-        return cell == null ? next.work : cell.actor() == null ? 1 : 2;
+        return cell == null ? next.work : cell.actor() == null ? Jitter.START : 2;
     }
 
     /** Returns a hash of the message's class, or of its name if it is an enum constant or a word. */

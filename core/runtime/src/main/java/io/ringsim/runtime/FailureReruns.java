@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -23,6 +24,7 @@ final class FailureReruns {
     private final SimulationSettings settings;
     private final Throwable thrown;
     private final InjectionShrinker shrinker;
+    private final List<Map<Long, Long>> pauses;
     private final Deque<Long> otherSeeds = new ArrayDeque<>();
     private @Nullable Passing passing;
     private long seeds;
@@ -33,6 +35,7 @@ final class FailureReruns {
         this.test = test;
         this.settings = first.settings();
         this.thrown = first.failure().orElseThrow();
+        this.pauses = first.pauses();
         this.shrinker = new InjectionShrinker(first.injections(), rerunsMax);
         if (first.hasSimulated()) {
             LongStream.rangeClosed(1, Math.min(rerunsMax, COMPARISON_SEEDS))
@@ -79,7 +82,9 @@ final class FailureReruns {
 
     private Optional<SeedRun> rerun(String name, long seed, Collection<String> ids, Function<SeedRun, Verdict> judge) {
         var restricted = settings.seed(seed).injections(injection -> ids.contains(injection.id()));
-        return Optional.of(new SeedRun(name, restricted, Recorder.ofMessages(), judge));
+        var run = new SeedRun(name, restricted, Recorder.ofMessages(), judge);
+        run.repeat(pauses);
+        return Optional.of(run);
     }
 
     private Verdict onRerun(SeedRun run) {

@@ -13,6 +13,8 @@ final class Injections {
     private final Predicate<Injection> filter;
     private final @Nullable Recorder recorder;
     private final Map<String, Injection> admitted = new LinkedHashMap<>();
+    private final Map<Long, Long> pauses = new LinkedHashMap<>();
+    private Map<Long, Long> originalPauses = new LinkedHashMap<>();
 
     Injections(VirtualClock clock, Predicate<Injection> filter, @Nullable Recorder recorder) {
         this.recorder = recorder;
@@ -28,6 +30,9 @@ final class Injections {
         var injection = new Injection(kind, target, number, clock.now(), Duration.ofNanos(nanos));
         if (!filter.test(injection)) {
             return false;
+        }
+        if (kind == Injection.Kind.PAUSE) {
+            pauses.put(number, nanos);
         }
         if (admitted.putIfAbsent(injection.id(), injection) == null && recorder != null) {
             recorder.injected(injection);
@@ -46,6 +51,21 @@ final class Injections {
         if (corrected != null && recorder != null) {
             recorder.injected(corrected);
         }
+    }
+
+    /** Returns the intended length of each pause in nanoseconds, by its number. */
+    Map<Long, Long> pauses() {
+        return new LinkedHashMap<>(pauses);
+    }
+
+    /** Makes this a rerun, which offers the {@link #pauses} of the original run to the filter again. */
+    void repeat(Map<Long, Long> original) {
+        originalPauses = original;
+    }
+
+    /** Returns the length of the pause with this number in the original run, or 0 if there was none. */
+    long originalPause(long number) {
+        return originalPauses.getOrDefault(number, 0L);
     }
 
     List<Injection> list() {

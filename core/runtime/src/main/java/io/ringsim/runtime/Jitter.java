@@ -12,8 +12,14 @@ import java.util.Map;
  * the sender's timer is pending. The probability falls with the number of visits to that site only, so new behavior is
  * explored equally well at any point of a run. Each visit has its own random stream, so leaving out one injection does
  * not shift the others.
+ *
+ * <p>A turn's site still depends on what ran before it. So a pause is identified by its turn, and a rerun repeats it
+ * there, whatever the site has become.
  */
 final class Jitter {
+    /** The kind of work of a turn that only starts an actor. */
+    static final long START = 1;
+
     private static final int MIN_MAGNITUDE = 10; // the shortest delay: 2^10 ns, about 1 microsecond
     private static final int SHORTEST_PAUSE = 20; // 2^20 ns, about 1 ms
     private static final long TIMER_STEP = 10_000_000; // the tick duration of Akka's default scheduler
@@ -49,12 +55,14 @@ final class Jitter {
     private final PendingTimers timers;
     private final TestWaits waits;
     private final Map<Long, Site> sites = new LinkedHashMap<>();
+    private final Map<Long, Long> turns = new LinkedHashMap<>();
     private final long seed;
     private final long maxPause;
     private final int magnitude;
     private final double delayedShare;
     private final double pausedShare;
     private final double immediateShare;
+    private long epoch; // keeps the numbers of turns unique after their counts are discarded
 
     Jitter(World world, PendingTimers timers, TestWaits waits) {
         var delays = world.settings.delays();
@@ -70,23 +78,50 @@ final class Jitter {
         this.seed = random.nextLong();
     }
 
-    /** Returns the delay of a turn that is about to run. {@code work} is a hash of the kind of message or task. */
-    Delay turnDelay(Party party, Party sender, long work) {
+    /**
+     * Returns the delay of a turn that is about to run.
+     *
+     * @param work a hash of the kind of message or task
+     * @param isStart whether the turn starts an actor, which may process its first message in the same turn
+     */
+    Delay turnDelay(Party party, Party sender, long work, boolean isStart) {
         var timer = timers.newest();
-        boolean isAwaited = timer != null && timer.cause.party() == sender; // such as the request of an ask
-        int pending = timer == null ? 0 : isAwaited ? 1 : 2;
+        // The request of an ask races with its sender's timer, and the reply with its recipient's.
+        boolean racesTimer = timer != null && (timer.cause.party() == sender || timer.cause.party() == party);
+        int pending = timer == null ? 0 : racesTimer ? 1 : 2;
         var site = visit(party, 31 * (31 * sender.role + work) + pending);
         var random = Randomness.of(site.visit());
         long brief = isDelayed(site, random) ? logUniform(random, MIN_MAGNITUDE, magnitude) : 0;
-        if (party.mayPause()
-                && random.withProbability(site.visitsInWait == 1 ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
-                && Randomness.of(site.key).withProbability(isAwaited ? 2 * pausedShare : pausedShare)) {
-            long pause = pause(random, site.visitsInWait == 1 ? waits.room() : waits.room() / REPEATS_PER_BUDGET);
-            if (pause > 0 && world.injections.admit(Injection.Kind.PAUSE, party.name, site.visit(), pause)) {
-                return new Delay(Injection.Kind.PAUSE, site.visit(), pause);
+        if (party.mayPause()) {
+            boolean isChosen = random.withProbability(site.visitsInWait == 1 ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
+                    && Randomness.of(site.key).withProbability(racesTimer ? 2 * pausedShare : pausedShare);
+            long chosen = isChosen ? pause(random, waits.room() / (site.visitsInWait == 1 ? 1 : REPEATS_PER_BUDGET)) : 0;
+            var ofStart = isStart && work != START ? admitPause(party, countTurn(party, START), 0) : Delay.NONE;
+            long number = countTurn(party, work);
+            var pause = ofStart.nanos > 0 ? ofStart : admitPause(party, number, chosen);
+            if (pause.nanos > 0) {
+                return pause;
             }
         }
         return brief == 0 ? Delay.NONE : new Delay(Injection.Kind.SHORT_DELAYS, 0, shortDelay(party, brief));
+    }
+
+    /** Counts a turn, and returns a number that identifies it as this party's nth turn with this kind of work. */
+    long countTurn(Party party, long work) {
+        if (turns.size() > MAX_SITES) {
+            turns.clear();
+            epoch++;
+        }
+        long key = Randomness.mix(Randomness.mix(party.id + epoch) + work);
+        return (key >>> 2) + turns.merge(key, 1L, Long::sum);
+    }
+
+    private Delay admitPause(Party party, long number, long chosen) {
+        long original = world.injections.originalPause(number);
+        long nanos = original > chosen ? Math.min(original, waits.room()) : chosen;
+        return nanos > 0 && world.injections.admit(Injection.Kind.PAUSE, party.name, number, nanos)
+                ? new Delay(Injection.Kind.PAUSE, number, nanos)
+                : Delay.NONE;
     }
 
     /** Returns the delay in nanoseconds of a timer's first firing. A periodic timer keeps its interval. */

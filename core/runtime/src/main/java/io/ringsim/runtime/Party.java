@@ -27,6 +27,7 @@ final class Party {
     private record Sent(Envelope envelope, Cause cause) {}
 
     final String name;
+    final long id; // a hash of the name
     /** A hash of the name that ignores serial numbers, so that all workers of a pool have the same role. */
     final long role;
 
@@ -38,6 +39,7 @@ final class Party {
 
     Party(String name, Kind kind) {
         this.name = name;
+        this.id = StableNames.hash(name);
         this.role = StableNames.hash(SERIAL.matcher(name).replaceAll(""));
         this.kind = kind;
     }

@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,6 +40,7 @@ public final class SeedRun implements AutoCloseable {
     private final @Nullable Recorder recorder;
     private final Function<SeedRun, Verdict> judge;
     private final List<World> worlds = new ArrayList<>();
+    private List<Map<Long, Long>> originalPauses = List.of();
     private @Nullable SeedRun outer;
     private @Nullable Simulation simulation;
     private @Nullable AssertionError rejection;
@@ -67,6 +69,9 @@ public final class SeedRun implements AutoCloseable {
     static @Nullable SeedRun join(World world) {
         var run = CURRENT.get();
         if (run != null) {
+            if (run.worlds.size() < run.originalPauses.size()) {
+                world.injections.repeat(run.originalPauses.get(run.worlds.size()));
+            }
             run.worlds.add(world);
         }
         return run;
@@ -207,6 +212,16 @@ public final class SeedRun implements AutoCloseable {
         return worlds.stream()
                 .flatMap(world -> world.injections.list().stream())
                 .toList();
+    }
+
+    /** Returns the {@link Injections#pauses} of each simulation of the run. */
+    List<Map<Long, Long>> pauses() {
+        return worlds.stream().map(world -> world.injections.pauses()).toList();
+    }
+
+    /** Repeats the {@link #pauses} of an earlier run, as far as the settings admit them. */
+    void repeat(List<Map<Long, Long>> pauses) {
+        originalPauses = pauses;
     }
 
     void addCoverageTo(SweepCoverage<String> coverage) {

@@ -87,7 +87,7 @@ class PaymentsTest {
                 .collect(joining("\n", "```java\n", "\n```\n"));
 
         var report = message.substring(message.lastIndexOf('\n', message.indexOf(" seeds failed")));
-        assertThat(report).contains("It fails with ", "bank: PAUSED for ", "(timeout", "(DEAD LETTER");
+        assertThat(report).contains("It fails with one pause: bank, ", "bank: PAUSED for ", "(timeout", "(DEAD LETTER");
         assertThat(Files.readString(MODULE.resolve("../../docs/guides/test-akka-actors.md")))
                 .contains(test);
         DocumentedReports.check("docs/guides/test-akka-actors.md", "## Read a failure report", report);
