@@ -5,16 +5,21 @@ import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.Sweep;
 import io.ringsim.runtime.SweepProperties;
 import io.ringsim.runtime.TestIdentity;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /** Expands a {@link SimulationTest} into one invocation for each run of its {@link Sweep}. */
 final class SeededInvocations implements TestTemplateInvocationContextProvider {
@@ -57,7 +62,18 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
                 settings,
                 test.seeds(),
                 new SweepProperties(context::getConfigurationParameter),
-                List.of(method.getParameterTypes()).contains(Recorder.class));
+                takesRecorder(context));
+    }
+
+    /** Returns whether the test, or a constructor or lifecycle method of its class, has a recorder parameter. */
+    private static boolean takesRecorder(ExtensionContext context) {
+        var type = context.getRequiredTestClass();
+        var callers = new ArrayList<Executable>(List.of(type.getDeclaredConstructors()));
+        callers.add(context.getRequiredTestMethod());
+        for (var phase : List.of(BeforeEach.class, AfterEach.class)) {
+            callers.addAll(AnnotationSupport.findAnnotatedMethods(type, phase, HierarchyTraversalMode.TOP_DOWN));
+        }
+        return callers.stream().anyMatch(one -> List.of(one.getParameterTypes()).contains(Recorder.class));
     }
 
     private static void requireSequential(ExtensionContext context) {
