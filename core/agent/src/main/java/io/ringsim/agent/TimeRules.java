@@ -11,11 +11,21 @@ final class TimeRules {
 
     static void addTo(RedirectedCalls calls) {
         time(calls);
+        preemptiveTimeouts(calls);
         randomSources(calls);
         random("java/util/Random", calls);
         random("java/util/concurrent/ThreadLocalRandom", calls);
         collections(calls);
         streams(calls);
+    }
+
+    private static void preemptiveTimeouts(RedirectedCalls calls) {
+        String api = "org/junit/jupiter/api/";
+        for (String message : new String[] {"", "Ljava/lang/String;", "Ljava/util/function/Supplier;"}) {
+            for (String rest : new String[] {"Executable;" + message + ")V", "ThrowingSupplier;" + message + ")Ljava/lang/Object;"}) {
+                calls.statics(TypeNames.RUNTIME + "JunitHooks", api + "Assertions", "assertTimeoutPreemptively", "(Ljava/time/Duration;L" + api + "function/" + rest);
+            }
+        }
     }
 
     private static void time(RedirectedCalls calls) {
