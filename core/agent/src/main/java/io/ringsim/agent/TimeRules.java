@@ -22,8 +22,14 @@ final class TimeRules {
     private static void preemptiveTimeouts(RedirectedCalls calls) {
         String api = "org/junit/jupiter/api/";
         for (String message : new String[] {"", "Ljava/lang/String;", "Ljava/util/function/Supplier;"}) {
-            for (String rest : new String[] {"Executable;" + message + ")V", "ThrowingSupplier;" + message + ")Ljava/lang/Object;"}) {
-                calls.statics(TypeNames.RUNTIME + "JunitHooks", api + "Assertions", "assertTimeoutPreemptively", "(Ljava/time/Duration;L" + api + "function/" + rest);
+            for (String rest :
+                    new String[] {"Executable;" + message + ")V", "ThrowingSupplier;" + message + ")Ljava/lang/Object;"
+                    }) {
+                calls.statics(
+                        TypeNames.RUNTIME + "JunitHooks",
+                        api + "Assertions",
+                        "assertTimeoutPreemptively",
+                        "(Ljava/time/Duration;L" + api + "function/" + rest);
             }
         }
     }

@@ -103,7 +103,9 @@ final class CallbackCheck {
                 ? known.state
                 : ActorState.find(world, target, callback).orElse(null);
         var thread = VirtualDispatcher.confining(world.loop);
-        if (state == null || state.actor() == world.loop.actor() || state.actor().dispatcher() == thread) {
+        if (state == null
+                || state.actor() == world.loop.actor()
+                || state.actor().dispatcher() == thread) {
             return;
         }
         writesBySite.remove(site);
@@ -114,8 +116,7 @@ final class CallbackCheck {
         var writer = running();
         long ordered = writer instanceof Turn ? acquiredAt.getOrDefault(writer, 0L) : now;
         boolean isSameThread = variable.writer == writer || (thread != null && variable.thread == thread);
-        variable.hasRace |=
-                variable.usedByActorAt > ordered || (!isSameThread && variable.writtenAt > ordered);
+        variable.hasRace |= variable.usedByActorAt > ordered || (!isSameThread && variable.writtenAt > ordered);
         variable.writer = writer;
         variable.thread = thread;
         variable.writtenAt = ++now;
@@ -123,7 +124,8 @@ final class CallbackCheck {
         if (ActorState.isActor(target)) {
             variable.isRead = true;
             // An actor in mid-turn may be waiting for this task.
-            variable.hasRace |= thread == null && !ActorState.hasSynchronizer(target) && !VirtualMailbox.isInTurn(state.actor());
+            variable.hasRace |=
+                    thread == null && !ActorState.hasSynchronizer(target) && !VirtualMailbox.isInTurn(state.actor());
         }
         judge(state, target, part, variable);
     }

@@ -93,9 +93,11 @@ final class Jitter {
         var random = Randomness.of(site.visit());
         long brief = isDelayed(site, random) ? logUniform(random, MIN_MAGNITUDE, magnitude) : 0;
         if (party.mayPause()) {
-            boolean isChosen = random.withProbability(site.visitsInWait == 1 ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
-                    && Randomness.of(site.key).withProbability(racesTimer ? 2 * pausedShare : pausedShare);
-            long chosen = isChosen ? pause(random, waits.room() / (site.visitsInWait == 1 ? 1 : REPEATS_PER_BUDGET)) : 0;
+            boolean isChosen =
+                    random.withProbability(site.visitsInWait == 1 ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
+                            && Randomness.of(site.key).withProbability(racesTimer ? 2 * pausedShare : pausedShare);
+            long chosen =
+                    isChosen ? pause(random, waits.room() / (site.visitsInWait == 1 ? 1 : REPEATS_PER_BUDGET)) : 0;
             var ofStart = isStart && work != START ? admitPause(party, countTurn(party, START), 0) : Delay.NONE;
             long number = countTurn(party, work);
             var pause = ofStart.nanos > 0 ? ofStart : admitPause(party, number, chosen);

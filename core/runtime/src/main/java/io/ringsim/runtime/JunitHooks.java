@@ -26,7 +26,8 @@ public final class JunitHooks {
         assertTimeoutPreemptively(timeout, body, () -> message);
     }
 
-    public static void assertTimeoutPreemptively(Duration timeout, Executable body, Supplier<String> message) throws Throwable {
+    public static void assertTimeoutPreemptively(Duration timeout, Executable body, Supplier<String> message)
+            throws Throwable {
         ThrowingSupplier<Boolean> withResult = () -> {
             body.execute();
             return true;
@@ -38,11 +39,13 @@ public final class JunitHooks {
         return assertTimeoutPreemptively(timeout, body, "");
     }
 
-    public static <T> T assertTimeoutPreemptively(Duration timeout, ThrowingSupplier<T> body, String message) throws Throwable {
+    public static <T> T assertTimeoutPreemptively(Duration timeout, ThrowingSupplier<T> body, String message)
+            throws Throwable {
         return assertTimeoutPreemptively(timeout, body, () -> message);
     }
 
-    public static <T> T assertTimeoutPreemptively(Duration timeout, ThrowingSupplier<T> body, Supplier<String> message) throws Throwable {
+    public static <T> T assertTimeoutPreemptively(Duration timeout, ThrowingSupplier<T> body, Supplier<String> message)
+            throws Throwable {
         var world = World.current();
         if (world == null) {
             return Assertions.assertTimeoutPreemptively(timeout, body, message);

@@ -122,29 +122,36 @@ class CallbackStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "type = PinnedDispatcher, executor = thread-pool-executor",
-        "executor = thread-pool-executor, thread-pool-executor.fixed-pool-size = 1",
-        "fork-join-executor { parallelism-min = 1, parallelism-max = 1 }"
-    })
+    @ValueSource(
+            strings = {
+                "type = PinnedDispatcher, executor = thread-pool-executor",
+                "executor = thread-pool-executor, thread-pool-executor.fixed-pool-size = 1",
+                "fork-join-executor { parallelism-min = 1, parallelism-max = 1 }"
+            })
     void stateMayBeConfinedToADispatcherWithOneThread(String dispatcher) {
         try (var simulation = Simulation.seeded(1)) {
             runWith(simulation, dispatcher, DispatcherSelector.fromConfig("own"), "scalaFuture", "read");
             runWith(simulation, dispatcher, DispatcherSelector.defaultDispatcher(), "ownDispatcher");
         }
-        isReported("the field Counter.total",
-                simulation -> runWith(simulation, dispatcher, DispatcherSelector.defaultDispatcher(), "ownDispatcher", "read"));
+        isReported(
+                "the field Counter.total",
+                simulation -> runWith(
+                        simulation, dispatcher, DispatcherSelector.defaultDispatcher(), "ownDispatcher", "read"));
     }
 
-    private static void runWith(Simulation simulation, String dispatcher, DispatcherSelector ofActor, String... commands) {
+    private static void runWith(
+            Simulation simulation, String dispatcher, DispatcherSelector ofActor, String... commands) {
         var config = ConfigFactory.parseString("own { " + dispatcher + " }");
-        simulation.start("counter", Behaviors.setup(parent -> {
-            var counter = parent.spawn(Behaviors.setup(Counter::new), "counter", ofActor);
-            for (int i = 0; i < 5; i++) {
-                List.of(commands).forEach(counter::tell);
-            }
-            return Behaviors.empty();
-        }), config);
+        simulation.start(
+                "counter",
+                Behaviors.setup(parent -> {
+                    var counter = parent.spawn(Behaviors.setup(Counter::new), "counter", ofActor);
+                    for (int i = 0; i < 5; i++) {
+                        List.of(commands).forEach(counter::tell);
+                    }
+                    return Behaviors.empty();
+                }),
+                config);
         simulation.run();
     }
 
@@ -247,7 +254,10 @@ class CallbackStateTest {
                 case "scheduled" ->
                     context.getSystem().scheduler().scheduleOnce(Duration.ofSeconds(1), () -> total++, executor);
                 case "scalaFuture" -> scala.concurrent.Future.successful(1).foreach(one -> total += one, executor);
-                case "ownDispatcher" -> runAsync(() -> total++, context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig("own")));
+                case "ownDispatcher" ->
+                    runAsync(
+                            () -> total++,
+                            context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig("own")));
                 case "methodReference" -> supplyAsync(() -> 1).thenAccept(items::add);
                 case "map" -> runAsync(() -> counts.merge("tea", 1, Integer::sum));
                 case "nested" -> runAsync(() -> totals.sum++);

@@ -19,21 +19,25 @@ class PreemptiveTimeoutTest {
     @SimulationTest(seeds = 8)
     void theTimeoutIsVirtualInASimulation(Simulation simulation) {
         var reply = new CompletableFuture<String>();
-        simulation.start("slow", Behaviors.<String>receiveMessage(text -> {
-            var unused = reply.completeOnTimeout(text, 59, TimeUnit.SECONDS);
-            return Behaviors.same();
-        })).tell("done");
+        simulation
+                .start("slow", Behaviors.<String>receiveMessage(text -> {
+                    var unused = reply.completeOnTimeout(text, 59, TimeUnit.SECONDS);
+                    return Behaviors.same();
+                }))
+                .tell("done");
 
         assertThat(assertTimeoutPreemptively(ofMinutes(1), () -> reply.join())).isEqualTo("done");
         assertTimeoutPreemptively(ofMinutes(1), simulation::run);
         assertTimeoutPreemptively(ofMinutes(1), () -> simulation.runFor(ofMinutes(1)));
-        assertThatThrownBy(() -> assertTimeoutPreemptively(ofSeconds(5), () -> new CompletableFuture<>().join(), "no reply"))
+        assertThatThrownBy(() ->
+                        assertTimeoutPreemptively(ofSeconds(5), () -> new CompletableFuture<>().join(), "no reply"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("no reply ==> execution timed out after 5000 ms of virtual time");
     }
 
     @Test
     void junitUsesItsOwnThreadOutsideASimulation() {
-        assertThat(assertTimeoutPreemptively(ofMinutes(1), () -> Thread.currentThread())).isNotSameAs(Thread.currentThread());
+        assertThat(assertTimeoutPreemptively(ofMinutes(1), () -> Thread.currentThread()))
+                .isNotSameAs(Thread.currentThread());
     }
 }
