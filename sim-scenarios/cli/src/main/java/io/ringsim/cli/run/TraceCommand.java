@@ -48,14 +48,15 @@ import picocli.CommandLine.Spec;
                     + " A session is grouped by phase, with the state changes of both ends.",
             "",
             "Examples:",
-            "  ringsim trace out/latest n7",
+            "  ringsim run bootstrap && ringsim trace out/latest n7",
             "  ringsim trace out/latest n7 --startup",
             "  ringsim trace out/latest n7 FILE RECEIVED",
-            "  ringsim trace out/latest n7 --storage",
             "  ringsim trace out/latest op1-s2 -o session.svg",
-            "  ringsim trace out/latest n1 --round --until 5s -o round.svg",
-            "  ringsim trace out/latest MUTATION --last 1 --wire",
-            "  ringsim trace out/latest --until 31.5s --last 40"
+            "  ringsim trace out/latest --until 31.5s --last 40",
+            "  ringsim run examples/internals/write-path.yaml && ringsim trace out/latest n1 --storage",
+            "  ringsim run examples/internals/gossip-round.yaml",
+            "  ringsim trace out/latest n3 n4 --round --until 4.6s -o round.svg",
+            "  ringsim trace out/latest n1 GOSSIP_DIGEST_SYN --until 1s --last 1 --wire"
         })
 public final class TraceCommand implements Callable<Integer> {
     private final Shell shell;
