@@ -43,6 +43,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -258,6 +259,15 @@ public final class Commands {
         }
         if (failure instanceof BadInput bad) {
             return reportBadInput(bad, name, shell);
+        }
+        if (failure instanceof InvalidPathException invalid) {
+            return reportBadInput(
+                    BadInput.in(
+                            invalid.getInput(),
+                            "is not a valid path (" + invalid.getReason() + ")",
+                            "use another name"),
+                    name,
+                    shell);
         }
         var ofPlugin = PluginException.in(failure);
         if (ofPlugin.isPresent()) {
