@@ -10,6 +10,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.SimulationSweep;
 import org.junit.jupiter.api.Test;
 
 /** Uses a simulation without the JUnit extension. This works with any test framework. */
@@ -32,13 +33,10 @@ class TillTest {
 
     @Test
     void theTillStartsUnderEverySeed() {
-        for (long seed = 0; seed < 20; seed++) {
-            try (var simulation = Simulation.seeded(seed)) {
-                simulation.start("shop", till());
-                simulation.run();
-                assertThat(simulation.failures()).as("seed " + seed).isEmpty();
-            }
-        }
+        SimulationSweep.seeds(20).run(simulation -> {
+            simulation.start("shop", till());
+            simulation.run();
+        });
     }
 
     private static Behavior<GetTotal> till() {
