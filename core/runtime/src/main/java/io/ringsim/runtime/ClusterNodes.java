@@ -1,5 +1,6 @@
 package io.ringsim.runtime;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
@@ -22,10 +23,24 @@ final class ClusterNodes {
         return Cluster.get(node).state().getUnreachable().isEmpty();
     }
 
-    /** Asks a member to let the node join. As with Cluster Bootstrap, forms a new cluster only if there is no member. */
-    static void join(ActorSystem<?> node, List<ActorSystem<?>> nodes, int attempt) {
-        var members = nodes.stream().filter(ClusterNodes::isMember).toList();
-        var contact = members.isEmpty() ? node : members.get(attempt % members.size());
+    /** Returns whether the node's view has a member with the address, in any status. */
+    static boolean lists(ActorSystem<?> node, Address address) {
+        return Cluster.get(node)
+                .state()
+                .members()
+                .exists(member -> member.address().equals(address));
+    }
+
+    static void down(ActorSystem<?> node, Address address) {
+        Cluster.get(node).down(address);
+    }
+
+    static boolean isJoining(ActorSystem<?> node) {
+        var status = Cluster.get(node).selfMember().status();
+        return status.equals(MemberStatus.joining()) || status.equals(MemberStatus.weaklyUp());
+    }
+
+    static void join(ActorSystem<?> node, ActorSystem<?> contact) {
         Cluster.get(node).join(contact.address());
     }
 

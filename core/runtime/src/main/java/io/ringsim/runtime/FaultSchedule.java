@@ -69,6 +69,7 @@ final class FaultSchedule {
     private final Set<RandomFault> possible = EnumSet.noneOf(RandomFault.class);
     private final Map<String, Activity> activities = new LinkedHashMap<>();
     private final List<VirtualProcess> excluded = new ArrayList<>();
+    private final List<VirtualProcess> paused = new ArrayList<>();
     private final List<Runnable> repairs = new ArrayList<>();
     private Mode mode = Mode.WITHIN_CALLS;
     private boolean isTicking;
@@ -201,18 +202,34 @@ final class FaultSchedule {
     }
 
     /**
-     * Returns whether an actor's failure is Akka's documented reaction to an injected fault: a persistent actor stops
-     * when its journal fails. After a random fault, that includes timeouts and the conflict with a second writer, and
-     * Cluster Sharding's own actors, which restart by throwing when their store fails.
+     * Returns whether the process has woken from a random pause during which its cluster removed it. Until it notices,
+     * its persistent actors compete with their successors, which no application can prevent.
+     */
+    boolean isStaleWriter(VirtualProcess process) {
+        return paused.contains(process) && world.supervisor.isUnknownToAMember(process);
+    }
+
+    /**
+     * Returns whether an actor's failure is Akka's documented reaction to an injection. A persistent actor stops when
+     * its journal fails or times out. A shard restarts by throwing when its store of remembered entities does.
      */
     boolean excuses(Throwable thrown) {
         var failure = PendingErrors.cause(thrown);
         var cause = failure.getCause();
-        return (cause instanceof JournalException journal && journal.isInjected())
-                || (hasInjected && isShardingRestart(failure))
-                || (hasInjected
-                        && failure.getClass().getName().equals(JOURNAL_FAILURE)
-                        && (cause instanceof JournalException || isTimeout(cause)));
+        if (cause instanceof JournalException journal) {
+            return journal.isInjected();
+        }
+        if (failure.getClass().getName().equals(JOURNAL_FAILURE)) {
+            var process = world.process();
+            return isTimeout(cause) && process != null && world.supervisor.hasRecentJournalFault(process);
+        }
+        return isShardingRestart(failure) && world.injections.list().stream().anyMatch(this::isRecentOutage);
+    }
+
+    private boolean isRecentOutage(Injection injection) {
+        return injection.kind() != Injection.Kind.SHORT_DELAYS
+                && injection.kind() != Injection.Kind.IMMEDIATE_START
+                && injection.at().plus(injection.duration()).plus(LONGEST).toNanos() > world.clock.nanos();
     }
 
     private static boolean isShardingRestart(Throwable failure) {
@@ -283,7 +300,7 @@ final class FaultSchedule {
      */
     private boolean isClusterStable() {
         return !world.supervisor.hasCluster()
-                || (world.clock.nanos() >= unstableUntilNanos && world.supervisor.isReachable());
+                || (world.clock.nanos() >= unstableUntilNanos && world.supervisor.isStable());
     }
 
     private static List<String> hosts(List<VirtualProcess> processes) {
@@ -340,6 +357,7 @@ final class FaultSchedule {
     private void pause(VirtualProcess process, Duration duration, Randomness choices) {
         if (admit(Injection.Kind.PROCESS_PAUSE, process.name(), choices, duration)) {
             process.pause();
+            paused.add(process);
             repairAfter(duration, () -> {
                 if (world.journal.isUsedBy(process)) {
                     world.supervisor.onJournalFault(process); // a recovery may have timed out

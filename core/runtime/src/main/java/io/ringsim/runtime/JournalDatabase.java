@@ -50,6 +50,7 @@ final class JournalDatabase {
         final List<Failure> plannedFailures = new ArrayList<>();
         final Randomness random;
         long highestSequenceNr;
+        long lastStaleSequenceNr;
         long lastArrivalNanos;
 
         Partition(Randomness random) {
@@ -137,14 +138,15 @@ final class JournalDatabase {
     // ---- tables
 
     /** Stores all events, which have one persistence ID and ascending sequence numbers, or none. */
-    void append(List<Event> events) {
+    void append(VirtualProcess client, List<Event> events) {
         var first = events.get(0);
         var partition = partition(first.persistenceId);
+        boolean isStale = world.faults.isStaleWriter(client);
         if (first.sequenceNr <= partition.highestSequenceNr) {
             throw new JournalException(
                     "duplicate key: another writer has used sequence number " + first.sequenceNr + " of "
                             + first.persistenceId + "; only one actor at a time may use a persistence ID",
-                    false);
+                    isStale || first.sequenceNr <= partition.lastStaleSequenceNr);
         }
         if (partition.highestSequenceNr == 0) {
             persistenceIds.add(first.persistenceId);
@@ -153,6 +155,9 @@ final class JournalDatabase {
             partition.events.put(event.sequenceNr, event);
             partition.highestSequenceNr = event.sequenceNr;
             byOffset.put(++lastOffset, event);
+        }
+        if (isStale) {
+            partition.lastStaleSequenceNr = partition.highestSequenceNr;
         }
         var written = nextWrite;
         nextWrite = Promise.apply();

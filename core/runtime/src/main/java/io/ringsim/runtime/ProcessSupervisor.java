@@ -18,13 +18,16 @@ import scala.concurrent.ExecutionContext;
 final class ProcessSupervisor {
     private static final Duration RESTART_DELAY = Duration.ofMillis(100);
     private static final Duration REACTION_TIME = Duration.ofMinutes(1);
+    private static final Duration REMOVAL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(3);
+    private static final int JOIN_ATTEMPTS = 20;
 
     /** A first seed node that restarts during a partition would form a second cluster, and fail any application. */
     private static final Config NO_SEED_NODES = ConfigFactory.parseString("akka.cluster.seed-nodes = []");
 
     private final World world;
     private final Set<VirtualProcess> awaitingRestart = new LinkedHashSet<>();
+    private final Set<VirtualProcess> joining = new LinkedHashSet<>();
     private final Map<VirtualProcess, Long> restartDeadlines = new LinkedHashMap<>();
     private boolean isClosed;
 
@@ -42,19 +45,34 @@ final class ProcessSupervisor {
 
     private boolean onTerminated(VirtualProcess process, CoordinatedShutdown shutdown) {
         boolean isDowned = shutdown.getShutdownReason().equals(Optional.of(CoordinatedShutdown.clusterDowningReason()));
-        boolean followsJournalFault = world.clock.nanos() < restartDeadlines.getOrDefault(process, 0L);
-        if (isClosed || !world.faults.hasInjected() || !(isDowned || followsJournalFault)) {
+        if (isClosed || !world.faults.hasInjected() || !(isDowned || hasRecentJournalFault(process))) {
             return false;
         }
-        world.trace.add(process.name(), isDowned ? "downed by the cluster" : "terminated after a journal failure");
+        restartSoon(process, isDowned ? "downed by the cluster" : "terminated after a journal failure");
+        return true;
+    }
+
+    private void restartSoon(VirtualProcess process, String reason) {
+        world.trace.add(process.name(), reason);
         expectRestart(process);
         world.events.schedule(RESTART_DELAY.toNanos(), () -> restart(process));
-        return true;
     }
 
     /** Notes that the process may soon terminate, because its guardian stops when the journal fails. */
     void onJournalFault(VirtualProcess process) {
         restartDeadlines.put(process, world.deadlineAfter(REACTION_TIME.toNanos()));
+    }
+
+    boolean hasRecentJournalFault(VirtualProcess process) {
+        return world.clock.nanos() < restartDeadlines.getOrDefault(process, 0L);
+    }
+
+    /** Returns whether the process is a running cluster node that is missing from the view of a member. */
+    boolean isUnknownToAMember(VirtualProcess process) {
+        return world.processes.running().stream()
+                .filter(system -> isClusterNode(system) && world.processes.process(system) == process)
+                .anyMatch(system -> clusterOf(system).stream()
+                        .anyMatch(node -> ClusterNodes.isMember(node) && !ClusterNodes.lists(node, system.address())));
     }
 
     void expectRestart(VirtualProcess process) {
@@ -64,27 +82,74 @@ final class ProcessSupervisor {
     /** Leaves a process down that the test itself has stopped. */
     void cancelRestart(VirtualProcess process) {
         restartDeadlines.remove(process);
+        joining.remove(process);
         awaitingRestart.remove(process);
     }
 
     /** Restarts a process, unless the test has stopped or restarted it in the meantime. */
     void restart(VirtualProcess process) {
         if (!isClosed && awaitingRestart.contains(process) && process.current() == process) {
-            var system = world.processes.restart(world.processes.system(process), NO_SEED_NODES);
+            var stopped = world.processes.system(process);
+            if (isClusterNode(stopped) && !removeFromCluster(stopped)) {
+                world.events.schedule(REMOVAL_INTERVAL.toNanos(), 0, () -> restart(process), null, null, true);
+                return;
+            }
+            var system = world.processes.restart(stopped, NO_SEED_NODES);
             if (isClusterNode(system)) {
                 var restarted = process.current();
+                joining.add(restarted);
                 world.events.schedule(0, 0, () -> join(system, restarted, 0), null, restarted, false);
             }
         }
         awaitingRestart.remove(process);
     }
 
+    /**
+     * Downs a stopped node, and returns whether all members have removed it. Its address must not be reused earlier:
+     * the removal resets the sequence numbers of system messages (Association#quarantine), even if the new incarnation
+     * has received some. It then drops the next ones as duplicates, and a lost Watch can leave shards unavailable.
+     */
+    private boolean removeFromCluster(ActorSystem<?> stopped) {
+        var remaining = clusterOf(stopped).stream()
+                .filter(node -> ClusterNodes.isMember(node) && ClusterNodes.lists(node, stopped.address()))
+                .toList();
+        remaining.forEach(node -> ClusterNodes.down(node, stopped.address()));
+        return remaining.isEmpty();
+    }
+
+    /**
+     * Repeats until the node is up. If its contact dies before it has gossiped the join, the other members ignore the
+     * node for ever (ClusterCoreDaemon#receiveGossip). Such a node is restarted, as by a failed startup probe.
+     */
     private void join(ActorSystem<?> system, VirtualProcess process, int attempt) {
-        if (!isStopping(system) && !ClusterNodes.isMember(system)) {
-            ClusterNodes.join(system, clusterOf(system), attempt);
-            world.events.schedule(
-                    JOIN_INTERVAL.toNanos(), 0, () -> join(system, process, attempt + 1), null, process, true);
+        if (isStopping(system) || (ClusterNodes.isMember(system) && !ClusterNodes.isJoining(system))) {
+            joining.remove(process);
+            return;
         }
+        if (!ClusterNodes.isMember(system)) {
+            ClusterNodes.join(system, contact(system, attempt));
+        } else if (attempt >= JOIN_ATTEMPTS && isUnknownToAMember(process)) {
+            world.loop.afterTurn(() -> {
+                world.processes.kill(system);
+                restartSoon(process, "stuck while joining the cluster");
+            });
+            return;
+        }
+        world.events.schedule(
+                JOIN_INTERVAL.toNanos(), 0, () -> join(system, process, attempt + 1), null, process, true);
+    }
+
+    /** As with Cluster Bootstrap, a new cluster forms only if there is no member, and all agree on its first node. */
+    private ActorSystem<?> contact(ActorSystem<?> system, int attempt) {
+        var nodes = clusterOf(system);
+        var members = nodes.stream().filter(ClusterNodes::isMember).toList();
+        if (!members.isEmpty()) {
+            return members.get(attempt % members.size());
+        }
+        return nodes.stream()
+                .filter(node -> joining.contains(world.processes.process(node)))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns why the simulation has not recovered yet, or an empty list if it has. */
@@ -110,10 +175,12 @@ final class ProcessSupervisor {
         return world.processes.running().stream().anyMatch(ProcessSupervisor::isClusterNode);
     }
 
-    /** Returns whether no cluster node sees another as unreachable. */
-    boolean isReachable() {
-        return world.processes.running().stream()
-                .allMatch(system -> !isClusterNode(system) || ClusterNodes.reachesAll(system));
+    /** Returns whether all restarts are complete, and no cluster node sees another as unreachable. */
+    boolean isStable() {
+        return awaitingRestart.isEmpty()
+                && joining.isEmpty()
+                && world.processes.running().stream()
+                        .allMatch(system -> !isClusterNode(system) || ClusterNodes.reachesAll(system));
     }
 
     void close() {

@@ -50,7 +50,7 @@ final class VirtualJournal extends AsyncWriteJournal {
         }
         var id = events.get(0).persistenceId(); // a batch comes from one actor
         return client.request(id, Failure.WRITE, () -> {
-            client.database().append(events);
+            client.database().append(client.process(), events);
             for (var event : events) {
                 system.eventStream()
                         .publish(new InmemJournal.Write(event.payload().original(), id, event.sequenceNr()));

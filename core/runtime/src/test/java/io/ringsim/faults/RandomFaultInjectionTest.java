@@ -167,6 +167,57 @@ class RandomFaultInjectionTest {
         assertThat(isAnyRestarted).isTrue();
     }
 
+    @Test
+    void aCrashedNodeRestartsOnlyAfterTheClusterHasRemovedIt() {
+        var settings = CRASHES.injections(fault -> fault.duration().toSeconds() < 3);
+
+        boolean isAnyCrashed = LongStream.rangeClosed(1, 50).anyMatch(seed -> {
+            try (var simulation = Simulation.with(settings.seed(seed))) {
+                var nodes = cluster(simulation);
+                simulation.faults().exclude(nodes.get(0));
+                simulation.faults().start();
+                if (!simulation.runUntil(() -> !simulation.isRunning(nodes.get(1)), MINUTE)) {
+                    return false;
+                }
+
+                assertThat(simulation.runUntil(() -> simulation.isRunning(simulation.current(nodes.get(1))), MINUTE))
+                        .isTrue();
+                assertThat(Cluster.get(nodes.get(0)).state().getMembers()).hasSize(1);
+                return true;
+            }
+        });
+
+        assertThat(isAnyCrashed).isTrue();
+    }
+
+    @Test
+    void earlierFaultsDoNotExcuseTwoWritersWithOnePersistenceId() {
+        Behavior<List<Object>> parent = Behaviors.setup(context -> {
+            var notebook = context.spawn(Notebook.create(text -> {}), "notebook");
+            return Behaviors.receiveMessage(notes -> {
+                notebook.tell(notes);
+                return Behaviors.same();
+            });
+        });
+        try (var simulation = Simulation.with(SimulationSettings.defaults().faults(PAUSE))) {
+            var desks = Stream.of("left", "right")
+                    .map(name -> simulation.start(name, parent))
+                    .toList();
+            simulation.faults().heal();
+            simulation.faults().start();
+            assertThat(simulation.runUntil(() -> !simulation.injections().isEmpty(), Duration.ofDays(365)))
+                    .isTrue();
+            simulation.faults().heal();
+
+            desks.forEach(desk -> desk.tell(List.of("note")));
+            simulation.runFor(SECOND);
+
+            assertThat(simulation.failures())
+                    .singleElement()
+                    .satisfies(failure -> assertThat(failure.cause()).hasStackTraceContaining("another writer"));
+        }
+    }
+
     private static List<ActorSystem<Object>> cluster(Simulation simulation) {
         var config = ConfigFactory.load("cluster");
         var nodes = Stream.generate(() -> simulation.start("shop", Behaviors.ignore(), config))
