@@ -37,23 +37,26 @@ class BankTest {
             simulation.runFor(Duration.ofSeconds(3));
         }
         simulation.faults().heal(); // all nodes are up again
-        sent.forEach(simulation.current(nodes.get(0))::tell); // the client retries; accounts ignore duplicates
-        simulation.runFor(Duration.ofMinutes(2)); // the accounts finish their transfers
-
-        int lost = 0;
-        for (var name : NAMES) {
-            for (var event : simulation.journal().events("account|" + name)) {
-                lost += event instanceof Account.Debited debited ? debited.transfer().amount() : 0;
-                lost -= event instanceof Account.Credited credited ? credited.transfer().amount() : 0;
-            }
+        for (int retry = 0; retry < 24 && total(simulation, Account.Confirmed.class) < 120; retry++) {
+            sent.forEach(simulation.current(nodes.get(0))::tell); // accounts ignore duplicates
+            simulation.runFor(Duration.ofSeconds(5));
         }
-        return lost;
+
+        assertThat(total(simulation, Account.Debited.class)).as("money debited").isEqualTo(120);
+        return 120 - total(simulation, Account.Credited.class);
+    }
+
+    private static int total(Simulation simulation, Class<? extends Account.Event> type) {
+        return NAMES.stream()
+                .flatMap(name -> simulation.journal().events("account|" + name).stream())
+                .filter(type::isInstance)
+                .mapToInt(event -> type.cast(event).transfer().amount())
+                .sum();
     }
 
     @SimulationTest(seeds = 2)
     void theBugStaysHiddenWithoutFaults(Simulation simulation) {
         assertThat(moneyLost(simulation, Bank.Version.BUGGY)).isZero();
-        assertThat(simulation.journal().events("account|alice")).isNotEmpty();
     }
 
     /** Stops at the first seed that loses money. {@link LostMoneyDemo} shows the report. */
