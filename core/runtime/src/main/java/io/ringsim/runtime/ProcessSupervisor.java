@@ -22,6 +22,9 @@ final class ProcessSupervisor {
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(3);
     private static final int JOIN_ATTEMPTS = 20;
 
+    /** Outlasts Artery's stop-quarantined-after-idle (3 s), which discards the messages for a removed node. */
+    private static final int QUARANTINE_CHECKS = 5;
+
     /** A first seed node that restarts during a partition would form a second cluster, and fail any application. */
     private static final Config NO_SEED_NODES = ConfigFactory.parseString("akka.cluster.seed-nodes = []");
 
@@ -88,10 +91,15 @@ final class ProcessSupervisor {
 
     /** Restarts a process, unless the test has stopped or restarted it in the meantime. */
     void restart(VirtualProcess process) {
+        restart(process, 0);
+    }
+
+    private void restart(VirtualProcess process, int checksSinceRemoval) {
         if (!isClosed && awaitingRestart.contains(process) && process.current() == process) {
             var stopped = world.processes.system(process);
-            if (isClusterNode(stopped) && !removeFromCluster(stopped)) {
-                world.events.schedule(REMOVAL_INTERVAL.toNanos(), 0, () -> restart(process), null, null, true);
+            if (isClusterNode(stopped) && checksSinceRemoval < QUARANTINE_CHECKS) {
+                int checks = removeFromCluster(stopped) ? checksSinceRemoval + 1 : 0;
+                world.events.schedule(REMOVAL_INTERVAL.toNanos(), 0, () -> restart(process, checks), null, null, true);
                 return;
             }
             var system = world.processes.restart(stopped, NO_SEED_NODES);

@@ -2,7 +2,7 @@ package io.ringsim.runtime;
 
 /** A kind of fault that a simulation injects at times generated from its seed. See {@link RandomFaults}. */
 public enum RandomFault {
-    /** A power loss or a killed process. The system restarts within 30 seconds, or once its cluster has removed it. */
+    /** A power loss or a killed process. The system restarts within 30 seconds, or after its cluster has removed it. */
     CRASH,
 
     /** A network partition, sometimes in one direction only, that heals after at most a minute. */
