@@ -38,12 +38,14 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <ringsim.root>${maven.multiModuleProjectDirectory}</ringsim.root>
     <!-- Tests are too short for the optimizing compiler to pay off: the replay tests take 36s of CPU without it, 58s with it. -->
-    <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm} ${ringsim.coverage.jvm}</ringsim.test.jvm>
+    <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.test.jvm>
     <!-- Long simulations use the optimizing compiler, with less inlining, as in the launcher. -->
-    <ringsim.seeds.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 ${ringsim.machine.jvm} ${ringsim.coverage.jvm}</ringsim.seeds.jvm>
+    <ringsim.seeds.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.seeds.jvm>
     <!-- Further options for test JVMs and for Error Prone, which .ci/run sets. -->
     <ringsim.machine.jvm/>
     <ringsim.errorprone.options/>
+    <!-- Set by the profiles jdk-24 and coverage. -->
+    <ringsim.jdk.jvm/>
     <ringsim.coverage.jvm/>
     <!-- Injected faults log many warnings. Each test's output is in target/surefire-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -1016,6 +1018,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Otherwise every test JVM warns about Akka's use of sun.misc.Unsafe, and about the native code of LZ4. -->
+      <id>jdk-24</id>
+      <activation>
+        <jdk>[24,)</jdk>
+      </activation>
+      <properties>
+        <ringsim.jdk.jvm>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</ringsim.jdk.jvm>
+      </properties>
     </profile>
   </profiles>
 </project>
