@@ -607,7 +607,7 @@
             <ringsim.root>${ringsim.root}</ringsim.root>
             <ringsim.agent.jar>${ringsim.agent}</ringsim.agent.jar>
             <ringsim.all-seeds>${ringsim.all-seeds}</ringsim.all-seeds>
-            <!-- Surefire executions load the agent explicitly. -->
+            <!-- Surefire executions load the agent explicitly. .mvn/jvm.config sets this too, because Surefire scans for tests in Maven. -->
             <ringsim.agent.attach>false</ringsim.agent.attach>
           </systemPropertyVariables>
         </configuration>

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 @RealWorld("behaves like ForkJoinPool outside a simulation")
 @API(status = API.Status.INTERNAL)
+@SuppressWarnings("this-escape") // creating the binding calls no overridable method
 public class WorldForkJoinPool extends ForkJoinPool {
     /** Stands in for the JDK's common pool, to which it passes the tasks from outside a simulation. */
     static final WorldForkJoinPool COMMON = new WorldForkJoinPool(true);

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 @RealWorld("behaves like ScheduledThreadPoolExecutor outside a simulation")
 @API(status = API.Status.INTERNAL)
+@SuppressWarnings("this-escape") // creating the binding calls no overridable method
 public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
     private final PoolBinding binding = new PoolBinding(getClass(), Policy::new);
 

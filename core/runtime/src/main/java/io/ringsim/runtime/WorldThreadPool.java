@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 @RealWorld("behaves like ThreadPoolExecutor outside a simulation")
 @API(status = API.Status.INTERNAL)
+@SuppressWarnings("this-escape") // creating the binding calls no overridable method
 public class WorldThreadPool extends ThreadPoolExecutor {
     private final PoolBinding binding = new PoolBinding(getClass(), Policy::new);
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * application subclasses. The caller's simulation runs the tasks sequentially in virtual time.
  */
 @RealWorld("behaves like Timer outside a simulation")
-@SuppressWarnings("JavaUtilDate") // Timer's methods take a Date
+// Timer's methods take a Date. Creating the binding calls no overridable method.
+@SuppressWarnings({"JavaUtilDate", "this-escape"})
 @API(status = API.Status.INTERNAL)
 public class WorldTimer extends Timer {
     private final boolean hasThread = World.current() == null;
