@@ -63,7 +63,7 @@ record ActorNames(List<String> processes) {
         return name.contains("testProbe-") || name.contains("testActor-");
     }
 
-    /** Abbreviates a full name. The process is omitted if there is only one, and the port if it is not needed. */
+    /** Abbreviates a full name. The process is omitted if it is the only one, and the port if it is not needed. */
     String display(String name) {
         if (name.startsWith(TASK_OF)) {
             return TASK_OF + display(name.substring(TASK_OF.length()));
@@ -79,7 +79,9 @@ record ActorNames(List<String> processes) {
         path = SINGLETON.matcher(path).replaceFirst("/");
         path = PLUGIN.matcher(path).replaceFirst("/$1");
         path = path.replaceFirst("^/(user$|(user|system)(?=/))", "");
-        return path.isEmpty() || processes.size() > 1 ? prefix + path : path.substring(1);
+        return path.isEmpty() || processes.stream().anyMatch(other -> !other.equals(process))
+                ? prefix + path
+                : path.substring(1);
     }
 
     private static String withoutPort(String process) {

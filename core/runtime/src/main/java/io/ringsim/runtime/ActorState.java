@@ -31,10 +31,11 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * An object that an actor holds: one that is reachable from the actor's instance or current behavior.
  *
+ * @param object the held object; for a view of a map, the map
  * @param field the field through which the actor holds the object, or an empty string for a captured variable
  * @param isDirect whether the actor's own code holds and modifies the object, as opposed to a collaborator
  */
-record ActorState(ActorCell actor, String field, boolean isDirect) {
+record ActorState(ActorCell actor, Object object, String field, boolean isDirect) {
     /** An object at a distance from the actor's code. Akka's wrappers around that code have the distance -1. */
     private record Reached(Object object, String field, int distance) {}
 
@@ -45,6 +46,7 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
     private static final Pattern GENERATED = Pattern.compile("\\$(\\$.*|\\d.*)?$");
     private static final Pattern UNSAFE_COLLECTION = Pattern.compile(
             "java\\.util\\.(\\w+(List|Set|Map|Queue|Deque))|java\\.lang\\.StringBuilder|scala\\.collection\\.mutable\\.\\w+");
+    private static final Pattern MAP_VIEW = Pattern.compile("java\\.util\\.\\w+Map\\$\\w*(KeySet|Values|EntrySet)");
     private static final Pattern TRANSPARENT = Pattern.compile("scala\\.(?!concurrent|collection\\.concurrent).*|"
             + Pattern.quote(AkkaNames.PACKAGE) + "(japi|actor\\.typed|persistence\\.typed)\\..*");
 
@@ -90,6 +92,10 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
 
     private static @Nullable ActorState search(ActorCell cell, Object target, Callback callback) {
         var code = new LinkedHashSet<String>();
+        boolean isView = isMapView(target);
+        var writer = sourceClass(callback.writer());
+        boolean isWrittenByActorClass = false;
+        boolean isWrittenByGivenFunction = false;
         var seen = Collections.newSetFromMap(new IdentityHashMap<>());
         var open = new ArrayDeque<Reached>();
         open.add(new Reached(
@@ -102,11 +108,16 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
             for (var own = type; isCode && isApplication(own.getName()); own = own.getSuperclass()) {
                 code.add(sourceClass(own.getName()));
             }
-            if (next.object == target) {
-                boolean isOwn = isCode && isActor(target);
-                boolean isDirect = next.distance <= 1 && code.contains(sourceClass(callback.writer()));
+            if (isCode && isActor(next.object)) {
+                isWrittenByActorClass |= type.getName().equals(writer);
+                isWrittenByGivenFunction |= holdsFunctionOf(next.object, writer);
+            }
+            if (next.object == target || (isView && hasView(next.object, target))) {
+                boolean isOwn = (isCode && isActor(target))
+                        || (isWrittenByGivenFunction && next.distance == 1 && isUnsafeCollection(next.object));
+                boolean isDirect = isWrittenByActorClass || (next.distance <= 1 && code.contains(writer));
                 return isOwn || code.contains(sourceClass(callback.entry().getClassName()))
-                        ? new ActorState(cell, next.field, isOwn || isDirect)
+                        ? new ActorState(cell, next.object, next.field, isOwn || isDirect)
                         : null;
             }
             // A function that the actor was given, such as a fake service, keeps its own state.
@@ -115,6 +126,26 @@ record ActorState(ActorCell actor, String field, boolean isDirect) {
             }
         }
         return null;
+    }
+
+    /** Returns whether a field of the actor holds a lambda that the named class declares. */
+    private static boolean holdsFunctionOf(Object actor, String source) {
+        return FIELDS.get(actor.getClass()).stream()
+                .map(field -> value(field, actor))
+                .anyMatch(value -> value != null
+                        && value.getClass().isHidden()
+                        && sourceClass(value.getClass().getName()).equals(source));
+    }
+
+    static boolean isMapView(Object object) {
+        return MAP_VIEW.matcher(object.getClass().getName()).matches();
+    }
+
+    /** Compares by identity, because the JDK's maps cache their views. */
+    private static boolean hasView(Object object, Object view) {
+        return object instanceof Map<?, ?> map
+                && isUnsafeCollection(map)
+                && (view == map.keySet() || view == map.values() || view == map.entrySet());
     }
 
     private static void addReferences(Reached from, Collection<Reached> open) {

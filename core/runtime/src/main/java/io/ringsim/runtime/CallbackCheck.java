@@ -27,6 +27,7 @@ final class CallbackCheck {
         private long writtenAt = -1;
         private long usedByActorAt = -1;
         private boolean isRead;
+        private boolean isReadByTask;
         private boolean hasRace;
     }
 
@@ -36,6 +37,7 @@ final class CallbackCheck {
     private final World world;
     private final IdentityHashMap<String, long[]> writesBySite = new IdentityHashMap<>();
     private final IdentityHashMap<Object, Shared> shared = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> mapsByView = new IdentityHashMap<>();
 
     /** The time before which all accesses are ordered before the next access of an actor or task. */
     private final IdentityHashMap<Object, Long> acquiredAt = new IdentityHashMap<>();
@@ -59,6 +61,7 @@ final class CallbackCheck {
     private void forget() {
         isTracking = false;
         shared.clear();
+        mapsByView.clear();
         acquiredAt.clear();
         releasedAt.clear();
     }
@@ -77,24 +80,31 @@ final class CallbackCheck {
             return false;
         }
         var writes = writesBySite.computeIfAbsent(site, first -> new long[2]);
-        return Long.bitCount(++writes[isInTask() ? 1 : 0]) == 1 || (isTracking && shared.containsKey(target));
+        return Long.bitCount(++writes[isInTask() ? 1 : 0]) == 1 || (isTracking && shared.containsKey(backing(target)));
     }
 
-    void write(Object target, Object part, String site) {
+    private Object backing(Object target) {
+        return mapsByView.isEmpty() ? target : mapsByView.getOrDefault(target, target);
+    }
+
+    void write(Object written, Object part, String site) {
+        var target = backing(written);
         var known = shared.get(target);
         if (known != null && known.state.actor() == world.loop.actor()) {
             access(target, part, false);
             return;
         }
         if (isLocked()
-                || (part.equals("") ? !ActorState.isUnsafeCollection(target) : ActorState.isVolatile(target, part))) {
+                || (part.equals("")
+                        ? !ActorState.isUnsafeCollection(target) && !ActorState.isMapView(target)
+                        : ActorState.isVolatile(target, part))) {
             return;
         }
         if (known != null && addsNothing(known, part)) {
             return;
         }
         var callback = Callback.current()
-                .filter(code -> isInTask() || code.isRunByFuture())
+                .filter(code -> isInTask() || code.isRunByFuture() || (ActorState.isActor(written) && isInStream()))
                 .orElse(null);
         if (callback == null) {
             return;
@@ -107,6 +117,10 @@ final class CallbackCheck {
                 || state.actor() == world.loop.actor()
                 || state.actor().dispatcher() == thread) {
             return;
+        }
+        if (state.object() != target) {
+            target = state.object();
+            mapsByView.put(written, target);
         }
         writesBySite.remove(site);
         isTracking = true;
@@ -142,7 +156,7 @@ final class CallbackCheck {
                 : ActorState.isVolatile(target, part)) {
             synchronize();
         } else {
-            access(target, part, true);
+            access(backing(target), part, true);
         }
     }
 
@@ -160,8 +174,9 @@ final class CallbackCheck {
             variable.usedByActorAt = ++now;
             variable.isRead |= isRead;
         } else {
-            variable.isRead |= isInTask() && known.state.isDirect();
+            variable.isReadByTask |= isInTask();
         }
+        variable.isRead |= variable.isReadByTask && (known.state.isDirect() || variable.usedByActorAt >= 0);
         judge(known.state, target, part, variable);
     }
 
@@ -175,13 +190,14 @@ final class CallbackCheck {
                         "a callback at " + variable.place + " modified " + what,
                         Recorder.Mark.FAILURE);
             }
-            var unused =
+            var violation =
                     world.pendingErrors.violation("a callback at " + variable.place + " modifies the state of actor "
                             + state.actor().self().path() + ": " + what
-                            + ". Callbacks of futures and scheduled tasks run on other threads, concurrently with the actor and"
+                            + ". Callbacks of futures, streams and scheduled tasks run on other threads, concurrently with the actor and"
                             + " with each other. Send the result to the actor with pipeToSelf (classic actors: pipe), and modify"
                             + " the state when the message arrives. If the access is safe, call"
                             + " simulation.allowStateChangesInCallbacks().");
+            violation.kind = "a race on " + what;
         }
     }
 
@@ -222,6 +238,11 @@ final class CallbackCheck {
 
     private boolean isInTask() {
         return world.loop.isInTurn() && world.loop.actor() == null;
+    }
+
+    private boolean isInStream() {
+        var actor = world.loop.actor();
+        return actor != null && ActorNames.isStream(actor.self().path().toStringWithoutAddress());
     }
 
     private boolean isLocked() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class FailureReruns {
     private static final int COMPARISON_SEEDS = 8;
 
-    private record Passing(long seed, List<Recorder.Message> messages) {}
+    private record Passing(long seed, Recorder recorder) {}
 
     private final TestIdentity test;
     private final SimulationSettings settings;
@@ -90,7 +90,7 @@ final class FailureReruns {
     private Verdict onRerun(SeedRun run) {
         if (run.failure().isEmpty()) {
             if (passing == null && run.injections().isEmpty()) {
-                passing = new Passing(run.settings().seed(), run.recorder().messages());
+                passing = new Passing(run.settings().seed(), run.recorder());
             }
             return new Verdict.Passed();
         }
@@ -125,8 +125,13 @@ final class FailureReruns {
                 : " Shrinking stopped after " + shrinker.reruns()
                         + " reruns, so fewer delays and faults may be enough; -D" + SweepProperties.RERUNS
                         + " sets the limit.";
-        var other = passing == null ? new Passing(0, List.of()) : passing;
-        var report = new SeedFailureReport(test.name(), seed(), title + "." + limit, other.seed, other.messages);
+        var other = passing == null ? new Passing(0, Recorder.ofMessages()) : passing;
+        var report = new SeedFailureReport(
+                test.name(),
+                seed(),
+                title + "." + limit,
+                other.seed,
+                other.recorder.messages(run.recorder().names()));
         return new Verdict.Failed(
                 run.failure().orElseThrow(),
                 report.text(run.recorder(), isMinimal, BuildTool.current().reports()) + hint);

@@ -8,6 +8,7 @@ import akka.actor.SuppressedDeadLetter;
 import akka.actor.Terminated;
 import akka.actor.UnhandledMessage;
 import akka.actor.typed.internal.AdaptMessage;
+import akka.actor.typed.internal.adapter.ActorAdapter;
 import akka.dispatch.Envelope;
 import akka.dispatch.sysmsg.DeathWatchNotification;
 import akka.dispatch.sysmsg.Failed;
@@ -75,6 +76,7 @@ final class MessageObserver {
     private final RecentMap<Object, Message> replies = new RecentMap<>();
     private final RecentMap<Turn, Sent> tasks = new RecentMap<>();
     private final RecentMap<ActorCell, String> names = new RecentMap<>();
+    private final RecentMap<ActorRef, ActorCell> parentsOfFailed = new RecentMap<>();
     private final Map<String, Boolean> isApplication = new LinkedHashMap<>();
     private @Nullable RecordedStreams streams;
     private @Nullable RecordedRemoting remote;
@@ -201,6 +203,9 @@ final class MessageObserver {
     // ---- messages
 
     void sent(Envelope envelope) {
+        if (envelopes.get(envelope) != null) {
+            return; // it was queued until its recipient started
+        }
         var sent = originOf(envelope.message());
         envelopes.put(envelope, sent);
         payloads.put(MessageText.payload(envelope.message()), sent);
@@ -227,7 +232,9 @@ final class MessageObserver {
                 recorder.now(),
                 from,
                 to,
-                recorder.text(message),
+                message instanceof Terminated end && parentsOfFailed.get(end.actor()) == actor
+                        ? "ChildFailed(" + recorder.text(end.actor()) + ")"
+                        : recorder.text(message),
                 isTimeout(message) ? Mark.TIMEOUT : sent.mark,
                 remark));
         lastReceived = entry;
@@ -332,6 +339,12 @@ final class MessageObserver {
         } else if (message instanceof Recreate) {
             lifecycle(name(receiver), "restarts");
         } else if (message instanceof Failed failed && !(receiver.actor() instanceof VirtualSelectionHandler)) {
+            if (receiver.actor() instanceof ActorAdapter<?>) {
+                parentsOfFailed.put(failed.child(), receiver);
+            }
+            if (world.pendingErrors.isStoppedBySupervisor(failed.child())) {
+                return; // already recorded as supervised
+            }
             recorder.event(
                     ActorNames.of(failed.child(), process),
                     thrown(PendingErrors.cause(failed.cause())),

@@ -1,9 +1,12 @@
 package io.ringsim.runtime;
 
+import akka.actor.ActorInitializationException;
 import akka.actor.ActorRef;
+import akka.actor.typed.internal.UnstashException;
 import akka.actor.typed.internal.adapter.ActorAdapter.TypedActorFailedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,9 @@ final class PendingErrors {
     private final List<Throwable> violations = new ArrayList<>();
     private final ConcurrentLinkedQueue<ExternalCall> externalCalls = new ConcurrentLinkedQueue<>();
     private final List<Simulation.Failure> failures = new ArrayList<>();
+    private final List<Class<? extends Throwable>> allowed = new ArrayList<>();
+    private Simulation.@Nullable Failure unexpected;
+    private @Nullable ActorRef stoppedBySupervisor;
     private final Object timeoutLock = new Object();
     private @Nullable WorldViolation turnTimedOut; // guarded by timeoutLock
     private @Nullable ActorFailed failure;
@@ -61,19 +67,58 @@ final class PendingErrors {
         hasErrors = true;
     }
 
-    /** Records an unsupervised actor failure. A guardian's failure is also thrown to the driver thread. */
-    void failed(ActorRef actor, Throwable thrown, boolean isGuardian) {
+    /** Records an unsupervised actor failure. A guardian's unexpected failure is also thrown to the driver thread. */
+    void failed(ActorRef actor, Throwable thrown, boolean isGuardian, boolean isTest) {
         var cause = cause(thrown);
         if (cause instanceof SimulatedThread.Unwind) {
             return;
         }
+        var failed = new Simulation.Failure(clock.now(), actor.path().toString(), cause);
         if (failures.size() < MAX_STORED) {
-            failures.add(new Simulation.Failure(clock.now(), actor.path().toString(), cause));
+            failures.add(failed);
         }
+        if (allowed.stream().anyMatch(type -> type.isInstance(cause) || type.isInstance(original(cause)))) {
+            return;
+        }
+        unexpected = unexpected == null ? failed : unexpected;
         if (isGuardian && failure == null) {
-            failure = new ActorFailed(actor.path() + " failed: " + cause, cause);
+            failure = new ActorFailed(actor.path() + " failed: " + cause + (isTest ? remedy(cause) : ""), cause);
             hasErrors = true;
         }
+    }
+
+    void allow(Class<? extends Throwable> type) {
+        allowed.add(type);
+    }
+
+    /** Returns the first failure that the test has not allowed. */
+    Optional<Simulation.Failure> unexpected() {
+        return Optional.ofNullable(unexpected);
+    }
+
+    /** Returns a line that says how to allow the failure. */
+    static String remedy(Throwable cause) {
+        return "\nIf the test expects this, first call simulation.allowFailures("
+                + original(cause).getClass().getSimpleName() + ".class).";
+    }
+
+    private static Throwable original(Throwable cause) {
+        return cause instanceof ActorInitializationException && cause.getCause() != null ? cause.getCause() : cause;
+    }
+
+    /**
+     * Notes that a stop strategy has handled an exception, which Akka still reports to the parent in the same turn. The
+     * strategy that every persistent behavior has for failures of its store does not count.
+     */
+    void onStopStrategy(ActorRef actor, Throwable cause) {
+        var thrown = cause instanceof UnstashException<?> unstashed ? unstashed.cause() : cause;
+        if (!thrown.getClass().getName().startsWith(AkkaNames.PACKAGE + "persistence.")) {
+            stoppedBySupervisor = actor;
+        }
+    }
+
+    boolean isStoppedBySupervisor(ActorRef actor) {
+        return actor.equals(stoppedBySupervisor);
     }
 
     /** Unwraps the exception that an actor threw from Akka's wrapper exception. */

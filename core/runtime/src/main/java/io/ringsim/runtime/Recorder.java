@@ -122,7 +122,11 @@ public final class Recorder implements Consumer<Trace.Event> {
      * there is only one.
      */
     public List<Message> messages() {
-        var names = names();
+        return messages(names());
+    }
+
+    /** Returns the messages with the given abbreviations, which two runs must share to be compared. */
+    List<Message> messages(ActorNames names) {
         return messages.stream()
                 .map(message -> new Message(
                         message.sent,

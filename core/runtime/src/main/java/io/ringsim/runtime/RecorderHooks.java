@@ -65,6 +65,10 @@ public final class RecorderHooks {
         var world = World.current();
         if (world != null && world.isRunningThread()) {
             world.loop.charge(BusyPeriod.FAILURE); // a restart loop is a livelock with few, slow turns
+            var actor = world.loop.actor();
+            if (actor != null && supervisor.getClass().getSimpleName().equals("StopSupervisor")) {
+                world.pendingErrors.onStopStrategy(actor.self(), (Throwable) cause);
+            }
             if (world.recording != null) {
                 world.recording.supervised(supervisor, (Throwable) cause);
             }

@@ -122,14 +122,15 @@ public final class SeedRun implements AutoCloseable {
 
     /** Terminates the actor systems, unless an actor has already failed. Throws an actor's unsupervised failure. */
     public void verify() {
-        if (simulation().failures().isEmpty()) {
+        if (simulation().unexpectedFailure().isEmpty()) {
             simulation().close();
         }
-        for (var failed : simulation().failures()) {
+        simulation().unexpectedFailure().ifPresent(failed -> {
             throw new AssertionError(
-                    failed.actor() + " failed after " + DurationText.of(failed.at()) + ": " + failed.cause(),
+                    failed.actor() + " failed after " + DurationText.of(failed.at()) + ": " + failed.cause()
+                            + PendingErrors.remedy(failed.cause()),
                     failed.cause());
-        }
+        });
     }
 
     /** Marks the test as unfit for simulation, even if it catches the returned error. This ends the sweep. */

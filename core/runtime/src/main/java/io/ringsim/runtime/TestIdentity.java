@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record TestIdentity(String name, Class<?> source) {
     /**
-     * Returns a key that is equal for failures of the same kind: the name of a violated assertion, or else the class of
+     * Returns a key that is equal for failures of the same kind: the name of a violated assertion or of raced state, or else the class of
      * the root cause and the lines of the test that it came from. The message is ignored, because it contains values.
      */
     String kindOf(Throwable thrown) {
@@ -22,6 +22,9 @@ public record TestIdentity(String name, Class<?> source) {
             return violated.assertion;
         }
         var root = rootCause(thrown);
+        if (root instanceof WorldViolation violation && violation.kind != null) {
+            return violation.kind;
+        }
         var frames = Stream.of(root.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().equals(EventLoop.class.getName()))
                 .toList();

@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 public final class WorldViolation extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
+    /** Identifies the mistake if the stack trace does not, as with a race that either access may reveal. */
+    @Nullable
+    String kind;
+
     WorldViolation(String message) {
         super(message);
     }

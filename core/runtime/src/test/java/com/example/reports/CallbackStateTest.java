@@ -15,8 +15,10 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.SimulationSweep;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,10 +52,22 @@ class CallbackStateTest {
         "scalaFuture, the field Counter.total",
         "methodReference, the ArrayList in the field items",
         "map, the HashMap in the field counts",
+        "view, the HashMap in the field counts",
+        "stateObject, the HashMap in the field totals",
+        "multimap, the ArrayList in the field groups",
+        "givenFunction, the HashMap in the field counts",
+        "stream, the field Counter.total",
         "nested, the field Totals.sum"
     })
     void aCallbackThatModifiesAnActorIsReported(String mistake, String state) {
         isReported(state, simulation -> run(simulation, Behaviors.setup(Counter::new), mistake));
+    }
+
+    @Test
+    void aRaceIsOneKindOfFailureWhicheverAccessRevealsIt() {
+        assertThatThrownBy(() -> SimulationSweep.seeds(10)
+                        .run(simulation -> run(simulation, Behaviors.setup(Counter::new), "map", "put")))
+                .hasMessageContaining("seeds failed, first");
     }
 
     @Test
@@ -98,6 +112,7 @@ class CallbackStateTest {
                 Behaviors.setup(Counter::new),
                 "piped",
                 "joined",
+                "joinedStream",
                 "completed",
                 "local",
                 "threadSafe",
@@ -209,7 +224,12 @@ class CallbackStateTest {
         return Behaviors.receiveMessage(handler);
     }
 
+    private static Consumer<Counter> forgetting(String item) {
+        return counter -> runAsync(() -> counter.counts.remove(item));
+    }
+
     static final class Totals {
+        final Map<String, Integer> byItem = new HashMap<>();
         double sum;
     }
 
@@ -228,6 +248,9 @@ class CallbackStateTest {
         private final ReentrantLock lock = new ReentrantLock();
         private final FakeService service = new FakeService();
         private final Totals totals = new Totals();
+        private final Map<String, List<String>> groups =
+                new HashMap<>(Collections.singletonMap("tea", new ArrayList<>()));
+        private final Consumer<Counter> given = forgetting("tea");
         private List<Integer> items = new ArrayList<>();
         long total;
         int underMonitor;
@@ -260,6 +283,18 @@ class CallbackStateTest {
                             context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig("own")));
                 case "methodReference" -> supplyAsync(() -> 1).thenAccept(items::add);
                 case "map" -> runAsync(() -> counts.merge("tea", 1, Integer::sum));
+                case "view" -> runAsync(() -> counts.values().removeIf(count -> count == 0));
+                case "stateObject" -> runAsync(() -> totals.byItem.remove("tea"));
+                case "multimap" ->
+                    runAsync(() -> groups.getOrDefault("tea", new ArrayList<>()).remove("green"));
+                case "givenFunction" -> given.accept(this);
+                case "put" -> counts.put("tea", 1);
+                case "stream" -> Source.range(1, 3).runForeach(one -> total += one, context.getSystem());
+                case "joinedStream" ->
+                    Source.range(1, 3)
+                            .runForeach(one -> total += one, context.getSystem())
+                            .toCompletableFuture()
+                            .join();
                 case "nested" -> runAsync(() -> totals.sum++);
                 case "piped" -> context.pipeToSelf(supplyAsync(() -> 1), (one, failed) -> "read " + total++);
                 case "joined" -> runAsync(() -> total++).join();

@@ -9,6 +9,7 @@ import akka.actor.ActorSystem;
 import akka.actor.OneForOneStrategy;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
 import akka.actor.typed.MailboxSelector;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
@@ -28,6 +29,7 @@ import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.SimulationSweep;
 import io.ringsim.runtime.junit.SimulationTest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +44,59 @@ class TimelineTest {
         public String toString() {
             throw new IllegalStateException();
         }
+    }
+
+    @Test
+    void aStopStrategyIsSupervisionAndTheParentReceivesChildFailed() {
+        var child = Behaviors.<String>receiveMessage(any -> {
+            throw new IllegalStateException();
+        });
+        var parent = Behaviors.setup(context -> {
+            var worker = context.spawn(Behaviors.supervise(child).onFailure(SupervisorStrategy.stop()), "worker");
+            context.watch(worker);
+            worker.tell("work");
+            return Behaviors.receive(Object.class)
+                    .onSignal(ChildFailed.class, any -> Behaviors.same())
+                    .build();
+        });
+
+        assertThat(report(simulation -> {
+                    simulation.start("shop", parent);
+                    simulation.run();
+                }))
+                .contains("(SUPERVISED, stop)", "worker -> shop ChildFailed(worker)")
+                .doesNotContain("FAILED");
+    }
+
+    @Test
+    void aMessageToAnActorThatHasNotStartedShowsItsSender() {
+        assertThat(report(simulation -> {
+                    var system = ActorSystem.create("shop");
+                    system.actorOf(Props.create(Child.class, Child::new), "child")
+                            .tell("early", system.deadLetters());
+                    simulation.run();
+                }))
+                .contains("the test -> child early");
+    }
+
+    @Test
+    void runsWithDifferentSystemsAreComparedUnderTheSameNames() {
+        var draws = new ArrayList<Long>();
+        var failure = catchThrowable(() -> SimulationSweep.seeds(1)
+                .delays(Delays.NONE)
+                .run(simulation -> {
+                    simulation.start("shop", Behaviors.setup(shop -> {
+                        shop.spawn(Behaviors.ignore(), "till").tell("tea");
+                        return Behaviors.empty();
+                    }));
+                    simulation.run();
+                    draws.add(simulation.randomness().fork("test").nextLong());
+                    assertThat(draws).last().as("only the first seed fails").isNotEqualTo(draws.get(0));
+                    simulation.start("bank", Behaviors.ignore()).tell("pay");
+                    simulation.run();
+                }));
+
+        assertThat(failure).hasMessageContaining("tea").hasMessageNotContaining("Diverges");
     }
 
     @Test

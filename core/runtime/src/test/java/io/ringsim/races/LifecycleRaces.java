@@ -120,7 +120,9 @@ final class LifecycleRaces {
                                                 })
                                                 .build();
                                     })))
-                            .onFailure(SupervisorStrategy.stop().withLoggingEnabled(false)),
+                            .onFailure(SupervisorStrategy.restart()
+                                    .withLimit(0, Duration.ofMinutes(1))
+                                    .withLoggingEnabled(false)),
                     "profile");
             guardian.spawn(
                     Behaviors.withTimers(timers -> {
