@@ -15,9 +15,10 @@ for /f "tokens=2 delims=.- " %%v in ('call "%RINGSIM_JAVA%" --version 2^>nul') d
 if not defined RINGSIM_JAVA_VERSION goto noJava
 if %RINGSIM_JAVA_VERSION% LSS 17 goto noJava
 
-set "RINGSIM_FLAGS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
-for %%c in (run replay trace explain shrink serve --plugin) do if "%~1"=="%%c" set "RINGSIM_FLAGS=-XX:+UseParallelGC -XX:GCTimeRatio=19 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
-if "%~1"=="node" set "RINGSIM_FLAGS=-XX:+UseParallelGC"
+rem No collector is selected, so that RINGSIM_JAVA_OPTS can select any.
+set "RINGSIM_FLAGS=-XX:TieredStopAtLevel=1"
+for %%c in (run replay trace explain shrink serve --plugin) do if "%~1"=="%%c" set "RINGSIM_FLAGS=-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
+if "%~1"=="node" set "RINGSIM_FLAGS="
 if %RINGSIM_JAVA_VERSION% GEQ 24 set "RINGSIM_FLAGS=%RINGSIM_FLAGS% --sun-misc-unsafe-memory-access=allow"
 
 rem The output is UTF-8. chcp would consume redirected input, so it reads from nul.

@@ -112,6 +112,12 @@ class ArchiveTest {
     }
 
     @Test
+    void theLauncherAcceptsTheUsersCollectorAndCdpath() throws Exception {
+        assertThat(run("cd ..; CDPATH=. RINGSIM_JAVA_OPTS=-XX:+UseG1GC " + NAME + "/ringsim help"))
+                .contains("Usage");
+    }
+
+    @Test
     void theLauncherRejectsAnOldJava() throws Exception {
         var java = Files.createDirectories(home.resolveSibling("old/bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"11.0.2\" 2019-01-15' >&2\n");
