@@ -50,7 +50,7 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
             "alter",
             "Changes the replication factor of a keyspace. Run repair afterwards to populate new replicas.",
             List.of(
-                    Field.required(FACTOR, Kind.COUNT, "the new replication factor", "3"),
+                    Field.required(FACTOR, Kind.COUNT, "the new replication factor", "2"),
                     Field.optional("keyspace", Kind.KEYSPACE, "change only this keyspace", "shop"),
                     Field.optional(
                             "dc", Kind.DATACENTER, "change the replication factor only in this datacenter", "dc1")),

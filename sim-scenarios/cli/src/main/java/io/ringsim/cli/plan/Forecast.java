@@ -1,8 +1,10 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.PlanVerdict;
@@ -74,6 +76,10 @@ record Forecast(
                     "the timeline has no operation to plan",
                     "add one, or name it: ringsim plan add --ring FILE");
         }
+        steps.stream()
+                .map(Entry::plan)
+                .filter(step -> step.operation() instanceof UnsafeRecover)
+                .forEach(step -> checkRecovery(step, change.scenario().profile(), ring));
         Topology before = steps.get(0).plan().before();
         Topology after = plan.end().topology();
         var warnings = new LinkedHashSet<String>();
@@ -260,5 +266,19 @@ record Forecast(
                 .with(new Limits(
                         planned.limits().virtual().plusDays(days),
                         planned.limits().events()));
+    }
+
+    private static void checkRecovery(Plan recovery, Profile profile, LoadedRing ring) {
+        if (profile != Profile.RINGSIM) {
+            throw BadInput.in(
+                    ring.file(),
+                    "Cassandra " + profile + " has no " + UnsafeRecover.NAME,
+                    "use plan replace or plan remove for lost nodes, or --profile ringsim for a ring of RingSim hosts");
+        }
+        // A scenario can also lose its voters to a partition.
+        if (ring.scenario().isEmpty() && recovery.before().down().isEmpty()) {
+            throw BadInput.in(
+                    ring.file(), "every node is up, so there is nothing to recover", "name the lost nodes with --down");
+        }
     }
 }

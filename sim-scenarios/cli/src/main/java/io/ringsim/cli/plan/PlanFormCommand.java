@@ -6,6 +6,7 @@ import io.ringsim.input.FormValues;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
+import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.OperatorAction;
@@ -50,8 +51,8 @@ public final class PlanFormCommand implements Callable<Integer> {
 
     static CommandSpec of(RequestForm form, Shell shell) {
         var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(shell, form));
-        var example = new StringBuilder("  ringsim plan " + form.name() + " --ring examples/rings/"
-                + (form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt") + " --node 10.0.1.12");
+        var example =
+                new StringBuilder("  ringsim plan " + form.name() + " --ring examples/rings/" + exampleRing(form));
         for (var field : fields(form)) {
             spec.addOption(option(field).required(field.isRequired()).build());
             if (field.isRequired()) {
@@ -62,6 +63,14 @@ public final class PlanFormCommand implements Callable<Integer> {
         spec.usageMessage().description(form.description());
         spec.usageMessage().footer("", "Example:", example.toString());
         return spec;
+    }
+
+    /** Returns a ring file, and the options with which the operation applies to that ring. */
+    private static String exampleRing(RequestForm form) {
+        if (form.name().equals(UnsafeRecover.NAME)) {
+            return "node-down.txt --profile ringsim --node 10.0.1.11 --force --down 10.0.2.11,10.0.2.12,10.0.3.11,10.0.3.12";
+        }
+        return (form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt") + " --node 10.0.1.12";
     }
 
     /** Returns the form's fields except the keyspace, which {@link PlanOptions} provides for all plans. */

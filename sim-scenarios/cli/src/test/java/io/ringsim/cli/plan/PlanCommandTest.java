@@ -364,4 +364,24 @@ class PlanCommandTest {
         assertThat(given.get("totalBytes").asLong()).isGreaterThan(1L << 29);
         assertThat(given.get("notes").toString()).contains("SSTables");
     }
+
+    @Test
+    void unsafeRecoverIsPlannedOnlyForARingSimRingWithLostNodes() {
+        var status = """
+                Datacenter: dc1
+                --  Address   Load   Tokens  Owns (effective)  Host ID                               Rack
+                UN  10.0.0.1  1 GiB  1       100.0%            7a97c643-6564-42a9-b8a1-abcd1a6916c7  rack1
+                UN  10.0.0.2  1 GiB  1       100.0%            8ca59966-66ce-4b36-8512-bd1311072231  rack1
+                """;
+        var line = "plan unsafe-recover --ring - --node 10.0.0.1 --force";
+
+        assertThat(CommandResult.piped(status, line.split(" ")).err())
+                .contains("Cassandra 5.0 has no unsafe-recover; use plan replace");
+        assertThat(CommandResult.piped(status, (line + " --profile ringsim").split(" "))
+                        .err())
+                .contains("nothing to recover");
+        assertThat(CommandResult.piped(status, (line + " --profile ringsim --down 10.0.0.2").split(" "))
+                        .out())
+                .contains("every node except 10.0.0.2 is up");
+    }
 }
