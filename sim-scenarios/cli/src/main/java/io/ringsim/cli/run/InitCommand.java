@@ -6,6 +6,7 @@ import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.scenario.file.ScenarioSchema;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -83,7 +84,12 @@ public final class InitCommand implements Callable<Integer> {
             shell.printErr("Wrote " + scenario + ". Kept " + schema
                     + "; ringsim validate --schema prints the current schema.");
         } else {
-            Outputs.write(schema, ScenarioSchema.text(), false);
+            try {
+                Outputs.write(schema, ScenarioSchema.text(), false);
+            } catch (UncheckedIOException failure) {
+                Outputs.discard(scenario, failure);
+                throw failure;
+            }
             shell.printErr("Wrote " + scenario + ", and " + schema + " for your editor.");
         }
         shell.printErr("Next: ringsim run " + (file.contains(" ") ? '"' + file + '"' : file));

@@ -5,6 +5,7 @@ import io.ringsim.report.FolderFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /** Writes the output files of commands. */
@@ -17,10 +18,23 @@ public final class Outputs {
         if (Files.exists(file) && !force) {
             throw BadInput.in(file.toString(), "the file already exists", "choose another file, or add --force");
         }
-        try {
-            Files.writeString(file, text);
+        boolean isNew = Files.notExists(file, LinkOption.NOFOLLOW_LINKS);
+        try (var writer = Files.newBufferedWriter(file)) {
+            writer.write(text);
         } catch (IOException e) {
+            if (isNew) {
+                discard(file, e);
+            }
             throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+
+    /** Deletes a file that a failed command has created, so that a retry does not refuse to overwrite it. */
+    public static void discard(Path file, Exception failure) {
+        try {
+            Files.deleteIfExists(FolderFiles.followLatest(file));
+        } catch (IOException e) {
+            failure.addSuppressed(e);
         }
     }
 }
