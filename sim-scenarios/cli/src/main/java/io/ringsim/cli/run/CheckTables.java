@@ -15,6 +15,11 @@ final class CheckTables {
 
     /** Returns one summary line for a passing run, and otherwise, or if asked, the table of all checks as well. */
     static String ofRun(RunResult run, boolean isVerbose, Terminal terminal) {
+        if (run.outcome() != RunResult.Verdict.PASSED
+                && run.expectations().isEmpty()
+                && run.invariants().isEmpty()) {
+            return "Checks: none ran\n";
+        }
         var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run));
         if (!isVerbose && run.outcome() == RunResult.Verdict.PASSED) {
             return summary + "; --verbose lists them\n";

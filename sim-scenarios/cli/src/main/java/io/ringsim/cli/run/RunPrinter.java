@@ -13,6 +13,7 @@ import io.ringsim.scenario.explain.Offender;
 import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.log.ResourceUse;
 import io.ringsim.scenario.log.RunResult;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -82,10 +83,11 @@ final class RunPrinter {
         text.append(", wall time ").append(Amounts.duration(result.wallTime()));
         text.append(", ")
                 .append(Amounts.count(result.events()))
-                .append(" events, trace ")
-                .append(result.traceHash());
-        text.append("\nReport ")
-                .append(folder.apply(result).resolve("report.html"))
+                .append(" events")
+                .append(result.traceHash().isEmpty() ? "" : ", trace " + result.traceHash());
+        Path report = folder.apply(result).resolve("report.html");
+        text.append('\n')
+                .append(Files.exists(report) ? "Report " + report : "No HTML report in " + folder.apply(result))
                 .append('\n');
         explainCommand(result)
                 .ifPresent(command -> text.append("Explain ").append(command).append('\n'));

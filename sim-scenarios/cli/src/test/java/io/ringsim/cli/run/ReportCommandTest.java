@@ -97,6 +97,16 @@ class ReportCommandTest {
                 .doesNotContain("\tat ");
     }
 
+    @Test
+    void aRunThatDiedHasNoReportPathAndNoEmptyTable() {
+        try (var unfinished = RunFolder.open(directory.resolve("out"), "died", 7, "")) {
+            assertThat(report()).isZero();
+            assertThat(out.toString(StandardCharsets.UTF_8))
+                    .contains("Checks: none ran", "No HTML report in " + unfinished.path())
+                    .doesNotContain("report.html", "Detail");
+        }
+    }
+
     private int report(String... options) {
         var args = new ArrayList<>(
                 List.of("report", directory.resolve("out/latest").toString()));
