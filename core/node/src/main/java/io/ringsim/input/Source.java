@@ -71,7 +71,7 @@ public record Source(String name, String text, List<String> lines) {
                 throw BadInput.in(name, "is a directory", "specify a file");
             }
             if (!Files.exists(file)) {
-                throw BadInput.in(name, "no such file", "check the path");
+                throw BadInput.in(name, "no such file", remedy(file, "check the path"));
             }
             long size = Files.size(file);
             if (size > maxBytes) {
@@ -200,5 +200,12 @@ public record Source(String name, String text, List<String> lines) {
     /** Returns the line with the given number, or an empty string if there is no such line. */
     public String line(int number) {
         return number >= 1 && number <= lines.size() ? lines.get(number - 1) : "";
+    }
+
+    /** Returns the remedy for a file that cannot be read: the usual one, unless the file is a missing example. */
+    public static String remedy(Path file, String usual) {
+        return file.normalize().startsWith("examples") && !Files.exists(file)
+                ? "check the path: the examples are in RingSim's directory, so run the command there or give the full path"
+                : usual;
     }
 }

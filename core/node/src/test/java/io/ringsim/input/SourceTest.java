@@ -75,4 +75,11 @@ class SourceTest {
             assertThat(Source.text(file, 100)).isEqualTo("secret");
         }
     }
+
+    @Test
+    void aMissingExampleSaysWhereTheExamplesAre() {
+        assertThatThrownBy(() -> Source.read(Path.of("./examples/none.txt")))
+                .hasMessageContaining("the examples are in RingSim's directory");
+        assertThatThrownBy(() -> Source.read(Path.of("my/examples/none.txt"))).hasMessageEndingWith("check the path");
+    }
 }

@@ -183,7 +183,8 @@ public final class StorageConfHost {
         try {
             return Source.of(file.toString(), Source.text(file, Source.MAX_SETTINGS_BYTES));
         } catch (IOException unreadable) {
-            throw BadInput.in(file.toString(), "cannot be read", "specify the path of a storage-conf.xml");
+            throw BadInput.in(
+                    file.toString(), "cannot be read", Source.remedy(file, "specify the path of a storage-conf.xml"));
         }
     }
 

@@ -55,7 +55,7 @@ public final class ScenarioFiles {
                     "no such file or built-in scenario",
                     Files.exists(Path.of(name + ".yaml"))
                             ? "did you mean " + name + ".yaml?"
-                            : Suites.remedy(withoutPrefix(name)));
+                            : Source.remedy(file, Suites.remedy(withoutPrefix(name))));
         }
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("."));
         return reader.apply(shell.read(name), folder);

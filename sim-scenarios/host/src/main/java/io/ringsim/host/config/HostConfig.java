@@ -15,6 +15,7 @@ import io.ringsim.host.cluster.HandshakeSerializer;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
 import io.ringsim.network.remote.HostNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,10 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
      */
     public static HostConfig read(Path file) {
         if (!Files.isReadable(file)) {
-            throw BadInput.in(file.toString(), "cannot be read", "specify a readable HOCON file that contains " + ROOT);
+            throw BadInput.in(
+                    file.toString(),
+                    "cannot be read",
+                    Source.remedy(file, "specify a readable HOCON file that contains " + ROOT));
         }
         try {
             return of(file, HoconFile.parse(file));
