@@ -21,6 +21,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -101,6 +102,7 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = {"-F", "--format"},
             paramLabel = "FORMAT",
+            completionCandidates = Formats.class,
             description = "The format of the addresses: text, or json on one line (default: text).")
     private Format format = Format.TEXT;
 
@@ -178,7 +180,7 @@ public final class UpCommand implements Callable<Integer> {
             shell.printErr("ringsim up: " + unusable.getMessage());
             return ExitCode.ENVIRONMENT;
         } catch (IOException failure) {
-            shell.printErr("ringsim up: " + failure.getMessage() + "; " + remedy(failure));
+            shell.printErr("ringsim up: " + describe(failure, directory));
             return ExitCode.ENVIRONMENT;
         }
     }
@@ -234,12 +236,23 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private String remedy(IOException failure) {
+    /** Returns the problem and one remedy. */
+    static String describe(IOException failure, @Nullable Path directory) {
+        if (IoErrors.isDiskFull(failure)) {
+            return Objects.toString(directory, "the temporary directory")
+                    + ": no space left on the disk; free some space, or choose another --directory";
+        }
+        var message = String.valueOf(failure.getMessage());
+        if (failure instanceof BindException || !message.contains("; ")) {
+            return message + "; " + remedy(failure, directory);
+        }
+        // The storage engine names its files relative to the directory.
+        return directory == null || message.contains(directory.toString()) ? message : directory + ": " + message;
+    }
+
+    private static String remedy(IOException failure, @Nullable Path directory) {
         if (failure instanceof BindException) {
             return "choose another --port, or stop the process that uses the port";
-        }
-        if (IoErrors.isDiskFull(failure)) {
-            return "free some space, or choose another --directory";
         }
         return directory == null
                 ? "fix the first error in the log above, and start the ring again"
@@ -299,5 +312,13 @@ public final class UpCommand implements Callable<Integer> {
                                 hostAndPort(admin.address()),
                                 admin.tokenFile(),
                                 tokenFile == null ? "" : " --token-file " + tokenFile);
+    }
+
+    /** The supported formats, for shell completion. */
+    static final class Formats implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return List.of("text", "json").iterator();
+        }
     }
 }

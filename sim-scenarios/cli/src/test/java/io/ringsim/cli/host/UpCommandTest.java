@@ -9,6 +9,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.host.DataFormat;
 import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.storage.disk.NoSpaceLeft;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -166,5 +167,13 @@ class UpCommandTest {
         assertThat(ran.err())
                 .contains("n1: file already exists", "choose another --directory")
                 .doesNotContain("--port");
+    }
+
+    @Test
+    void aDiskErrorNamesTheDirectoryAndOneRemedy() {
+        assertThat(UpCommand.describe(new NoSpaceLeft("format-version.tmp"), Path.of("ring")))
+                .isEqualTo("ring: no space left on the disk; free some space, or choose another --directory");
+        assertThat(UpCommand.describe(new IOException("lock: read-only; remount it"), Path.of("ring")))
+                .isEqualTo("ring: lock: read-only; remount it");
     }
 }
