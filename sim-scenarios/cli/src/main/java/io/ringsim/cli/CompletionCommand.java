@@ -14,6 +14,17 @@ import picocli.CommandLine.Spec;
         description = "Prints a completion script for bash and zsh.",
         footer = {"", "Example:", "  source <(ringsim completion)"})
 final class CompletionCommand implements Callable<Integer> {
+    /** The line that picocli generates for a FILE|SUITE parameter. It hides the files whenever a suite matches. */
+    private static final String SUITES = "positionals=$( compReplyArray \"${FILESUITE_pos_param_args[@]}\" )";
+
+    private static final String SUITES_AND_FILES = String.join(
+            "\n      ",
+            SUITES,
+            "local IFS=$'\\n'",
+            "compopt -o filenames 2>/dev/null",
+            "COMPREPLY=( ${positionals} $( compgen -f -- \"${curr_word}\" ) )",
+            "return 0");
+
     private final Shell shell;
 
     @Spec
@@ -25,7 +36,8 @@ final class CompletionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        shell.out().print(AutoComplete.bash("ringsim", spec.root().commandLine()));
+        shell.out()
+                .print(AutoComplete.bash("ringsim", spec.root().commandLine()).replace(SUITES, SUITES_AND_FILES));
         return ExitCode.OK;
     }
 }

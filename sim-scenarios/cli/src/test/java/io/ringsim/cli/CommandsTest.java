@@ -226,4 +226,16 @@ class CommandsTest {
                 .isEqualTo(System.getProperty("java.version"));
         assertThat(CommandResult.with("completion").out()).contains("bootstrap").contains("complete ");
     }
+
+    @Test
+    void completionOffersSuitesWithFilesAndTheValuesOfOptions() {
+        assertThat(CommandResult.with("completion").out())
+                .contains(
+                        "FILESUITE_pos_param_args=(\"bootstrap\"",
+                        "${positionals} $( compgen -f",
+                        "NAME_pos_param_args=(\"bootstrap\"",
+                        "FORMAT_option_args=(\"text\" \"json\"",
+                        "STYLE_option_args=(\"auto\"")
+                .doesNotContain("\"JSON\"");
+    }
 }

@@ -42,6 +42,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Option(
             names = "--progress",
+            completionCandidates = ProgressStyle.Names.class,
             paramLabel = "STYLE",
             description = "The progress display: auto, bar, plain or none (default: auto).")
     private String progress = "auto";

@@ -93,6 +93,7 @@ public final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--progress",
+            completionCandidates = ProgressStyle.Names.class,
             paramLabel = "STYLE",
             description = "The progress display: auto, bar, plain or none (default: auto).")
     private String progress = "auto";

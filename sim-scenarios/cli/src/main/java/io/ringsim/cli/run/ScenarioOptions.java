@@ -28,7 +28,11 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments of {@code run} that decide what runs: the files, their settings and the seeds. */
 final class ScenarioOptions {
-    @Parameters(arity = "1..*", paramLabel = "FILE|SUITE", description = "Scenario files, or names from suite list.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE|SUITE",
+            completionCandidates = Suites.Names.class,
+            description = "Scenario files, or names from suite list.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--seed", paramLabel = "N", description = "The random seed (default: the scenario's seed, or 42).")

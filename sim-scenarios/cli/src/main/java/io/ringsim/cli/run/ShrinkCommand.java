@@ -58,6 +58,7 @@ public final class ShrinkCommand implements Callable<Integer> {
 
     @Option(
             names = "--progress",
+            completionCandidates = ProgressStyle.Names.class,
             paramLabel = "STYLE",
             description = "The progress display: auto, bar, plain or none (default: auto).")
     private String progress = "auto";

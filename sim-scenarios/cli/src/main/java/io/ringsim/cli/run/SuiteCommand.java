@@ -85,7 +85,10 @@ public final class SuiteCommand {
     static final class Show implements Callable<Integer> {
         private final Shell shell;
 
-        @Parameters(paramLabel = "NAME", description = "A name from suite list.")
+        @Parameters(
+                paramLabel = "NAME",
+                completionCandidates = Suites.Names.class,
+                description = "A name from suite list.")
         private String name = "";
 
         Show(Shell shell) {
@@ -111,7 +114,11 @@ public final class SuiteCommand {
     static final class Copy implements Callable<Integer> {
         private final Shell shell;
 
-        @Parameters(index = "0", paramLabel = "NAME", description = "A name from suite list.")
+        @Parameters(
+                index = "0",
+                paramLabel = "NAME",
+                completionCandidates = Suites.Names.class,
+                description = "A name from suite list.")
         private String name = "";
 
         @Parameters(

@@ -5,6 +5,7 @@ import io.ringsim.input.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -144,5 +145,13 @@ final class Suites {
     static String renamed(Source suite, String name) {
         var own = NAMES.contains(name) ? "my-" + name : name;
         return suite.text().replaceFirst("(?m)^name: .*$", "name: " + own);
+    }
+
+    /** The names of the built-in scenarios, for shell completion. */
+    static final class Names implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return names().iterator();
+        }
     }
 }

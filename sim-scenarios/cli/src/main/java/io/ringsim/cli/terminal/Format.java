@@ -1,8 +1,11 @@
 package io.ringsim.cli.terminal;
 
 import io.ringsim.report.Json;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The output formats of the {@code --format} option. */
 public enum Format {
@@ -21,5 +24,15 @@ public enum Format {
         return this == JSON
                 ? Json.pretty(document)
                 : rows.stream().map(row -> Json.compact(row) + "\n").collect(Collectors.joining());
+    }
+
+    /** The names of the formats, for shell completion. */
+    public static final class Names implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(values())
+                    .map(format -> format.name().toLowerCase(Locale.ROOT))
+                    .iterator();
+        }
     }
 }

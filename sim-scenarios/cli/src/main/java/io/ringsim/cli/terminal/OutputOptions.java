@@ -7,6 +7,7 @@ public final class OutputOptions {
     @Option(
             names = {"-F", "--format"},
             paramLabel = "FORMAT",
+            completionCandidates = Format.Names.class,
             description = "The output format: text, json, ndjson or csv (default: text).")
     private Format format = Format.TEXT;
 

@@ -2,6 +2,7 @@ package io.ringsim.cli.terminal;
 
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
+import java.util.Iterator;
 import java.util.List;
 
 /** The style in which a command shows its progress. */
@@ -12,6 +13,8 @@ public enum ProgressStyle {
     PLAIN,
     NONE;
 
+    private static final List<String> NAMES = List.of("auto", "bar", "plain", "none");
+
     /** Parses the value of {@code --progress}. {@code auto} selects the bar on a terminal and plain lines otherwise. */
     public static ProgressStyle of(String option, Terminal terminal) {
         return switch (option) {
@@ -20,10 +23,15 @@ public enum ProgressStyle {
             case "plain" -> PLAIN;
             case "none" -> NONE;
             default ->
-                throw BadInput.in(
-                        "--progress",
-                        "'" + option + "' is not known",
-                        Suggestion.remedy(option, List.of("auto", "bar", "plain", "none")));
+                throw BadInput.in("--progress", "'" + option + "' is not known", Suggestion.remedy(option, NAMES));
         };
+    }
+
+    /** The values of {@code --progress}, for shell completion. */
+    public static final class Names implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return NAMES.iterator();
+        }
     }
 }
