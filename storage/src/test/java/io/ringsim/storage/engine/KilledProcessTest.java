@@ -81,10 +81,11 @@ class KilledProcessTest {
     private ProcessRun live(long first, int threads, int acknowledgements) throws Exception {
         var process = start(first, threads);
         var acknowledged = new TreeSet<Long>();
+        var messages = new ArrayList<String>(); // such as the JVM's warnings
         try (var output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (var line = output.readLine(); line != null; line = output.readLine()) {
                 if (!line.matches("\\d+")) {
-                    assertThat(process.isAlive()).as(line + "\n" + rest(output)).isTrue();
+                    messages.add(line);
                     continue;
                 }
                 acknowledged.add(Long.parseLong(line));
@@ -93,12 +94,10 @@ class KilledProcessTest {
                 }
             }
         }
-        assertThat(process.waitFor()).as("killed").isEqualTo(128 + 9);
+        assertThat(process.waitFor())
+                .as("killed; the process printed %s", messages)
+                .isEqualTo(128 + 9);
         return new ProcessRun(threads, acknowledged);
-    }
-
-    private static String rest(BufferedReader output) {
-        return String.join("\n", output.lines().limit(20).toList());
     }
 
     private static void check(StorageEngine engine, SortedMap<Long, ProcessRun> lives) throws IOException {
