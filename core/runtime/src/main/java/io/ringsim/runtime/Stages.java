@@ -13,11 +13,14 @@ public final class Stages {
 
     /**
      * Returns a stage with the same result whose callbacks run on the completing thread. The stages that Akka's Java
-     * API returns from an ask or a stream run even their non-async callbacks in the JDK's common pool. Pipe the
-     * returned stage to an actor to keep pool threads out of the simulation.
+     * API returns from an ask or a stream run even their non-async callbacks in the JDK's common pool. Its threads
+     * are outside a simulation, and an application may have blocked them all, for example in a parallel stream.
      */
     public static <T> CompletionStage<T> direct(CompletionStage<T> stage) {
-        var future = stage.toCompletableFuture();
-        return CompletableFuture.allOf(future).thenApply(arrived -> future.join());
+        var direct = new CompletableFuture<T>();
+        stage.handleAsync(
+                (value, failure) -> failure == null ? direct.complete(value) : direct.completeExceptionally(failure),
+                Runnable::run);
+        return direct;
     }
 }

@@ -22,6 +22,7 @@ import com.datastax.oss.protocol.internal.response.event.SchemaChangeEvent;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.network.guard.ConnectionSlots;
 import io.ringsim.node.Node;
+import io.ringsim.runtime.Stages;
 import io.ringsim.spi.BlockingIo;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -221,12 +222,13 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                 // Run on the system materializer so that the stream outlives this actor and can unbind cleanly. An
                 // aborted listener keeps its port until there is activity on another socket.
                 .run(getContext().getSystem());
-        binding = Optional.of(bound.first());
+        binding = Optional.of(Stages.direct(bound.first()));
         getContext()
                 .pipeToSelf(
-                        bound.first(),
-                        (listening, failure) ->
-                                failure == null ? new Bound(listening, bound.second()) : new BindFailed(failure));
+                        binding.get(),
+                        (listening, failure) -> failure == null
+                                ? new Bound(listening, Stages.direct(bound.second()))
+                                : new BindFailed(failure));
     }
 
     private static FailedLoginLog failedLoginLog(ActorSystem<?> system, Node.State state) {
@@ -276,7 +278,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         });
         return flow.apply(slot::release)
                 .via(eviction.<ByteString>flow())
-                .watchTermination((nothing, ended) -> ended.whenComplete((done, failure) -> slot.release()));
+                .watchTermination(
+                        (nothing, ended) -> Stages.direct(ended).whenComplete((done, failure) -> slot.release()));
     }
 
     /**
@@ -319,7 +322,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                         onReady,
                         why -> rejectionLog.logDisconnect(from.getHostAddress(), why)))
                 .merge(events.second(), true)
-                .watchTermination((nothing, ended) -> ended.whenComplete((done, failure) -> {
+                .watchTermination((nothing, ended) -> Stages.direct(ended).whenComplete((done, failure) -> {
                     feeds.remove(feed);
                     clients.remove(description);
                 }));
