@@ -19,6 +19,8 @@
     <ringsim.release>${ringsim.root}/sim-scenarios/target/release</ringsim.release>
     <!-- The files of the archive that the build generates. -->
     <ringsim.generated>${project.build.directory}/archive</ringsim.generated>
+    <!-- Avoids a warning of the test compiler, because there are no main classes. -->
+    <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

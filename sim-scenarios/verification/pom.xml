@@ -16,6 +16,8 @@
     <ringsim.module>io.ringsim.verification</ringsim.module>
     <ringsim.is-application>true</ringsim.is-application>
     <ringsim.api.phase>none</ringsim.api.phase>
+    <!-- Avoids a warning of the test compiler, because there are no main classes. -->
+    <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -149,7 +151,7 @@
   <profiles>
     <profile>
       <id>coverage</id>
-      <!-- JaCoCo reports on the direct dependencies in compile scope. -->
+      <!-- JaCoCo reports on the direct dependencies that are not in test scope. -->
       <dependencies>
         <dependency>
           <groupId>io.ringsim</groupId>
@@ -206,6 +208,8 @@
         <dependency>
           <groupId>io.ringsim</groupId>
           <artifactId>ringsim-bench</artifactId>
+          <!-- Its baselines bring another version of Netty than the command. -->
+          <scope>provided</scope>
         </dependency>
       </dependencies>
       <build>

@@ -20,6 +20,8 @@ public final class StreamProgress {
 
     private @Nullable Duration began;
 
+    StreamProgress() {}
+
     /** The sessions of one plan with one peer. Progress events do not identify the individual session. */
     private static final class Sessions {
         private final SortedMap<String, Long> files = new TreeMap<>();

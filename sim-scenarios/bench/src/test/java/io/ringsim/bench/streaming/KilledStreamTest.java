@@ -223,7 +223,10 @@ class KilledStreamTest {
         if (kill.random().nextInt(EARLY) == 0) {
             prepared.complete(false);
         }
-        var killed = prepared.thenRunAsync(killing, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
+        // Not in the common pool, which may be busy starting the next process.
+        var killed = prepared.thenRunAsync(
+                killing,
+                CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, task -> new Thread(task).start()));
         var transfers = StreamedData.transfers("source", kill.target(), kill.ranges());
         var finished = host.stream(planning, kill.target() + "-first", transfers, event -> {
                     if (event instanceof Prepared) {
