@@ -13,6 +13,7 @@
 
   <properties>
     <ringsim.module>io.ringsim.agent</ringsim.module>
+    <ringsim.asm.package>io.ringsim.agent.asm</ringsim.asm.package>
   </properties>
 
   <dependencies>
@@ -65,7 +66,7 @@
               <relocations>
                 <relocation>
                   <pattern>org.objectweb.asm</pattern>
-                  <shadedPattern>io.ringsim.agent.asm</shadedPattern>
+                  <shadedPattern>${ringsim.asm.package}</shadedPattern>
                 </relocation>
               </relocations>
               <filters>
@@ -83,4 +84,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- JaCoCo cannot match classes that relocation has rewritten, so do not combine this profile with a release. -->
+      <id>coverage</id>
+      <properties>
+        <ringsim.asm.package>org.objectweb.asm</ringsim.asm.package>
+      </properties>
+    </profile>
+  </profiles>
 </project>
