@@ -40,7 +40,7 @@ class CartsTest {
         for (var host : List.copyOf(hosts)) {
             if (simulation.host(host).equals(keeper)) {
                 simulation.crash(host);
-                hosts.remove(host);
+                hosts.removeIf(other -> other == host); // systems with the same name are equal
             }
         }
         simulation.runFor(Duration.ofMinutes(2)); // the other hosts down it and take over its shards
