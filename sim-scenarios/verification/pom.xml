@@ -64,6 +64,12 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- PublicApiTest loads the simulated journal's classes. -->
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-query_${ringsim.scala.binary}</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -35,7 +35,7 @@ class CacheRingTest {
             simulation.await(RingMembership.get(cache).join(name, 16), Duration.ofSeconds(30));
             caches.put(new NodeId(name), cache);
         }
-        simulation.runFor(Duration.ofSeconds(1));
+        simulation.runFor(Duration.ofSeconds(30)); // every member learns of the joins, even after a pause
         List<NodeId> owners = members.ring().replicas("alice", 2);
 
         simulation.crash(caches.get(owners.get(0)));
