@@ -2,6 +2,7 @@ package io.ringsim.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 /**
@@ -30,6 +31,7 @@ final class TestWaits {
     private final VirtualClock clock;
     private final EventQueue events;
     private final PendingTimers timers;
+    private final BooleanSupplier isPartitioned;
     private final List<Timeout> timeouts = new ArrayList<>();
     private Budget budget = new Budget(0, 0);
     private long horizon; // the nominal deadline of the current or last wait
@@ -40,7 +42,8 @@ final class TestWaits {
     private boolean isWaiting;
     private boolean hasCondition;
 
-    TestWaits(VirtualClock clock, EventQueue events, PendingTimers timers) {
+    TestWaits(VirtualClock clock, EventQueue events, PendingTimers timers, BooleanSupplier isPartitioned) {
+        this.isPartitioned = isPartitioned;
         this.clock = clock;
         this.events = events;
         this.timers = timers;
@@ -61,7 +64,8 @@ final class TestWaits {
         begin(deadline, hasCondition);
         try {
             for (long end = deadline; !runUntil.test(end); end = horizon + lag) {
-                long needed = end == Long.MAX_VALUE ? 0 : timers.lagBy(horizon);
+                // An extension would lengthen the test's partition, perhaps until a member is downed.
+                long needed = end == Long.MAX_VALUE || isPartitioned.getAsBoolean() ? 0 : timers.lagBy(horizon);
                 if (needed <= lag) {
                     extension += end - deadline;
                     return false;
