@@ -1,11 +1,13 @@
 package io.ringsim.metadata;
 
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -35,8 +37,12 @@ public record ClusterMetadata(
      * A node that left the ring for good. A new node with an empty disk may use the name again.
      *
      * @param epoch the entry that removed the node
+     * @param successor the node that took over all its tokens, if it was replaced
      */
-    public record Departure(NodeId node, long epoch) {}
+    public record Departure(NodeId node, long epoch, Optional<Successor> successor) {}
+
+    /** A replacement node that has become NORMAL. */
+    public record Successor(NodeId node, Location location) {}
 
     public ClusterMetadata {
         voters = List.copyOf(voters);
@@ -84,6 +90,14 @@ public record ClusterMetadata(
         return false;
     }
 
+    /** Returns whether a node completed a replacement that was recorded after the newest entry that the node knows. */
+    public boolean hasSuccessor(NodeId node, long epochOfNode) {
+        return removed.stream()
+                .filter(departure -> departure.epoch() > epochOfNode)
+                .flatMap(departure -> departure.successor().stream())
+                .anyMatch(successor -> successor.node().equals(node));
+    }
+
     /** Returns this content as the next entry, which the change with the given id proposes. */
     public ClusterMetadata next(String change) {
         var ids = new ArrayList<>(recent.subList(Math.max(0, recent.size() + 1 - RECENT_MAX), recent.size()));
@@ -96,10 +110,10 @@ public record ClusterMetadata(
     }
 
     /** Returns a copy in which the next entry removes the node, and the node is no voter unless it is the only one. */
-    public ClusterMetadata withDeparture(NodeId node) {
+    public ClusterMetadata withDeparture(NodeId node, Optional<Successor> successor) {
         var all = new ArrayList<>(removed);
         all.removeIf(earlier -> earlier.node().equals(node));
-        all.add(new Departure(node, epoch + 1));
+        all.add(new Departure(node, epoch + 1, successor));
         return new ClusterMetadata(ring, epoch, schema, withoutVoter(node).voters, all, recent);
     }
 

@@ -1,6 +1,7 @@
 package io.ringsim.metadata;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.metadata.ClusterMetadata.Successor;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
@@ -20,8 +21,9 @@ public sealed interface MetadataRequest {
     record ChangeSchema(Optional<Schema> from, UnaryOperator<Schema> change, ActorRef<? super SchemaOutcome> replyTo)
             implements MetadataRequest {}
 
-    /** Records that a node has left the ring for good. */
-    record RecordDeparture(NodeId node, ActorRef<? super SchemaOutcome> replyTo) implements MetadataRequest {}
+    /** Records that a node has left the ring for good, and which node replaced it, if any. */
+    record RecordDeparture(NodeId node, Optional<Successor> successor, ActorRef<? super SchemaOutcome> replyTo)
+            implements MetadataRequest {}
 
     /**
      * Checks that a majority of the voters is reachable and knows no later entry, catching up first if necessary.

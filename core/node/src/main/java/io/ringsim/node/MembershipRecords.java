@@ -1,16 +1,20 @@
 package io.ringsim.node;
 
 import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.ClusterMetadata.Successor;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.metadata.Voter;
 import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
+import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,13 +45,16 @@ final class MembershipRecords {
 
     private record Candidacy(long epoch, Set<NodeId> leaving, ClusterMetadata result) {}
 
+    /** A departure that gossip shows. The epoch is the last one that the node, or its successor, announced. */
+    private record Gossiped(long epoch, Optional<Successor> successor) {}
+
     private final MetadataLog.Setup setup;
     private final NodeId self;
     private final LocalNodeState local;
     private final MetadataProposer proposer;
 
-    /** The nodes that gossip shows to have left, each with the last epoch that it announced. */
-    private final SortedMap<NodeId, Long> departed = new TreeMap<>();
+    /** The nodes that gossip shows to have left. */
+    private final SortedMap<NodeId, Gossiped> departed = new TreeMap<>();
 
     /** The removed nodes that gossip still shows as members, each with its generation. */
     private final SortedMap<NodeId, Integer> lingering = new TreeMap<>();
@@ -75,7 +82,7 @@ final class MembershipRecords {
                 setup.settings().host());
     }
 
-    /** Returns the event without the states that would bring a removed node back. Notes the nodes that have left. */
+    /** Returns the event without the states that would undo a removal or replacement. Notes the nodes that have left. */
     Membership.EndpointsChanged admitted(Membership.EndpointsChanged event) {
         var ignored = new ArrayList<Endpoint>(0);
         var entry = state().committed().orElse(null);
@@ -83,13 +90,18 @@ final class MembershipRecords {
         for (var endpoint : event.endpoints()) {
             var node = endpoint.node();
             if (endpoint.status().hasLeft()) {
-                departed.put(node, endpoint.metadataEpoch());
+                departed.put(node, new Gossiped(endpoint.metadataEpoch(), Optional.empty()));
             } else if (entry != null && !node.equals(self) && entry.hasRemoved(node, endpoint.metadataEpoch())) {
                 ignored.add(endpoint);
                 linger(node, endpoint.generation());
                 continue;
+            } else if (entry != null
+                    && endpoint.status().isBootstrapping()
+                    && entry.hasSuccessor(node, endpoint.metadataEpoch())) {
+                ignored.add(endpoint);
             } else if (endpoint.status() == Status.NORMAL && replacing.containsKey(node)) {
-                departed.put(replacing.get(node), endpoint.metadataEpoch());
+                var successor = new Successor(node, endpoint.location());
+                departed.put(replacing.get(node), new Gossiped(endpoint.metadataEpoch(), Optional.of(successor)));
             }
             lingering.remove(node);
         }
@@ -101,8 +113,17 @@ final class MembershipRecords {
     }
 
     /**
-     * Removes the nodes that a new entry lists as removed from the node's view. A replaced node stays until its successor
-     * is seen as NORMAL, so that its tokens always have an owner.
+     * Returns whether a node stays in the view when gossip evicts it. The eviction of a replaced member can overtake the
+     * state of its successor, so a member keeps its tokens until that state or the log's entry arrives.
+     */
+    boolean outlastsEviction(NodeId node) {
+        return setup.settings().operations().removalByMajority()
+                && local.knowledge().view().ring().isMember(node);
+    }
+
+    /**
+     * Removes the nodes that a new entry lists as removed from the node's view. The entry can arrive before any gossip
+     * about a successor, so the successor takes over the tokens here: they never pass to a node without their data.
      *
      * @param epochOf the latest epoch that a node is known to have
      */
@@ -110,25 +131,32 @@ final class MembershipRecords {
         for (var departure : entry.removed()) {
             var node = departure.node();
             var view = local.knowledge().view();
-            if (departure.epoch() > epochOf.apply(node)
-                    && !node.equals(self)
-                    && view.knows(node)
-                    && !view.replacing().containsValue(node)) {
-                int generation = view.generation(node);
-                var left = new Endpoint(
-                        node,
-                        view.location(node),
-                        generation,
-                        0,
-                        Status.REMOVED,
-                        List.of(),
-                        List.of(),
-                        local.schemaVersion(),
-                        0);
-                setup.owner().onMembership(new Membership.EndpointsChanged(List.of(left)));
-                linger(node, generation);
+            if (departure.epoch() <= epochOf.apply(node) || node.equals(self) || !view.knows(node)) {
+                continue;
+            }
+            var states = new ArrayList<Endpoint>(2);
+            states.add(impliedState(node, view.location(node), Status.REMOVED, List.of()));
+            departure
+                    .successor()
+                    .filter(next -> view.ring().isMember(node) && !view.ring().isMember(next.node()))
+                    .filter(next -> !next.node().equals(self) && departure.epoch() > epochOf.apply(next.node()))
+                    .ifPresent(next -> states.add(impliedState(
+                            next.node(),
+                            next.location(),
+                            Status.NORMAL,
+                            view.ring().tokensOf(node))));
+            setup.owner().onMembership(new Membership.EndpointsChanged(states));
+            if (departure.successor().isPresent()) {
+                setup.owner().evict(node);
+            } else {
+                linger(node, view.generation(node));
             }
         }
+    }
+
+    private Endpoint impliedState(NodeId node, Location location, Status status, List<Token> tokens) {
+        int generation = local.knowledge().view().generation(node);
+        return new Endpoint(node, location, generation, 0, status, tokens, List.of(), local.schemaVersion(), 0);
     }
 
     private void linger(NodeId node, int generation) {
@@ -187,7 +215,7 @@ final class MembershipRecords {
         }
         departed.entrySet()
                 .removeIf(left -> local.knowledge().view().knows(left.getKey())
-                        || isRecorded(entry, left.getKey(), left.getValue()));
+                        || isRecorded(entry, left.getKey(), left.getValue().epoch()));
         return (state().vote().accepted().isPresent() || !corrected(entry).equals(entry))
                 && entry.hasMajority(local.knowledge().alive(self).or(voter -> departed.containsKey(voter)));
     }
@@ -210,9 +238,10 @@ final class MembershipRecords {
         var next = entry;
         for (var left : departed.entrySet()) {
             var node = left.getKey();
-            if (!local.knowledge().view().knows(node) && !isRecorded(entry, node, left.getValue())) {
+            if (!local.knowledge().view().knows(node)
+                    && !isRecorded(entry, node, left.getValue().epoch())) {
                 next = setup.settings().operations().removalByMajority()
-                        ? next.withDeparture(node)
+                        ? next.withDeparture(node, left.getValue().successor())
                         : next.withoutVoter(node);
             }
         }

@@ -87,6 +87,9 @@ final class MetadataLog {
         void onRemoved();
 
         void announceRemoval(Membership.AnnounceRemoval removal);
+
+        /** Evicts a replaced node from gossip. */
+        void evict(NodeId node);
     }
 
     /** The parts of the node that the log uses. */
@@ -366,7 +369,7 @@ final class MetadataLog {
         } else if (event instanceof Membership.EndpointsChanged changed) {
             noteEpochs(changed.endpoints());
             setup.owner().onMembership(records.admitted(changed));
-        } else {
+        } else if (!(event instanceof Membership.EndpointRemoved evicted && records.outlastsEviction(evicted.node()))) {
             setup.owner().onMembership(event);
         }
         if (event instanceof Membership.PeersDown down) {

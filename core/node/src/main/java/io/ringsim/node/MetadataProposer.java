@@ -133,7 +133,7 @@ final class MetadataProposer {
             long since = local.record().metadata().epoch();
             enqueue(new Task(
                     Kind.CHANGE,
-                    entry -> entry.hasRemoved(node, since) ? entry : entry.withDeparture(node),
+                    entry -> entry.hasRemoved(node, since) ? entry : entry.withDeparture(node, departure.successor()),
                     succeed,
                     replyTo::tell));
         } else {

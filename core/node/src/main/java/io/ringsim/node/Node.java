@@ -465,6 +465,11 @@ public final class Node extends AbstractBehavior<Node.Command> {
         public void announceRemoval(Membership.AnnounceRemoval removal) {
             membership.tell(removal);
         }
+
+        @Override
+        public void evict(NodeId node) {
+            membership.tell(new Membership.Evict(node));
+        }
     }
 
     /** Updates the ring view, and notifies the watchers and the operation, which may be waiting for this change. */

@@ -104,7 +104,7 @@ final class DecommissionSteps {
         var delay = operation.settings().leftDelay();
         steps.report("Announcing that I have left the ring for " + delay.toMillis() + " ms");
         return steps.recordPastDeparture(
-                operation.node(), now, () -> steps.completedAfter(delay, outcome, "DECOMMISSIONED"));
+                operation.node(), Optional.empty(), now, () -> steps.completedAfter(delay, outcome, "DECOMMISSIONED"));
     }
 
     private MovementPlan movement(RingKnowledge now) {

@@ -5,7 +5,9 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ringsim.metadata.ClusterMetadata.Successor;
 import io.ringsim.metadata.MetadataRequest;
+import io.ringsim.metadata.MetadataRequest.RecordDeparture;
 import io.ringsim.operation.Operation.BootstrapTokenChosen;
 import io.ringsim.operation.Operation.Cancel;
 import io.ringsim.operation.Operation.Command;
@@ -301,19 +303,21 @@ final class Steps {
             Predicate<RingKnowledge> retries,
             Function<String, Behavior<Command>> gaveUp,
             Supplier<Behavior<Command>> next) {
-        return operation.settings().removalByMajority()
-                ? recordingDeparture(node, now, retries, gaveUp, next, 1)
-                : next.get();
+        return recordingDeparture(node, Optional.empty(), now, retries, gaveUp, next, 1);
     }
 
     private Behavior<Command> recordingDeparture(
             NodeId node,
+            Optional<Successor> successor,
             RingKnowledge now,
             Predicate<RingKnowledge> retries,
             Function<String, Behavior<Command>> gaveUp,
             Supplier<Behavior<Command>> next,
             int attempt) {
-        return askMetadata(replyTo -> new MetadataRequest.RecordDeparture(node, replyTo), now, (later, outcome) -> {
+        if (!operation.settings().removalByMajority()) {
+            return next.get();
+        }
+        return askMetadata(replyTo -> new RecordDeparture(node, successor, replyTo), now, (later, outcome) -> {
             if (!(outcome instanceof SchemaOutcome.Failure failure)) {
                 return next.get();
             }
@@ -322,22 +326,31 @@ final class Steps {
                     WRITE_RETRY_DELAY,
                     later,
                     known -> attempt < DEPARTURE_ATTEMPTS && retries.test(known)
-                            ? recordingDeparture(node, known, retries, gaveUp, next, attempt + 1)
+                            ? recordingDeparture(node, successor, known, retries, gaveUp, next, attempt + 1)
                             : gaveUp.apply(failure.reason()));
         });
     }
 
     /** Records a departure that gossip has already made effective. If that fails, the voters record it later. */
-    Behavior<Command> recordPastDeparture(NodeId node, RingKnowledge now, Supplier<Behavior<Command>> next) {
-        return recordDeparture(
+    Behavior<Command> recordPastDeparture(
+            NodeId node, Optional<Successor> successor, RingKnowledge now, Supplier<Behavior<Command>> next) {
+        return recordingDeparture(
                 node,
+                successor,
                 now,
                 any -> true,
                 reason -> {
                     report("The departure of " + node + " will be recorded when a majority is reachable");
                     return next.get();
                 },
-                next);
+                next,
+                1);
+    }
+
+    /** Records that the local node, which is now a member, has replaced a dead node. */
+    private Behavior<Command> recordReplacement(NodeId dead, RingKnowledge now, Supplier<Behavior<Command>> next) {
+        var self = new Successor(operation.node(), now.view().location(operation.node()));
+        return recordPastDeparture(dead, Optional.of(self), now, next);
     }
 
     /** Schedules a {@link DelayElapsed} message after the delay. */
@@ -382,7 +395,7 @@ final class Steps {
                         tokens,
                         later -> request.dead()
                                 .filter(dead -> !dead.equals(operation.node()))
-                                .map(dead -> recordPastDeparture(dead, later, () -> completed(outcome, done)))
+                                .map(dead -> recordReplacement(dead, later, () -> completed(outcome, done)))
                                 .orElseGet(() -> completed(outcome, done))));
     }
 

@@ -8,6 +8,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.schema.Definitions;
 import io.ringsim.schema.Schema;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class ClusterMetadataTest {
         var entry = founded(any -> RACK, "a-1", "b-1");
         var changed = entry.with(
                         entry.schema().with(Definitions.keyspace("shop", 3)).with(Definitions.table("shop", "t", "")))
-                .withDeparture(new NodeId("b-1"))
+                .withDeparture(new NodeId("b-1"), Optional.of(new ClusterMetadata.Successor(new NodeId("c-1"), RACK)))
                 .next("change");
 
         new SampleValues(3).with(ClusterMetadata.class, () -> changed).assertKindsRoundTrip(MetadataMessage.class);

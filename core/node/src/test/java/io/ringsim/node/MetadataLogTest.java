@@ -9,7 +9,10 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.UnsafeRecover;
+import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.schema.Definitions;
 import io.ringsim.schema.SchemaOutcome;
@@ -152,6 +155,71 @@ class MetadataLogTest {
             ring.runFor(LONG);
 
             assertThat(ring.disk("n4").record().stage()).isEqualTo(NodeRecord.Stage.REMOVED);
+        }
+    }
+
+    /** Replaces n4 with n6 while n2 is down. Returns the state that n6 announced while it was joining. */
+    private static Endpoint replaceWithoutN2(SmallRing ring) {
+        ring.crash("n2");
+        ring.crash("n4");
+        ring.start("n6");
+        var outcome = ring.replace("n6", "n4");
+        var joining = ring.membership.endpoint(id("n6"));
+        while (joining.isEmpty()) {
+            ring.runFor(Duration.ofSeconds(1));
+            joining = ring.membership.endpoint(id("n6"));
+        }
+        ring.runFor(LONG);
+        assertThat(outcome).singleElement().isInstanceOf(Operation.Completed.class);
+        assertThat(joining.get().status()).isEqualTo(Status.BOOT_REPLACE);
+        return joining.get();
+    }
+
+    private static TokenRing tokenRing(SmallRing ring, String node) {
+        return ring.state(node).knowledge().view().ring();
+    }
+
+    @Test
+    void aNodeThatLearnsOfAReplacementFromTheLogFirstGivesTheTokensToTheSuccessor() {
+        try (var ring = ringOf(5)) {
+            var joining = replaceWithoutN2(ring);
+            ring.membership.hide(id("n6"));
+
+            ring.start("n2");
+            ring.runFor(LONG);
+            assertThat(tokenRing(ring, "n2")).isEqualTo(tokenRing(ring, "n6"));
+
+            ring.membership.know(joining);
+            ring.runFor(LONG);
+            assertThat(tokenRing(ring, "n2")).isEqualTo(tokenRing(ring, "n6"));
+        }
+    }
+
+    @Test
+    void aNodeThatMissedAReplacementAndTheRemovalOfTheSuccessorDropsBoth() {
+        try (var ring = ringOf(5)) {
+            replaceWithoutN2(ring);
+            ring.crash("n6");
+            ring.operate("n1", new Assassinate(id("n6")));
+            ring.runFor(LONG);
+            ring.membership.forget(id("n6"));
+
+            ring.start("n2");
+            ring.runFor(LONG);
+
+            assertThat(tokenRing(ring, "n2").nodes()).containsExactly(id("n1"), id("n2"), id("n3"), id("n5"));
+        }
+    }
+
+    @Test
+    void anEvictionThatOvertakesTheSuccessorLeavesTheTokensWithTheReplacedNode() {
+        try (var ring = ringOf(4)) {
+            ring.crash("n4");
+
+            ring.membership.forget(id("n4"));
+            ring.runFor(LONG);
+
+            assertThat(tokenRing(ring, "n1").isMember(id("n4"))).isTrue();
         }
     }
 
