@@ -11,4 +11,8 @@ record Cause(Party party, long lag) {
     Cause delayedBy(long nanos) {
         return new Cause(party, lag + nanos);
     }
+
+    Cause withLagOfAtLeast(long nanos) {
+        return lag < nanos ? new Cause(party, nanos) : this;
+    }
 }

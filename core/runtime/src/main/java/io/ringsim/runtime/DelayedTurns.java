@@ -244,7 +244,7 @@ final class DelayedTurns implements ReadyTurns {
         if (owner.kind() == Party.Kind.INTERNAL || (suspended && owner == waits.test)) {
             return;
         }
-        var timer = timers.add(event, cause, world.deadlineAfter(nanos));
+        var timer = timers.add(event, cause, now(), world.deadlineAfter(nanos));
         event.timer = timer;
         if (event.isTimeout() && (owner == waits.test || owner.kind() == Party.Kind.PLUGIN)) {
             waits.protect(timer);
@@ -264,11 +264,19 @@ final class DelayedTurns implements ReadyTurns {
                 events.postponeFirst(timer.due);
                 return;
             }
-            timer.due = world.deadlineAfter(event.interval());
+            timer.start(now(), world.deadlineAfter(event.interval()));
         }
-        events.setCause(timer == null ? Objects.requireNonNull(event.cause) : timer.cause);
+        events.setCause(timer == null ? causeOfUntracked(Objects.requireNonNull(event.cause)) : timer.cause);
         work = 0;
         events.runNext();
+    }
+
+    /**
+     * Akka's internal timers are never postponed, and pick up what the test did, such as a crash that the failure detector
+     * notices. So their consequences are as late as the test.
+     */
+    private Cause causeOfUntracked(Cause cause) {
+        return cause.party().kind() == Party.Kind.INTERNAL ? cause.withLagOfAtLeast(waits.lag()) : cause;
     }
 
     private void postpone(PendingTimers.Timer timer) {

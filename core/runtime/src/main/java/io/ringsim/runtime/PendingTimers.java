@@ -14,11 +14,20 @@ final class PendingTimers {
         Cause cause;
         long due;
         boolean wasDue;
+        private long length; // from being set, or from its last tick, until it is due
 
-        private Timer(EventQueue.Event event, Cause cause, long due) {
+        private Timer(EventQueue.Event event, Cause cause) {
             this.event = event;
             this.cause = cause;
+        }
+
+        void start(long now, long due) {
+            this.length = due - now;
             this.due = due;
+        }
+
+        long nominalStart() {
+            return nominal() - length;
         }
 
         long nominal() {
@@ -36,11 +45,12 @@ final class PendingTimers {
     private final List<Timer> timers = new ArrayList<>();
     private int sweepAt = SWEEP;
 
-    Timer add(EventQueue.Event event, Cause cause, long due) {
+    Timer add(EventQueue.Event event, Cause cause, long now, long due) {
         if (timers.size() > sweepAt) {
             sweepAt = SWEEP + 2 * all().size();
         }
-        var timer = new Timer(event, cause, due);
+        var timer = new Timer(event, cause);
+        timer.start(now, due);
         timers.add(timer);
         return timer;
     }

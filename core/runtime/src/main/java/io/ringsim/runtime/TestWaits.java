@@ -105,6 +105,24 @@ final class TestWaits {
             budget = fresh;
             horizon = nominal;
             number++;
+            adoptTimersThatRanAhead();
+        }
+    }
+
+    /**
+     * Gives the test's lag to the timers that started, or ticked, while a delay held the test up. Their next tick may be
+     * the first to see what the test did since, so they count as early only if the budget covers the time until then.
+     */
+    private void adoptTimersThatRanAhead() {
+        if (lag == 0) {
+            return;
+        }
+        long nominalNow = clock.nanos() - lag;
+        long allowed = budget.cap - delayed.at(clock.nanos());
+        for (var timer : timers.all()) {
+            if (timer.nominalStart() > nominalNow && timer.nominal() - nominalNow > allowed) {
+                timer.cause = timer.cause.withLagOfAtLeast(lag);
+            }
         }
     }
 

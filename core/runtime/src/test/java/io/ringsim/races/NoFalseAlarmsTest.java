@@ -9,6 +9,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.runtime.Injection;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -127,6 +129,58 @@ class NoFalseAlarmsTest {
         probe.expectMessage(ofMinutes(5), "pong");
 
         assertThat(latch.await(10, TimeUnit.MILLISECONDS)).isTrue();
+    }
+
+    @SimulationTest(seeds = 4 * SEEDS)
+    void aTimerThatTickedDuringAPauseStillSeesWhatTheTestDoesNext(Simulation simulation) {
+        var batch = new ArrayList<String>();
+        var batcher = kit.spawn(Behaviors.<String>withTimers(timers -> {
+            timers.startTimerWithFixedDelay("flush", ofSeconds(1));
+            return Behaviors.receiveMessage(item -> {
+                if (item.equals("flush")) {
+                    batch.forEach(probe.ref()::tell);
+                    batch.clear();
+                } else {
+                    batch.add(item);
+                }
+                return Behaviors.same();
+            });
+        }));
+        var echo = echo(ofMillis(1));
+
+        for (var item : List.of("tea", "milk", "sugar")) {
+            echo.tell(probe.ref());
+            probe.expectMessage(ofMinutes(1), "pong");
+            batcher.tell(item);
+            if (item.equals("milk")) {
+                simulation.runFor(ofSeconds(2));
+            }
+            probe.expectMessage(item.equals("milk") ? Duration.ZERO : ofSeconds(2), item);
+        }
+    }
+
+    @SimulationTest(seeds = 4 * SEEDS)
+    void aTimerThatAkkaCausesIsNotPostponedBehindTheTest() {
+        var isRequested = new AtomicBoolean();
+        var echo = echo(ofMillis(20));
+        kit.spawn(
+                Behaviors.<String>withTimers(timers -> {
+                    timers.startTimerWithFixedDelay("poll", ofSeconds(1));
+                    return Behaviors.receiveMessage(poll -> {
+                        if (isRequested.getAndSet(false)) {
+                            echo.tell(probe.ref());
+                        }
+                        return Behaviors.same();
+                    });
+                }),
+                DispatcherSelector.fromConfig("akka.actor.internal-dispatcher"));
+
+        for (int round = 0; round < 3; round++) {
+            echo.tell(probe.ref());
+            probe.expectMessage(ofMinutes(1), "pong");
+            isRequested.set(true);
+            probe.expectMessage(ofSeconds(2), "pong");
+        }
     }
 
     @SimulationTest(seeds = SEEDS)
