@@ -161,12 +161,17 @@ final class StateAccesses extends ClassVisitor {
                 hook("synchronize", "");
                 return;
             }
+            if (call == StateCall.ACTOR_ONLY) {
+                super.visitLdcInsn(owner.substring(owner.lastIndexOf('/') + 1) + "." + name);
+                hook("actorOnly", STRING);
+            }
             if (owner.startsWith("java/")
                     && arguments.length > 0
                     && StateCall.isCollection(arguments[arguments.length - 1].getInternalName())) {
                 read(""); // as in List.copyOf(items)
             }
-            if (call != StateCall.NONE && (opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)) {
+            if ((call.reads() || call.writes())
+                    && (opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)) {
                 save(arguments);
                 if (call.writes()) {
                     write("");

@@ -12,8 +12,13 @@ enum StateCall {
     /** Modifies a collection in a way that depends on its contents. */
     UPDATE,
     /** May order the caller after another thread. */
-    SYNCHRONIZE;
+    SYNCHRONIZE,
+    /** Uses the timers, the stash or the context of an actor, which only that actor may do. */
+    ACTOR_ONLY;
 
+    private static final Pattern ACTOR_ONLY_METHOD = Pattern.compile(
+            "akka/actor/(typed/(java|scala)dsl/)?(TimerScheduler|StashBuffer)\\.(?!toString|hashCode|equals).*"
+                    + "|akka/actor/typed/(java|scala)dsl/ActorContext\\.(spawn(Anonymous)?|stop|(un)?watch(With)?|log|getLog|child(ren)?|getChild(ren)?|(set|cancel)ReceiveTimeout|messageAdapter)");
     private static final Pattern COLLECTION = Pattern.compile(
             "java/util/\\w*(Collection|List|Set|Map|Queue|Deque)|java/lang/(Iterable|StringBuilder)|scala/collection/(mutable/)?\\w+");
     private static final Pattern CONCURRENT =
@@ -31,7 +36,7 @@ enum StateCall {
             return SUBMITS.matcher(method).matches() ? NONE : SYNCHRONIZE;
         }
         if (!isCollection(owner)) {
-            return NONE;
+            return ACTOR_ONLY_METHOD.matcher(owner + "." + method).matches() ? ACTOR_ONLY : NONE;
         }
         if (WRITES.matcher(method).matches()) {
             return WRITE;

@@ -201,6 +201,20 @@ final class CallbackCheck {
         }
     }
 
+    /** Fails if a future's callback calls the method. Akka rejects only some such calls, and the future hides that error. */
+    void actorOnly(String method) {
+        if (!isEnabled || !isInTask() || VirtualDispatcher.confining(world.loop) != null) {
+            return;
+        }
+        Callback.current().filter(Callback::isRunByFuture).ifPresent(callback -> {
+            disable();
+            var violation = world.pendingErrors.violation("a callback at " + callback.place() + " calls " + method
+                    + ", which only the actor itself may do. Callbacks of futures run on other threads. Send the result to"
+                    + " the actor with pipeToSelf (classic actors: pipe), and make the call when the message arrives.");
+            violation.kind = "a callback that calls " + method;
+        });
+    }
+
     void synchronize() {
         acquire(running());
     }

@@ -67,7 +67,7 @@ final class DelayedTurns implements ReadyTurns {
         this.world = world;
         this.events = world.events;
         this.ready = ready;
-        this.waits = new TestWaits(world.clock, events, timers, () -> world.network.isPartitionedByTest());
+        this.waits = new TestWaits(world, timers);
         this.jitter = new Jitter(world, timers, waits);
     }
 

@@ -61,6 +61,12 @@ final class EventLoop {
         return inTurn ? turn : null;
     }
 
+    /** Returns the turn of the last step, or null if that step was an event. */
+    @Nullable
+    Turn lastTurn() {
+        return turn;
+    }
+
     /** Returns the running actor, or null while a task, an event or the test is running. */
     @Nullable
     ActorCell actor() {

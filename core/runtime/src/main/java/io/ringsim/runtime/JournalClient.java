@@ -38,6 +38,10 @@ record JournalClient(
         return StoredValue.of(value, serialization, requiresSerializer);
     }
 
+    StoredValue serializeSnapshot(Object state) {
+        return StoredValue.ofSnapshot(state, serialization, requiresSerializer);
+    }
+
     Object deserialize(StoredValue value) {
         return value.reader().apply(serialization);
     }

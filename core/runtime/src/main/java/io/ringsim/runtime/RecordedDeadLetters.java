@@ -5,10 +5,15 @@ import akka.actor.ActorRefProvider;
 import akka.actor.AllDeadLetters;
 import akka.actor.DeadLetterActorRef;
 import akka.event.EventStream;
+import akka.event.Logging;
 import akka.event.SubchannelClassification;
+import java.lang.StackWalker.StackFrame;
 import org.jspecify.annotations.Nullable;
 
-/** The subscriber that passes a system's dead letters, dropped messages and unhandled messages to the recorder. */
+/**
+ * The subscriber that passes a system's dead letters, dropped messages and unhandled messages to the recorder. It also
+ * notes exceptions from {@code PostStop}, which Akka only logs.
+ */
 final class RecordedDeadLetters extends DeadLetterActorRef {
     private static final long serialVersionUID = 1L;
 
@@ -29,9 +34,11 @@ final class RecordedDeadLetters extends DeadLetterActorRef {
      */
     static void subscribe(ActorRefProvider provider, EventStream events, World world) {
         try {
-            SubchannelClassification.class
-                    .getMethod("subscribe$", SubchannelClassification.class, Object.class, Object.class)
-                    .invoke(null, events, new RecordedDeadLetters(provider, events, world), AllDeadLetters.class);
+            var subscribe = SubchannelClassification.class.getMethod(
+                    "subscribe$", SubchannelClassification.class, Object.class, Object.class);
+            var subscriber = new RecordedDeadLetters(provider, events, world);
+            subscribe.invoke(null, events, subscriber, AllDeadLetters.class);
+            subscribe.invoke(null, events, subscriber, Logging.Error.class);
         } catch (ReflectiveOperationException changed) {
             throw new IllegalStateException(
                     "this Akka version is not supported: cannot subscribe to dead letters", changed);
@@ -43,6 +50,24 @@ final class RecordedDeadLetters extends DeadLetterActorRef {
         var recording = MessageObserver.of(world);
         if (recording != null && event instanceof AllDeadLetters letter) {
             recording.undelivered(letter, process);
+        } else if (event instanceof Logging.Error error && world.isRunningThread()) {
+            var actor = world.loop.actor();
+            if (actor != null
+                    && actor.self().path().getElements().iterator().next().equals("user")
+                    && isFromPostStop()
+                    && !world.faults.excuses(error.cause())) {
+                world.pendingErrors.failed(actor.self(), error.cause(), false, world.run != null);
+            }
         }
+    }
+
+    /** Returns whether the error is published by the method that catches exceptions from {@code postStop}. */
+    private static boolean isFromPostStop() {
+        return StackWalker.getInstance()
+                .walk(stack -> stack.map(StackFrame::getMethodName)
+                        .dropWhile(method -> !method.equals("aroundPostStop") && !method.endsWith("finishTerminate"))
+                        .findFirst()
+                        .filter(method -> method.endsWith("finishTerminate"))
+                        .isPresent());
     }
 }

@@ -39,6 +39,14 @@ public final class StateHooks {
         }
     }
 
+    /** Called before a method of an actor's timers, stash or context that is not thread-safe. */
+    public static void actorOnly(String method) {
+        var check = check();
+        if (check != null) {
+            check.actorOnly(method);
+        }
+    }
+
     /** Called around an operation that may order the caller after another thread. */
     public static void synchronize() {
         var check = check();

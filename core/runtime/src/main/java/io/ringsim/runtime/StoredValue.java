@@ -1,18 +1,27 @@
 package io.ringsim.runtime;
 
 import akka.serialization.DisabledJavaSerializer;
+import akka.serialization.JavaSerializer;
 import akka.serialization.Serialization;
 import akka.serialization.Serializers;
+import akka.util.ClassLoaderObjectInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.NotSerializableException;
+import java.io.ObjectOutputStream;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
+import scala.util.Try;
 
 /**
  * An event, a snapshot or their metadata in the simulated journal.
  *
  * @param original the object that was written, for the test to inspect
+ * @param isReference whether the reader returns the original
  * @param reader deserializes the stored bytes with the serializers of the reading system
  */
-record StoredValue(Object original, Function<Serialization, Object> reader) {
+record StoredValue(Object original, boolean isReference, Function<Serialization, Object> reader) {
     /** Serializes a value. Unless a serializer is required, a value without one is stored by reference. */
     static StoredValue of(Object value, Serialization serialization, boolean requiresSerializer) {
         try {
@@ -25,6 +34,7 @@ record StoredValue(Object original, Function<Serialization, Object> reader) {
             byte[] bytes = serialization.serialize(value).get().clone(); // a byte array is its own serialized form
             return new StoredValue(
                     value,
+                    false,
                     reading -> reading.deserialize(bytes.clone(), id, manifest).get());
         } catch (NotSerializableException missing) {
             if (requiresSerializer) {
@@ -33,7 +43,41 @@ record StoredValue(Object original, Function<Serialization, Object> reader) {
                                 + "; bind a serializer in akka.actor.serialization-bindings",
                         missing);
             }
-            return new StoredValue(value, reading -> value);
+            return new StoredValue(value, true, reading -> value);
+        }
+    }
+
+    /** Like {@link #of}, but copies a value without a serializer if it can, because an actor may modify its state later. */
+    static StoredValue ofSnapshot(Object state, Serialization serialization, boolean requiresSerializer) {
+        var stored = of(state, serialization, requiresSerializer);
+        if (!stored.isReference) {
+            return stored;
+        }
+        var bytes = Try.apply(() -> JavaSerializer.currentSystem()
+                .withValue(serialization.system(), (Callable<byte[]>) () -> toBytes(state)));
+        return bytes.isFailure()
+                ? stored
+                : new StoredValue(
+                        state,
+                        false,
+                        reading -> JavaSerializer.currentSystem()
+                                .withValue(reading.system(), (Callable<Object>) () -> fromBytes(
+                                        bytes.get(),
+                                        reading.system().dynamicAccess().classLoader())));
+    }
+
+    /** Akka's {@link JavaSerializer} cannot be created while Java serialization is disabled. */
+    private static byte[] toBytes(Object state) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(state);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static Object fromBytes(byte[] bytes, ClassLoader loader) throws IOException, ClassNotFoundException {
+        try (var in = new ClassLoaderObjectInputStream(loader, new ByteArrayInputStream(bytes))) {
+            return in.readObject();
         }
     }
 }

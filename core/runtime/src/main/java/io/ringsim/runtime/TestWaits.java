@@ -1,8 +1,8 @@
 package io.ringsim.runtime;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 /**
@@ -20,6 +20,7 @@ final class TestWaits {
     private static final double RUN_SHARE = 0.4;
     private static final double MAX_WAIT_SHARE = 0.2;
     private static final double WAIT_SHARE_PER_NANO = 0.005 / 1e9; // 45 ms of 3 s, 0.5 s of 10 s, 4.5 s of 30 s
+    private static final long MIN_REPORTED_NANOS = 100_000_000;
 
     /** Permits delays before the time {@code end}, until the run's delayed time reaches {@code cap}. */
     private record Budget(long end, long cap) {}
@@ -31,7 +32,7 @@ final class TestWaits {
     private final VirtualClock clock;
     private final EventQueue events;
     private final PendingTimers timers;
-    private final BooleanSupplier isPartitioned;
+    private final World world;
     private final List<Timeout> timeouts = new ArrayList<>();
     private Budget budget = new Budget(0, 0);
     private long horizon; // the nominal deadline of the current or last wait
@@ -42,10 +43,10 @@ final class TestWaits {
     private boolean isWaiting;
     private boolean hasCondition;
 
-    TestWaits(VirtualClock clock, EventQueue events, PendingTimers timers, BooleanSupplier isPartitioned) {
-        this.isPartitioned = isPartitioned;
-        this.clock = clock;
-        this.events = events;
+    TestWaits(World world, PendingTimers timers) {
+        this.world = world;
+        this.clock = world.clock;
+        this.events = world.events;
         this.timers = timers;
         events.setCause(new Cause(test, 0));
     }
@@ -65,10 +66,14 @@ final class TestWaits {
         try {
             for (long end = deadline; !runUntil.test(end); end = horizon + lag) {
                 // An extension would lengthen the test's partition, perhaps until a member is downed.
-                long needed = end == Long.MAX_VALUE || isPartitioned.getAsBoolean() ? 0 : timers.lagBy(horizon);
+                long needed = end == Long.MAX_VALUE || world.network.isPartitionedByTest() ? 0 : timers.lagBy(horizon);
                 if (needed <= lag) {
                     extension += end - deadline;
                     return false;
+                }
+                if (needed - lag >= MIN_REPORTED_NANOS) {
+                    var more = InjectionText.length(Duration.ofNanos(needed - lag));
+                    world.recordFault(ActorNames.TEST, "waits " + more + " longer, for a timer that a delay made late");
                 }
                 lag = needed;
             }

@@ -34,7 +34,10 @@ final class VirtualSnapshotStore extends SnapshotStore {
     public Future<Void> doSaveAsync(SnapshotMetadata key, Object state) {
         var snapshots = client.database().snapshots(key.persistenceId());
         var snapshot = new Snapshot(
-                key.sequenceNr(), key.timestamp(), client.serialize(state), client.serializeMetadata(key.metadata()));
+                key.sequenceNr(),
+                key.timestamp(),
+                client.serializeSnapshot(state),
+                client.serializeMetadata(key.metadata()));
         return client.update(
                 key.persistenceId(), Failure.SNAPSHOT_WRITE, () -> snapshots.put(key.sequenceNr(), snapshot));
     }

@@ -70,6 +70,28 @@ class CallbackStateTest {
                 .hasMessageContaining("seeds failed, first");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"TimerScheduler.cancelAll", "StashBuffer.clear", "ActorContext.getLog"})
+    void aCallbackMayNotUseTheTimersStashOrContext(String method) {
+        Behavior<String> actor = Behaviors.withTimers(timers -> Behaviors.withStash(
+                1,
+                stash -> Behaviors.setup(context -> {
+                    Runnable call = switch (method) {
+                        case "TimerScheduler.cancelAll" -> () -> timers.cancelAll();
+                        case "StashBuffer.clear" -> () -> stash.clear();
+                        default -> () -> context.getLog();
+                    };
+                    call.run();
+                    return Behaviors.receiveMessage(any -> {
+                        CompletableFuture.runAsync(call);
+                        return Behaviors.same();
+                    });
+                })));
+
+        assertThatThrownBy(() -> SimulationSweep.seeds(1).run(simulation -> run(simulation, actor, "work")))
+                .hasMessageContaining("calls " + method + ", which only the actor itself may do");
+    }
+
     @Test
     void aCapturedArrayIsState() {
         isReported("a captured int[]", simulation -> {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
@@ -43,6 +44,19 @@ class ExpectedFailuresTest {
                     runChild(simulation, throwing());
                 }))
                 .hasMessageContaining("simulation.allowFailures(IllegalStateException.class)");
+    }
+
+    @Test
+    void anExceptionFromPostStopIsAFailure() {
+        Behavior<String> child = Behaviors.receive(String.class)
+                .onAnyMessage(work -> Behaviors.stopped())
+                .onSignal(PostStop.class, stop -> {
+                    throw new IllegalStateException("cannot close");
+                })
+                .build();
+
+        assertThatThrownBy(() -> SimulationSweep.seeds(1).run(simulation -> runChild(simulation, child)))
+                .hasMessageContaining("cannot close");
     }
 
     @SimulationTest(seeds = 3)

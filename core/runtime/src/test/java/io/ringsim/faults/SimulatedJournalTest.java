@@ -20,6 +20,10 @@ import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.EventsByTagQuery;
 import akka.persistence.query.javadsl.PersistenceIdsQuery;
 import akka.persistence.query.javadsl.ReadJournal;
+import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.javadsl.CommandHandler;
+import akka.persistence.typed.javadsl.EventHandler;
+import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.stream.javadsl.Sink;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -65,6 +69,45 @@ class SimulatedJournalTest {
         write(simulation, crashAndRestart(simulation, system), "b");
 
         assertThat(stored).last().isEqualTo("ab");
+    }
+
+    @SimulationTest(seeds = 1)
+    void aSnapshotWithoutASerializerDoesNotChangeWithTheState(Simulation simulation) {
+        var system = simulation.start(
+                "list", new EventSourcedBehavior<String, String, List<String>>(PersistenceId.ofUniqueId(ID)) {
+                    @Override
+                    public List<String> emptyState() {
+                        return new ArrayList<>();
+                    }
+
+                    @Override
+                    public CommandHandler<String, String, List<String>> commandHandler() {
+                        return (items, item) ->
+                                Effect().persist(item).thenRun((List<String> all) -> stored.add(String.join("", all)));
+                    }
+
+                    @Override
+                    public EventHandler<List<String>, String> eventHandler() {
+                        return (items, item) -> {
+                            items.add(item);
+                            return items;
+                        };
+                    }
+
+                    @Override
+                    public boolean shouldSnapshot(List<String> items, String item, long sequenceNr) {
+                        return sequenceNr == 1;
+                    }
+                });
+        system.tell("a");
+        system.tell("b");
+        simulation.runFor(WAIT);
+
+        simulation.crash(system);
+        simulation.restart(system).tell("c");
+        simulation.runFor(WAIT);
+
+        assertThat(stored).containsExactly("a", "ab", "abc");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.ringsim.runtime.LimitReached;
 import io.ringsim.runtime.SchedulingPolicy;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.runtime.SimulationSweep;
 import io.ringsim.runtime.junit.SimulationTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,20 @@ class BusyTest {
     }
 
     private record Ball(ActorRef<Ball> from) {}
+
+    @Test
+    void aWaitWithoutATimeoutFailsIfOnlyATimerKeepsItGoing() {
+        Behavior<String> ticking = Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay("tick", ofSeconds(1));
+            return Behaviors.ignore();
+        });
+
+        assertThatThrownBy(() -> SimulationSweep.seeds(3).run(simulation -> {
+                    simulation.start("metronome", ticking);
+                    simulation.run();
+                }))
+                .hasMessageContainingAll("waited without a timeout", "metronome");
+    }
 
     @Test
     void aLivelockNamesItsActorsAndMessages() {
