@@ -7,7 +7,7 @@ if not exist "%RINGSIM_JAR%" goto noJar
 
 set "RINGSIM_JAVA=java"
 if defined JAVA_HOME set "JAVA_HOME=%JAVA_HOME:"=%"
-if exist "%JAVA_HOME%\bin\java.exe" set "RINGSIM_JAVA=%JAVA_HOME%\bin\java.exe"
+if defined JAVA_HOME set "RINGSIM_JAVA=%JAVA_HOME%\bin\java.exe"
 
 rem The first line is, for example, "openjdk 17.0.15 2025-04-15". Java 8 has no --version.
 set "RINGSIM_JAVA_VERSION="
@@ -24,7 +24,7 @@ if %RINGSIM_JAVA_VERSION% GEQ 24 set "RINGSIM_FLAGS=%RINGSIM_FLAGS% --sun-misc-u
 rem The output is UTF-8. chcp would consume redirected input, so it reads from nul.
 for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set "RINGSIM_CODE_PAGE=%%p"
 chcp 65001 <nul >nul
-"%RINGSIM_JAVA%" %RINGSIM_FLAGS% -Xlog:disable -Xlog:all=warning:stderr %RINGSIM_JAVA_OPTS% -jar "%RINGSIM_JAR%" %*
+"%RINGSIM_JAVA%" %RINGSIM_FLAGS% -Xlog:disable -Xlog:all=warning:stderr %RINGSIM_JAVA_OPTS% -Dringsim.launcher=ringsim -jar "%RINGSIM_JAR%" %*
 set "RINGSIM_EXIT_CODE=%ERRORLEVEL%"
 chcp %RINGSIM_CODE_PAGE% <nul >nul
 exit /b %RINGSIM_EXIT_CODE%
@@ -34,5 +34,5 @@ exit /b %RINGSIM_EXIT_CODE%
 exit /b 5
 
 :noJava
->&2 echo ringsim: Java 17 or newer was not found; install it, or set JAVA_HOME
+>&2 echo ringsim: Java 17 or newer was not found; install it, or set JAVA_HOME to its directory
 exit /b 5

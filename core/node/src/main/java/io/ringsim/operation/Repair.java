@@ -38,7 +38,7 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
                     Field.optional(
                             "start_token",
                             Kind.TOKEN,
-                            "start of the range to repair, exclusive; requires end_token",
+                            "start of the range to repair, exclusive; requires an end token",
                             "0"),
                     Field.optional(
                             "end_token",

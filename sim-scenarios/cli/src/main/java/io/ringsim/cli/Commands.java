@@ -265,7 +265,9 @@ public final class Commands {
                     BadInput.in(
                             invalid.getInput(),
                             "is not a valid path (" + invalid.getReason() + ")",
-                            "use another name"),
+                            invalid.getInput().chars().anyMatch(c -> c > 127)
+                                    ? "use ASCII characters, or a UTF-8 locale"
+                                    : "use another name"),
                     name,
                     shell);
         }

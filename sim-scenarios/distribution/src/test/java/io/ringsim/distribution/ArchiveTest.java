@@ -127,6 +127,19 @@ class ArchiveTest {
     }
 
     @Test
+    void theLauncherRejectsAJavaHomeWithoutJava() throws Exception {
+        assertThat(run("JAVA_HOME=nowhere ./ringsim version || echo \"exit code $?\""))
+                .contains("JAVA_HOME is nowhere, which has no bin/java", "exit code 5");
+    }
+
+    @Test
+    void aSuggestedCommandNamesALauncherOnThePathWithoutADirectory() throws Exception {
+        assertThat(run("PATH=$PWD:$PATH; cd examples; ringsim run join.yaml --seeds 1..2 --until 20s || :"))
+                .contains("ringsim run out/join/1/")
+                .doesNotContain("/ringsim run");
+    }
+
+    @Test
     void theZipHasTheSameFiles() throws IOException {
         try (var zip = FileSystems.newFileSystem(RELEASE.resolve(NAME + ".zip"));
                 var files = Files.walk(zip.getPath(NAME))) {

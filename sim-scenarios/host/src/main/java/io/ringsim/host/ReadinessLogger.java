@@ -104,10 +104,14 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         var reason = Readiness.notReadyReason(new LiveRing(ring.partitioner(), state, node));
         node.filter(member -> member.mode() == Mode.NORMAL).ifPresent(member -> logDrift(member.schema()));
         if (!isEmbedded && state.phase() == RingHost.Phase.RUNNING && !reason.equals(lastLogged)) {
+            if (reason.isEmpty()) {
+                getContext().getLog().info("ready for clients");
+            } else if (lastLogged.isEmpty()) {
+                getContext().getLog().warn("no longer ready for clients: {}", reason.get());
+            } else {
+                getContext().getLog().info("not ready for clients: {}", reason.get());
+            }
             lastLogged = reason;
-            reason.ifPresentOrElse(
-                    why -> getContext().getLog().warn("not ready for clients: {}", why),
-                    () -> getContext().getLog().info("ready for clients"));
         }
         return this;
     }

@@ -94,6 +94,16 @@ public record Estimate(
                 List.copyOf(settings.values()));
     }
 
+    Estimate plusDowntime(Duration downtime) {
+        return new Estimate(
+                low.plus(downtime),
+                likely.plus(downtime),
+                high.plus(downtime),
+                waits.plus(downtime),
+                "drain, then down for " + Amounts.duration(downtime),
+                settings);
+    }
+
     /** Returns the seconds of work that streams cause on each limited resource ({@code StreamManager.StreamRateLimiter}). */
     static Map<Limit, Double> work(
             List<Plan.PeerPlan> peers, Speeds speeds, StorageSettings disk, Predicate<Plan.PeerPlan> isRemote) {

@@ -8,6 +8,7 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -141,6 +142,25 @@ public record Plan(
                 new TreeMap<>(),
                 List.of(),
                 List.of(),
+                notes);
+    }
+
+    /** Returns the plan of a restart: this drain, and then the time until the node's process starts again. */
+    public Plan followedByDowntime(Duration downtime) {
+        return new Plan(
+                operation,
+                verdict,
+                reason,
+                before,
+                after,
+                tokens,
+                keyspaces,
+                peers,
+                verdict.works() ? estimate.plusDowntime(downtime) : estimate,
+                fullestDisk,
+                cleanup,
+                unfilled,
+                warnings,
                 notes);
     }
 

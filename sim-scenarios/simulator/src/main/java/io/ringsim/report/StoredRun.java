@@ -55,12 +55,17 @@ public record StoredRun(
 
     /** Returns the shell command that replays this run. */
     public String replay() {
-        return "./ringsim run " + quoted(lock()) + " --seed " + result.seed() + pluginOptions();
+        return launcher() + " run " + quoted(lock()) + " --seed " + result.seed() + pluginOptions();
     }
 
     /** Returns the shell command that shows the history of the offending key of the run in a folder. */
     public static String explain(Path folder) {
-        return "./ringsim explain " + quoted(folder) + pluginOptions();
+        return launcher() + " explain " + quoted(folder) + pluginOptions();
+    }
+
+    /** Returns the start of a suggested command: the launcher's name or path as it runs in the working directory. */
+    public static String launcher() {
+        return quoted(System.getProperty("ringsim.launcher", "./ringsim"));
     }
 
     /** Returns the {@code --plugin} options that a suggested command must repeat, each after a space. */

@@ -48,6 +48,7 @@ import picocli.CommandLine.Option;
             "  1    failed: an operation, an invariant or an expectation failed, or an expectation timed out",
             "  2    a scenario or an argument is invalid; nothing was run",
             "  3    undecided: the limit on virtual time or events was reached before anything failed",
+            "  5    a port is in use, or the disk or the heap is full",
             "  130  interrupted",
             "",
             "Examples:",
@@ -56,7 +57,7 @@ import picocli.CommandLine.Option;
             "  ringsim run examples/internals/join.yaml --seed 7 --set model.ring_delay=10s",
             "  ringsim run bootstrap --vary model.stream_throughput_outbound=25MiB/s,100MiB/s --seeds 1..3",
             "  ringsim run bootstrap-under-faults --seeds 1..200 --stop-at-first",
-            "  head -c 24 /dev/urandom | base64 > secret",
+            "  (umask 077; head -c 24 /dev/urandom | base64 > secret)",
             "  ringsim run chaos --seeds 1..10000 --listen 127.0.0.1:25600 --secret-file secret",
             "  ringsim run examples/internals/join.yaml --dry-run"
         })

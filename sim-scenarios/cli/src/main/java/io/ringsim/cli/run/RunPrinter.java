@@ -170,7 +170,8 @@ final class RunPrinter {
     }
 
     String replayCommand(RunResult result) {
-        return "./ringsim run " + StoredRun.quoted(folder.apply(result).resolve("scenario.lock.yaml")) + " --seed "
-                + result.seed() + StoredRun.pluginOptions();
+        return StoredRun.launcher() + " run "
+                + StoredRun.quoted(folder.apply(result).resolve("scenario.lock.yaml")) + " --seed " + result.seed()
+                + StoredRun.pluginOptions();
     }
 }

@@ -150,7 +150,7 @@ final class ScenarioOptions {
         String name = variant.scenario().name();
         var all = new ArrayList<>(settings);
         all.addAll(variant.settings());
-        String command = "./ringsim run " + StoredRun.quoted(file)
+        String command = StoredRun.launcher() + " run " + StoredRun.quoted(file)
                 + all.stream()
                         .map(setting -> " --set " + StoredRun.quoted(setting))
                         .collect(Collectors.joining()) + (until.isEmpty() ? "" : " --until " + StoredRun.quoted(until))

@@ -67,7 +67,7 @@ final class ScenarioSweep {
      */
     List<VariantResult> run(ProgressStyle style, Consumer<TrialQueue> workers) {
         var executor =
-                new TrialExecutor(() -> this::runLocally, options.jobs, recorder.isInterrupted()).sharedWith(workers);
+                new TrialExecutor(() -> this::runLocally, options.jobs(), recorder.isInterrupted()).sharedWith(workers);
         log((variants.size() > 1 ? variants.size() + " variants, " : "")
                 + (seeds.count() == 1 ? "seed " + seeds.first() : "seeds " + seeds.first() + ".." + seeds.last()) + ", "
                 + executor.jobs() + " in parallel, " + profiles());

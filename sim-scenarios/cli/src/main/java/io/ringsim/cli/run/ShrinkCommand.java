@@ -54,7 +54,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     private String file = "";
 
     @Option(names = "--jobs", paramLabel = "N", description = "The number of parallel runs (default: one per core).")
-    private int jobs;
+    private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--progress",
@@ -72,6 +72,7 @@ public final class ShrinkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        SweepOptions.checkJobs(jobs);
         ProgressStyle style = ProgressStyle.of(progress, shell.terminal());
         Path folder = Arguments.read("RUN", run, Path::of);
         StoredRun stored = RunFolder.read(folder);
@@ -111,7 +112,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                     .print("Shrunk from " + describeSize(original) + " to " + describeSize(small) + ", in "
                             + Amounts.count(found.runs(), "run")
                             + ".\n" + describeExcluded(found) + "seed " + small.seed() + ": failed, " + reason
-                            + "\nreproduce with ./ringsim run "
+                            + "\nreproduce with " + StoredRun.launcher() + " run "
                             + StoredRun.quoted(target) + StoredRun.pluginOptions()
                             + "\n");
             return;

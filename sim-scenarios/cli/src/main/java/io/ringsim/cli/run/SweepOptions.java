@@ -14,7 +14,7 @@ final class SweepOptions {
             names = "--jobs",
             paramLabel = "N",
             description = "The number of seeds that a sweep runs in parallel (default: one per core).")
-    int jobs;
+    private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = "--listen",
@@ -40,14 +40,12 @@ final class SweepOptions {
     private Optional<Integer> keep = Optional.empty();
 
     void check(boolean isSweep) {
-        if (jobs < 0) {
-            throw BadInput.in("--jobs", "'" + jobs + "' is not a valid number of jobs", "use for example --jobs 4");
-        }
+        jobs.ifPresent(SweepOptions::checkJobs);
         if (keep.orElse(0) < 0) {
             throw BadInput.in("--keep", "the number of seeds is negative", "use for example --keep 5");
         }
         if (!isSweep) {
-            reject("--jobs", jobs > 0);
+            reject("--jobs", jobs.isPresent());
             reject("--stop-at-first", stopsAtFirst);
             reject("--listen", !listen.isEmpty());
             reject("--fresh", isFresh);
@@ -56,6 +54,19 @@ final class SweepOptions {
         if (!secretFile.isEmpty() && listen.isEmpty()) {
             throw BadInput.in("--secret-file", "this option requires --listen", "add --listen HOST:PORT, or omit it");
         }
+    }
+
+    static void checkJobs(int jobs) {
+        if (jobs < 1) {
+            throw BadInput.in(
+                    "--jobs",
+                    "'" + jobs + "' is not a valid number of jobs",
+                    "use a positive number, for example --jobs 4");
+        }
+    }
+
+    int jobs() {
+        return jobs.orElse(Runtime.getRuntime().availableProcessors());
     }
 
     private static void reject(String option, boolean isGiven) {

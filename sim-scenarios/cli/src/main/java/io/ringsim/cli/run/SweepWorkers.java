@@ -55,12 +55,7 @@ public final class SweepWorkers {
      */
     public static void work(Shell shell, String address, String workerAddress, String secretFile, int jobs) {
         var sweep = Arguments.read("--worker", address, SweepWorkers::address);
-        if (jobs < 1) {
-            throw BadInput.in(
-                    "--jobs",
-                    "'" + jobs + "' is not a valid number of jobs",
-                    "use a positive number, for example --jobs 4");
-        }
+        SweepOptions.checkJobs(jobs);
         var secret = secret(secretFile);
         LauncherAgent.install(); // Akka starts before the worker learns which scenarios it will run.
         try (var interrupt = Interrupt.watch()) {

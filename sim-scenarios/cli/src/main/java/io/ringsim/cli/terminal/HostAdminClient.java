@@ -141,7 +141,7 @@ public final class HostAdminClient {
                 ? "check that the host has admin.tls, with a certificate for this address that --trust covers"
                 : isTls || failed instanceof ConnectException
                         ? "check that the host is running"
-                        : "check that the host is running, and use --trust if it has admin.tls";
+                        : "check that the host is running and that this is its admin port, and use --trust if it has admin.tls";
         return new UncheckedIOException("no response from " + address + " (" + reason + "); " + remedy, failed);
     }
 

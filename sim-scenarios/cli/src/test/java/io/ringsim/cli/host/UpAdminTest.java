@@ -129,7 +129,7 @@ class UpAdminTest {
     @ParameterizedTest
     @CsvSource({
         "stop, is missing",
-        "crash n9, no node 9",
+        "crash n9, no node n9",
         "heal n1, no parameter",
         "clock --advance 3, 30s",
         "pause n1 --delay 1s, --delay"

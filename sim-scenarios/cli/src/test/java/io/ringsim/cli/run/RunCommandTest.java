@@ -227,6 +227,20 @@ class RunCommandTest {
     }
 
     @Test
+    void aDryRunIncludesTheDowntimeOfARestart() throws IOException {
+        Path file = Files.writeString(folder.resolve("restart.yaml"), """
+                ringsim: 1
+                ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
+                keyspaces:
+                  shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { t: { data_per_node: 1GiB } } }
+                timeline:
+                  - { at: 10s, do: restart, node: n1, down: 5m }
+                """);
+
+        assertThat(run(file.toString(), "--dry-run").out()).contains("5m2s", "drain, then down for 5m");
+    }
+
+    @Test
     void allErrorsAreReportedAndNothingIsRun() {
         String bad = Golden.resource("scenarios/bad-shape/typos.yaml").toString();
         CommandResult files = run(SMALL, bad, folder + "/none.yaml", "bootstrapp");
@@ -248,6 +262,7 @@ class RunCommandTest {
                         run(SMALL, "--seeds", "9..1"),
                         run(SMALL, "--seeds", "1..3", "--seed", "4"),
                         run(SMALL, "--jobs", "3"),
+                        run(SMALL, "--seeds", "1..2", "--jobs", "0"),
                         run(SMALL, "--seed", "x"),
                         run(SMALL, "--until", "5"),
                         run(SMALL, "--until", "0s"),

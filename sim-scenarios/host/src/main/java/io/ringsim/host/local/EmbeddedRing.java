@@ -446,7 +446,7 @@ public final class EmbeddedRing implements AutoCloseable {
     private NodeId node(int number) {
         var node = idOf(number);
         if (!nodes.contains(node)) {
-            throw new IllegalArgumentException("the ring has no node " + number + "; its nodes are " + nodes);
+            throw new IllegalArgumentException("the ring has no node " + node + "; its nodes are " + nodes);
         }
         return node;
     }

@@ -236,7 +236,7 @@ final class TimelinePlanner {
         } else if (step.action() instanceof OperatorAction.DrainAndRestart restart) {
             Plan drain =
                     planner.plan(cluster, new Drain(restart.node()), List.of()).plan();
-            planned.put(index, new Entry(index, now, drain));
+            planned.put(index, new Entry(index, now, drain.followedByDowntime(restart.downtime())));
             stop(index, drain.verdict().works() ? List.of(restart.node()) : List.of(), Optional.of(restart.downtime()));
         } else if (step.action() instanceof OperatorAction action) {
             begin(index, action);
