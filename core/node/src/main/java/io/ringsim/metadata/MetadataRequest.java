@@ -21,7 +21,7 @@ public sealed interface MetadataRequest {
     record ChangeSchema(Optional<Schema> from, UnaryOperator<Schema> change, ActorRef<? super SchemaOutcome> replyTo)
             implements MetadataRequest {}
 
-    /** Records that a node has left the ring for good, and which node replaced it, if any. */
+    /** Records that a node has left the ring for good, and its successor, if any, which must be the local node. */
     record RecordDeparture(NodeId node, Optional<Successor> successor, ActorRef<? super SchemaOutcome> replyTo)
             implements MetadataRequest {}
 

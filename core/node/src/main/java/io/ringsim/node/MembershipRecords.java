@@ -3,7 +3,6 @@ package io.ringsim.node;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.ClusterMetadata.Successor;
 import io.ringsim.metadata.SavedMetadata;
-import io.ringsim.metadata.Voter;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -72,14 +71,6 @@ final class MembershipRecords {
 
     private SavedMetadata state() {
         return local.record().metadata();
-    }
-
-    Voter asVoter() {
-        return new Voter(
-                self,
-                state().incarnation(),
-                setup.settings().location(),
-                setup.settings().host());
     }
 
     /** Returns the event without the states that would undo a removal or replacement. Notes the nodes that have left. */
@@ -254,7 +245,7 @@ final class MembershipRecords {
         if (candidacy == null
                 || candidacy.epoch() != entry.epoch()
                 || !candidacy.leaving().equals(leaving)) {
-            candidacy = new Candidacy(entry.epoch(), leaving, entry.withCandidate(asVoter(), leaving));
+            candidacy = new Candidacy(entry.epoch(), leaving, entry.withCandidate(setup.asVoter(), leaving));
         }
         return candidacy.result();
     }

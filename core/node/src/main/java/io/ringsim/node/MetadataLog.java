@@ -105,6 +105,11 @@ final class MetadataLog {
         void send(NodeId peer, MetadataMessage message) {
             network.send(settings.node(), peer, MetadataMessage.CHANNEL, message);
         }
+
+        Voter asVoter() {
+            return new Voter(
+                    settings.node(), local.record().metadata().incarnation(), settings.location(), settings.host());
+        }
     }
 
     private final Setup setup;
@@ -186,7 +191,7 @@ final class MetadataLog {
             request.replyTo()
                     .tell(new SchemaOutcome.Refused(self + " does not have the newest metadata yet; try again"));
         } else {
-            var recovered = state().committed().get().recoveredBy(records.asVoter());
+            var recovered = state().committed().get().recoveredBy(setup.asVoter());
             setup.context().getLog().warn("{} recovers the cluster metadata without a majority: {}", self, recovered);
             proposer.publish(recovered, request.replyTo());
         }

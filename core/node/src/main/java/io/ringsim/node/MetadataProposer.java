@@ -133,13 +133,21 @@ final class MetadataProposer {
             long since = local.record().metadata().epoch();
             enqueue(new Task(
                     Kind.CHANGE,
-                    entry -> entry.hasRemoved(node, since) ? entry : entry.withDeparture(node, departure.successor()),
+                    entry -> entry.hasRemoved(node, since) ? entry : withDeparture(entry, departure),
                     succeed,
                     replyTo::tell));
         } else {
             var kind = ((MetadataRequest.Confirm) request).includingView() ? Kind.CONFIRM_VIEW : Kind.CONFIRM;
             enqueue(new Task(kind, UnaryOperator.identity(), succeed, replyTo::tell));
         }
+    }
+
+    /** A successor takes a vacant seat in the same entry, so that the voters still survive the next loss. */
+    private ClusterMetadata withDeparture(ClusterMetadata entry, MetadataRequest.RecordDeparture departure) {
+        var next = entry.withDeparture(departure.node(), departure.successor());
+        return departure.successor().isPresent()
+                ? next.withCandidate(setup.asVoter(), local.knowledge().view().leaving())
+                : next;
     }
 
     /** A change without effect is only confirmed, because the schema that makes it redundant may be out of date. */

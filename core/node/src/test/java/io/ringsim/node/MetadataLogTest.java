@@ -212,6 +212,22 @@ class MetadataLogTest {
     }
 
     @Test
+    void aSuccessorVotesFromTheEntryThatRecordsTheReplacement() {
+        try (var ring = ringOf(3)) {
+            ring.crash("n3");
+            ring.start("n4");
+            ring.replace("n4", "n3");
+
+            for (int millis = 0; millis < LONG.toMillis() && !voters(ring, "n1").contains(id("n4")); millis++) {
+                assertThat(voters(ring, "n1")).hasSize(3);
+                ring.runFor(Duration.ofMillis(1));
+            }
+
+            assertThat(voters(ring, "n1")).containsExactlyInAnyOrder(id("n1"), id("n2"), id("n4"));
+        }
+    }
+
+    @Test
     void anEvictionThatOvertakesTheSuccessorLeavesTheTokensWithTheReplacedNode() {
         try (var ring = ringOf(4)) {
             ring.crash("n4");

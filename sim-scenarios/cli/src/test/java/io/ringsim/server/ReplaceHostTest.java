@@ -17,6 +17,7 @@ import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -145,7 +146,12 @@ class ReplaceHostTest {
         }
     }
 
+    /** First waits until all hosts vote, because two voters lose their majority with either directory. */
     private void loseDirectory(String name) throws IOException {
+        var nodes = hosts.keySet().stream().map(host -> new NodeId(host + "-1")).toList();
+        TestHost.await(
+                "all hosts vote",
+                () -> hosts.keySet().stream().allMatch(host -> voters(host).containsAll(nodes)));
         stop(name);
         try (var files = Files.walk(folder.resolve(name))) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -192,6 +198,14 @@ class ReplaceHostTest {
 
     private SortedSet<Token> tokens(String host, String node) {
         return new TreeSet<>(endpoint(host, node).get(0).tokens());
+    }
+
+    private List<NodeId> voters(String host) {
+        var entry = this.<Node.State>ask(host, Node.GetState::new)
+                .record()
+                .metadata()
+                .committed();
+        return entry.map(ClusterMetadata::voterNames).orElse(List.of());
     }
 
     /** Returns the number of other nodes that the host's node sees as up. */

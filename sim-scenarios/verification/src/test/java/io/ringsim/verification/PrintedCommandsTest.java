@@ -68,7 +68,7 @@ class PrintedCommandsTest {
         END
         head -c 24 /dev/urandom | base64 > token; chmod 600 token
         ./ringsim node --config host1.conf 2> host1.log &
-        until ./ringsim status --live 127.0.0.1:7180; do sleep 1; done
+        until [ "$(./ringsim status --live 127.0.0.1:7180 | grep -c '^UN')" = 4 ]; do kill -0 $!; sleep 1; done
         ./ringsim admin decommission --live 127.0.0.1:7180 --node host1-4 --token-file token
         """;
 
