@@ -41,9 +41,8 @@
     <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.test.jvm>
     <!-- Long simulations use the optimizing compiler, with less inlining, as in the launcher. -->
     <ringsim.seeds.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.seeds.jvm>
-    <!-- Further options for test JVMs and for Error Prone, which .ci/run sets. -->
+    <!-- Further options for test JVMs, which .ci/run sets. -->
     <ringsim.machine.jvm/>
-    <ringsim.errorprone.options/>
     <!-- Set by the profiles jdk-24 and coverage. -->
     <ringsim.jdk.jvm/>
     <ringsim.coverage.jvm/>
@@ -51,14 +50,17 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <ringsim.agent>${ringsim.root}/core/agent/target/ringsim-agent.jar</ringsim.agent>
 
-    <!-- A module sets these to "package" if other modules use its test fixtures, or if it has public API. -->
+    <!-- A module sets this to "package" if other modules use its test fixtures. -->
     <ringsim.test-jar.phase>none</ringsim.test-jar.phase>
+    <!-- The phase of the sources and Javadoc jars, which the profiles full and release build. -->
     <ringsim.api.phase>none</ringsim.api.phase>
     <!-- True in the command and the benchmarks. All other modules are libraries. -->
     <ringsim.is-application>false</ringsim.is-application>
     <ringsim.test.phase>test</ringsim.test.phase>
     <ringsim.jar-test.phase>package</ringsim.jar-test.phase>
+    <!-- The default tier: no real processes, no tests with the tag "full", and few seeds. -->
     <ringsim.processes.phase>none</ringsim.processes.phase>
+    <ringsim.excluded.tag>full</ringsim.excluded.tag>
     <ringsim.all-seeds>false</ringsim.all-seeds>
 
     <antlr.version>4.13.2</antlr.version>
@@ -579,9 +581,49 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
         </plugin>
+        <plugin>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.7.0</version>
+        </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <java>
+              <palantirJavaFormat>
+                <version>${palantir.version}</version>
+              </palantirJavaFormat>
+              <removeUnusedImports/>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tool-versions</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[17,)</version>
+                  <message>RingSim builds with JDK 17 or newer: set JAVA_HOME to one.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.8.1,)</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
@@ -603,6 +645,7 @@
           <!-- the same on every machine; and the packages with the longest tests come early -->
           <runOrder>alphabetical</runOrder>
           <argLine>${ringsim.test.jvm}</argLine>
+          <excludedGroups>${ringsim.excluded.tag}</excludedGroups>
           <systemPropertyVariables>
             <ringsim.root>${ringsim.root}</ringsim.root>
             <ringsim.agent.jar>${ringsim.agent}</ringsim.agent.jar>
@@ -612,38 +655,197 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <phase>${ringsim.test-jar.phase}</phase>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Also under -Dmaven.test.skip, because Maven still resolves test dependencies then. -->
+              <skip>false</skip>
+              <excludes>
+                <exclude>logback-test.xml</exclude>
+                <exclude>junit-platform.properties</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.4.0</version>
+        <executions>
+          <execution>
+            <id>source</id>
+            <phase>${ringsim.api.phase}</phase>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <!-- In the API packages, missing documentation is an error. -->
+          <doclint>all</doclint>
+          <failOnWarnings>true</failOnWarnings>
+          <additionalOptions>
+            <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.plugin,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.streaming.files,io.ringsim.host,io.ringsim.junit,io.ringsim.sim,io.ringsim.testkit</option>
+          </additionalOptions>
+          <!-- The internal types of the API packages. -->
+          <sourceFileExcludes>
+            <exclude>io/ringsim/client/RequestListener.java</exclude>
+            <exclude>io/ringsim/client/RequestTrace.java</exclude>
+            <exclude>io/ringsim/client/TraceStep.java</exclude>
+            <exclude>io/ringsim/client/TracedRequest.java</exclude>
+            <exclude>io/ringsim/data/Amounts.java</exclude>
+            <exclude>io/ringsim/data/MerkleTree.java</exclude>
+            <exclude>io/ringsim/data/Purge.java</exclude>
+            <exclude>io/ringsim/data/RangeTombstoneMarker.java</exclude>
+            <exclude>io/ringsim/data/Unfiltered.java</exclude>
+            <exclude>io/ringsim/data/UnfilteredRows.java</exclude>
+            <exclude>io/ringsim/host/DataDirectories.java</exclude>
+            <exclude>io/ringsim/host/DataFormat.java</exclude>
+            <exclude>io/ringsim/host/HostDirectory.java</exclude>
+            <exclude>io/ringsim/host/HostDisks.java</exclude>
+            <exclude>io/ringsim/host/HostKeys.java</exclude>
+            <exclude>io/ringsim/host/HostMetrics.java</exclude>
+            <exclude>io/ringsim/host/HostParts.java</exclude>
+            <exclude>io/ringsim/host/LiveRing.java</exclude>
+            <exclude>io/ringsim/host/ObservedNode.java</exclude>
+            <exclude>io/ringsim/host/Readiness.java</exclude>
+            <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
+            <exclude>io/ringsim/host/UsersFile.java</exclude>
+            <exclude>io/ringsim/node/Launch.java</exclude>
+            <exclude>io/ringsim/node/MembershipObserver.java</exclude>
+            <exclude>io/ringsim/node/NodeSettings.java</exclude>
+            <exclude>io/ringsim/node/Subsystems.java</exclude>
+            <exclude>io/ringsim/plugin/ConfiguredPlugin.java</exclude>
+            <exclude>io/ringsim/plugin/InstalledPlugin.java</exclude>
+            <exclude>io/ringsim/plugin/InvalidPluginOptions.java</exclude>
+            <exclude>io/ringsim/plugin/PluginException.java</exclude>
+            <exclude>io/ringsim/plugin/PluginKind.java</exclude>
+            <exclude>io/ringsim/ring/CustomStrategy.java</exclude>
+            <exclude>io/ringsim/ring/NaiveReplicas.java</exclude>
+            <exclude>io/ringsim/ring/Proximity.java</exclude>
+            <exclude>io/ringsim/runtime/*Hooks.java</exclude>
+            <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
+            <exclude>io/ringsim/runtime/BusyTime.java</exclude>
+            <exclude>io/ringsim/runtime/DurationText.java</exclude>
+            <exclude>io/ringsim/runtime/Stages.java</exclude>
+            <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
+            <exclude>io/ringsim/runtime/BuildTool.java</exclude>
+            <exclude>io/ringsim/runtime/SweepCoverage.java</exclude>
+            <exclude>io/ringsim/runtime/SeedRun.java</exclude>
+            <exclude>io/ringsim/runtime/Sublists.java</exclude>
+            <exclude>io/ringsim/runtime/Sweep.java</exclude>
+            <exclude>io/ringsim/runtime/SweepProperties.java</exclude>
+            <exclude>io/ringsim/runtime/TestIdentity.java</exclude>
+            <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
+            <exclude>io/ringsim/runtime/FaultChoices.java</exclude>
+            <exclude>io/ringsim/runtime/WorldBarrier.java</exclude>
+            <exclude>io/ringsim/runtime/WorldCompletionService.java</exclude>
+            <exclude>io/ringsim/runtime/WorldForkJoinPool.java</exclude>
+            <exclude>io/ringsim/runtime/WorldPublisher.java</exclude>
+            <exclude>io/ringsim/runtime/WorldScheduledPool.java</exclude>
+            <exclude>io/ringsim/runtime/WorldSynchronousQueue.java</exclude>
+            <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
+            <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>
+            <exclude>io/ringsim/runtime/WorldThreadPool.java</exclude>
+            <exclude>io/ringsim/runtime/WorldTimer.java</exclude>
+            <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
+            <exclude>io/ringsim/runtime/junit/SeededTests.java</exclude>
+            <exclude>io/ringsim/sim/DataLocation.java</exclude>
+            <exclude>io/ringsim/sim/DiskObserver.java</exclude>
+            <exclude>io/ringsim/sim/LibraryConfig.java</exclude>
+            <exclude>io/ringsim/sim/RingDriver.java</exclude>
+            <exclude>io/ringsim/sim/SimulatedHosts.java</exclude>
+            <exclude>io/ringsim/sim/StreamLedger.java</exclude>
+            <exclude>io/ringsim/sim/TokenAllocation.java</exclude>
+            <exclude>io/ringsim/sim/UnreadableDisk.java</exclude>
+          </sourceFileExcludes>
+          <!-- Javadoc finds the excluded types in the module's own jar. -->
+          <additionalDependencies>
+            <additionalDependency>
+              <groupId>${project.groupId}</groupId>
+              <artifactId>${project.artifactId}</artifactId>
+              <version>${project.version}</version>
+            </additionalDependency>
+          </additionalDependencies>
+          <!-- The class path, not the module path: Akka has no valid module names. -->
+          <legacyMode>true</legacyMode>
+          <quiet>true</quiet>
+          <notimestamp>true</notimestamp>
+          <locale>en</locale>
+          <detectOfflineLinks>false</detectOfflineLinks>
+          <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+        </configuration>
+        <executions>
+          <execution>
+            <id>javadoc</id>
+            <phase>${ringsim.api.phase}</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- Formatting, dependency rules, static analysis, and the test, sources and Javadoc jars. Active unless -Dquick is given. -->
-      <id>checks</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <!-- Everything: the static checks, Javadoc, all tests and seeds, real processes, the examples and the release archives. -->
+      <id>full</id>
+      <properties>
+        <ringsim.all-seeds>true</ringsim.all-seeds>
+        <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
+        <ringsim.processes.phase>integration-test</ringsim.processes.phase>
+        <ringsim.api.phase>package</ringsim.api.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
+            <!-- Error Prone runs in the compiler, which would skip the classes that an earlier build compiled without it. -->
+            <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
-                <id>build-rules</id>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>dependency-rules</id>
                 <goals>
                   <goal>enforce</goal>
                 </goals>
                 <configuration>
                   <rules>
-                    <requireJavaVersion>
-                      <version>[17,)</version>
-                      <message>RingSim builds with JDK 17 or newer: set JAVA_HOME to one.</message>
-                    </requireJavaVersion>
-                    <requireMavenVersion>
-                      <version>[3.8.1,)</version>
-                    </requireMavenVersion>
                     <dependencyConvergence/>
                     <bannedDependencies>
                       <excludes>
@@ -703,15 +905,6 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <palantirJavaFormat>
-                  <version>${palantir.version}</version>
-                </palantirJavaFormat>
-                <removeUnusedImports/>
-              </java>
-            </configuration>
             <executions>
               <execution>
                 <id>format</id>
@@ -732,7 +925,7 @@
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true ${ringsim.errorprone.options}</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -772,152 +965,11 @@
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>test-fixtures</id>
-                <phase>${ringsim.test-jar.phase}</phase>
-                <goals>
-                  <goal>test-jar</goal>
-                </goals>
-                <configuration>
-                  <!-- Also under -Dmaven.test.skip, because Maven still resolves test dependencies then. -->
-                  <skip>false</skip>
-                  <excludes>
-                    <exclude>logback-test.xml</exclude>
-                    <exclude>junit-platform.properties</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <id>source</id>
-                <phase>${ringsim.api.phase}</phase>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <configuration>
-              <!-- In the API packages, missing documentation is an error. -->
-              <doclint>all</doclint>
-              <failOnWarnings>true</failOnWarnings>
-              <additionalOptions>
-                <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.plugin,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.streaming.files,io.ringsim.host,io.ringsim.junit,io.ringsim.sim,io.ringsim.testkit</option>
-              </additionalOptions>
-              <!-- The internal types of the API packages. -->
-              <sourceFileExcludes>
-                <exclude>io/ringsim/client/RequestListener.java</exclude>
-                <exclude>io/ringsim/client/RequestTrace.java</exclude>
-                <exclude>io/ringsim/client/TraceStep.java</exclude>
-                <exclude>io/ringsim/client/TracedRequest.java</exclude>
-                <exclude>io/ringsim/data/Amounts.java</exclude>
-                <exclude>io/ringsim/data/MerkleTree.java</exclude>
-                <exclude>io/ringsim/data/Purge.java</exclude>
-                <exclude>io/ringsim/data/RangeTombstoneMarker.java</exclude>
-                <exclude>io/ringsim/data/Unfiltered.java</exclude>
-                <exclude>io/ringsim/data/UnfilteredRows.java</exclude>
-                <exclude>io/ringsim/host/DataDirectories.java</exclude>
-                <exclude>io/ringsim/host/DataFormat.java</exclude>
-                <exclude>io/ringsim/host/HostDirectory.java</exclude>
-                <exclude>io/ringsim/host/HostDisks.java</exclude>
-                <exclude>io/ringsim/host/HostKeys.java</exclude>
-                <exclude>io/ringsim/host/HostMetrics.java</exclude>
-                <exclude>io/ringsim/host/HostParts.java</exclude>
-                <exclude>io/ringsim/host/LiveRing.java</exclude>
-                <exclude>io/ringsim/host/ObservedNode.java</exclude>
-                <exclude>io/ringsim/host/Readiness.java</exclude>
-                <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
-                <exclude>io/ringsim/host/UsersFile.java</exclude>
-                <exclude>io/ringsim/node/Launch.java</exclude>
-                <exclude>io/ringsim/node/MembershipObserver.java</exclude>
-                <exclude>io/ringsim/node/NodeSettings.java</exclude>
-                <exclude>io/ringsim/node/Subsystems.java</exclude>
-                <exclude>io/ringsim/plugin/ConfiguredPlugin.java</exclude>
-                <exclude>io/ringsim/plugin/InstalledPlugin.java</exclude>
-                <exclude>io/ringsim/plugin/InvalidPluginOptions.java</exclude>
-                <exclude>io/ringsim/plugin/PluginException.java</exclude>
-                <exclude>io/ringsim/plugin/PluginKind.java</exclude>
-                <exclude>io/ringsim/ring/CustomStrategy.java</exclude>
-                <exclude>io/ringsim/ring/NaiveReplicas.java</exclude>
-                <exclude>io/ringsim/ring/Proximity.java</exclude>
-                <exclude>io/ringsim/runtime/*Hooks.java</exclude>
-                <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
-                <exclude>io/ringsim/runtime/BusyTime.java</exclude>
-                <exclude>io/ringsim/runtime/DurationText.java</exclude>
-                <exclude>io/ringsim/runtime/Stages.java</exclude>
-                <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
-                <exclude>io/ringsim/runtime/BuildTool.java</exclude>
-                <exclude>io/ringsim/runtime/SweepCoverage.java</exclude>
-                <exclude>io/ringsim/runtime/SeedRun.java</exclude>
-                <exclude>io/ringsim/runtime/Sublists.java</exclude>
-                <exclude>io/ringsim/runtime/Sweep.java</exclude>
-                <exclude>io/ringsim/runtime/SweepProperties.java</exclude>
-                <exclude>io/ringsim/runtime/TestIdentity.java</exclude>
-                <exclude>io/ringsim/runtime/WorldActorSystem.java</exclude>
-                <exclude>io/ringsim/runtime/FaultChoices.java</exclude>
-                <exclude>io/ringsim/runtime/WorldBarrier.java</exclude>
-                <exclude>io/ringsim/runtime/WorldCompletionService.java</exclude>
-                <exclude>io/ringsim/runtime/WorldForkJoinPool.java</exclude>
-                <exclude>io/ringsim/runtime/WorldPublisher.java</exclude>
-                <exclude>io/ringsim/runtime/WorldScheduledPool.java</exclude>
-                <exclude>io/ringsim/runtime/WorldSynchronousQueue.java</exclude>
-                <exclude>io/ringsim/runtime/WorldRandom.java</exclude>
-                <exclude>io/ringsim/runtime/WorldSecureRandom.java</exclude>
-                <exclude>io/ringsim/runtime/WorldThreadPool.java</exclude>
-                <exclude>io/ringsim/runtime/WorldTimer.java</exclude>
-                <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
-                <exclude>io/ringsim/runtime/junit/SeededTests.java</exclude>
-                <exclude>io/ringsim/sim/DataLocation.java</exclude>
-                <exclude>io/ringsim/sim/DiskObserver.java</exclude>
-                <exclude>io/ringsim/sim/LibraryConfig.java</exclude>
-                <exclude>io/ringsim/sim/RingDriver.java</exclude>
-                <exclude>io/ringsim/sim/SimulatedHosts.java</exclude>
-                <exclude>io/ringsim/sim/StreamLedger.java</exclude>
-                <exclude>io/ringsim/sim/TokenAllocation.java</exclude>
-                <exclude>io/ringsim/sim/UnreadableDisk.java</exclude>
-              </sourceFileExcludes>
-              <!-- Javadoc finds the excluded types in the module's own jar. -->
-              <additionalDependencies>
-                <additionalDependency>
-                  <groupId>${project.groupId}</groupId>
-                  <artifactId>${project.artifactId}</artifactId>
-                  <version>${project.version}</version>
-                </additionalDependency>
-              </additionalDependencies>
-              <!-- The class path, not the module path: Akka has no valid module names. -->
-              <legacyMode>true</legacyMode>
-              <quiet>true</quiet>
-              <notimestamp>true</notimestamp>
-              <locale>en</locale>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-            </configuration>
-            <executions>
-              <execution>
-                <id>javadoc</id>
-                <phase>${ringsim.api.phase}</phase>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
-      <!-- With -Dquick: main code only, without checks. The launcher builds this way. -->
+      <!-- With -Dquick: main code only, without tests. The launcher builds this way. -->
       <id>quick</id>
       <activation>
         <property>
@@ -927,11 +979,22 @@
       <properties>
         <ringsim.test.phase>none</ringsim.test.phase>
         <ringsim.jar-test.phase>none</ringsim.jar-test.phase>
+        <maven.source.skip>true</maven.source.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
       <build>
-        <!-- A separate directory, so that a later full build does not take unchecked classes as up to date. -->
+        <!-- A separate directory, so that the launcher can build while tests run. -->
         <directory>${project.basedir}/target/quick</directory>
         <plugins>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-fixtures</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-resources-plugin</artifactId>
             <executions>
@@ -963,15 +1026,7 @@
       </build>
     </profile>
     <profile>
-      <!-- More seeds, rings of real processes, the commands of the guides, and the projects in examples/. -->
-      <id>processes</id>
-      <properties>
-        <ringsim.processes.phase>integration-test</ringsim.processes.phase>
-        <ringsim.all-seeds>true</ringsim.all-seeds>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Tests that are selected with -Dtest print to the console. -->
+      <!-- Tests that are selected with -Dtest run even if they belong to the full tier, and print to the console. -->
       <id>selected-tests</id>
       <activation>
         <property>
@@ -979,6 +1034,8 @@
         </property>
       </activation>
       <properties>
+        <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
+        <ringsim.processes.phase>integration-test</ringsim.processes.phase>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>

@@ -55,7 +55,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>agent</excludedGroups>
+              <excludedGroups>agent | ${ringsim.excluded.tag}</excludedGroups>
             </configuration>
           </execution>
           <execution>

@@ -25,6 +25,12 @@
 
   <profiles>
     <profile>
+      <id>full</id>
+      <modules>
+        <module>distribution</module>
+      </modules>
+    </profile>
+    <profile>
       <id>release</id>
       <modules>
         <module>distribution</module>

@@ -14,7 +14,6 @@
 
   <properties>
     <ringsim.module>io.ringsim.streaming</ringsim.module>
-    <ringsim.api.phase>package</ringsim.api.phase>
   </properties>
 
   <dependencies>
@@ -56,7 +55,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>agent</excludedGroups>
+              <excludedGroups>agent | ${ringsim.excluded.tag}</excludedGroups>
             </configuration>
           </execution>
           <execution>

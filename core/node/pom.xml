@@ -15,7 +15,6 @@
   <properties>
     <ringsim.module>io.ringsim.node</ringsim.module>
     <ringsim.test-jar.phase>package</ringsim.test-jar.phase>
-    <ringsim.api.phase>package</ringsim.api.phase>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
   <properties>
     <ringsim.module>io.ringsim.runtime</ringsim.module>
     <ringsim.test-jar.phase>package</ringsim.test-jar.phase>
-    <ringsim.api.phase>package</ringsim.api.phase>
   </properties>
 
   <dependencies>
@@ -95,7 +94,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>agent</excludedGroups>
+              <excludedGroups>agent | ${ringsim.excluded.tag}</excludedGroups>
             </configuration>
           </execution>
           <execution>

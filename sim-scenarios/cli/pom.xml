@@ -123,7 +123,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>processes | agent | seeds</excludedGroups>
+              <excludedGroups>processes | agent | seeds | ${ringsim.excluded.tag}</excludedGroups>
             </configuration>
           </execution>
           <execution>
@@ -140,7 +140,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- With -Pprocesses: rings of real processes. -->
+            <!-- With -Pfull: rings of real processes. -->
             <id>processes</id>
             <phase>${ringsim.processes.phase}</phase>
             <goals>

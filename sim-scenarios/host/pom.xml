@@ -14,7 +14,6 @@
 
   <properties>
     <ringsim.module>io.ringsim.host</ringsim.module>
-    <ringsim.api.phase>package</ringsim.api.phase>
   </properties>
 
   <dependencies>
@@ -70,7 +69,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>agent</excludedGroups>
+              <excludedGroups>agent | ${ringsim.excluded.tag}</excludedGroups>
             </configuration>
           </execution>
           <execution>

@@ -14,7 +14,6 @@
 
   <properties>
     <ringsim.module>io.ringsim.junit</ringsim.module>
-    <ringsim.api.phase>package</ringsim.api.phase>
     <!-- No code of this module runs in a simulation. -->
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <ringsim.nested>${project.build.outputDirectory}/META-INF/ringsim</ringsim.nested>

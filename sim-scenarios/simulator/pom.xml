@@ -15,7 +15,6 @@
   <properties>
     <ringsim.module>io.ringsim.simulator</ringsim.module>
     <ringsim.test-jar.phase>package</ringsim.test-jar.phase>
-    <ringsim.api.phase>package</ringsim.api.phase>
   </properties>
 
   <dependencies>
@@ -114,7 +113,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>agent | seeds</excludedGroups>
+              <excludedGroups>agent | seeds | ${ringsim.excluded.tag}</excludedGroups>
             </configuration>
           </execution>
           <execution>

@@ -93,11 +93,11 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>packaged</excludedGroups>
+              <excludedGroups>packaged | ${ringsim.excluded.tag}</excludedGroups>
             </configuration>
           </execution>
           <execution>
-            <!-- With -Pprocesses: the launcher and the jars, used as the pages say. -->
+            <!-- With -Pfull: the launcher and the jars, used as the pages say. -->
             <id>packaged</id>
             <phase>${ringsim.processes.phase}</phase>
             <goals>
@@ -117,44 +117,51 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- With -Pprocesses: installs the artifacts in a scratch repository, and runs the projects in examples/ against it. -->
-        <artifactId>maven-invoker-plugin</artifactId>
-        <version>3.10.1</version>
-        <executions>
-          <execution>
-            <id>examples</id>
-            <phase>${ringsim.processes.phase}</phase>
-            <goals>
-              <goal>install</goal>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <scope>test</scope>
-              <projectsDirectory>${ringsim.root}/examples</projectsDirectory>
-              <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
-              <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
-              <settingsFile>src/test/resources/examples-settings.xml</settingsFile>
-              <mergeUserSettings>true</mergeUserSettings>
-              <goals>
-                <goal>test</goal>
-              </goals>
-              <properties>
-                <failIfNoTests>true</failIfNoTests>
-                <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm}</argLine>
-              </properties>
-              <parallelThreads>2</parallelThreads>
-              <timeoutInSeconds>600</timeoutInSeconds>
-              <failIfNoProjects>true</failIfNoProjects>
-              <streamLogsOnFailures>true</streamLogsOnFailures>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <id>full</id>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Installs the artifacts in a scratch repository, and runs the projects in examples/ against it. -->
+            <artifactId>maven-invoker-plugin</artifactId>
+            <version>3.10.1</version>
+            <executions>
+              <execution>
+                <id>examples</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>install</goal>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <scope>test</scope>
+                  <projectsDirectory>${ringsim.root}/examples</projectsDirectory>
+                  <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
+                  <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
+                  <settingsFile>src/test/resources/examples-settings.xml</settingsFile>
+                  <mergeUserSettings>true</mergeUserSettings>
+                  <goals>
+                    <goal>test</goal>
+                  </goals>
+                  <properties>
+                    <failIfNoTests>true</failIfNoTests>
+                    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm}</argLine>
+                  </properties>
+                  <parallelThreads>2</parallelThreads>
+                  <timeoutInSeconds>600</timeoutInSeconds>
+                  <failIfNoProjects>true</failIfNoProjects>
+                  <streamLogsOnFailures>true</streamLogsOnFailures>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>coverage</id>
       <!-- JaCoCo reports on the direct dependencies that are not in test scope. -->

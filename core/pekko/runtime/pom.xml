@@ -14,7 +14,6 @@
 
   <properties>
     <ringsim.module>io.ringsim.runtime</ringsim.module>
-    <ringsim.api.phase>package</ringsim.api.phase>
     <ringsim.original>${project.basedir}/../../runtime/src</ringsim.original>
     <ringsim.agent>${project.basedir}/../agent/target/ringsim-agent-pekko.jar</ringsim.agent>
   </properties>
@@ -122,7 +121,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>agent</excludedGroups>
+              <excludedGroups>agent | ${ringsim.excluded.tag}</excludedGroups>
             </configuration>
           </execution>
           <execution>

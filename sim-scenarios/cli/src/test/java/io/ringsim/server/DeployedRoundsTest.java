@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * downed, and stop or freeze hosts. After each round, the hosts must have one ring and one schema, and what each host
  * returns must agree with the {@link ClientHistory}. The build skips this test. Run it with:
  *
- * <pre>mvn verify -Pprocesses -pl sim-scenarios/cli -am -Dtest=DeployedRoundsTest -Dringsim.rounds=10</pre>
+ * <pre>mvn verify -pl sim-scenarios/cli -am -Dtest=DeployedRoundsTest -Dringsim.rounds=10</pre>
  *
  * <p>{@code -Dringsim.seed=N} generates different rounds. The seed does not control the timing of the processes.
  */

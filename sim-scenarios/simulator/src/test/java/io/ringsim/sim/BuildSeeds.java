@@ -3,7 +3,7 @@ package io.ringsim.sim;
 import io.ringsim.runtime.junit.Seeds;
 
 /**
- * The seeds of the slowest randomized tests: a tenth of them in {@code mvn verify}, and all with {@code -Pprocesses},
+ * The seeds of the slowest randomized tests: a tenth of them in {@code mvn verify}, and all with {@code -Pfull},
  * which CI uses.
  */
 public final class BuildSeeds {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages and the Javadoc quote from the projects in {@code examples/}, which {@code -Pprocesses} builds and runs. */
+/** The pages and the Javadoc quote from the projects in {@code examples/}, which {@code -Pfull} builds and runs. */
 class ExamplesTest {
     /** A code block after the comment {@code <!-- from FILE -->}. */
     private static final Pattern QUOTATION = Pattern.compile("<!-- from (\\S+) -->\n```\\w+\n(.*?)```", Pattern.DOTALL);

@@ -59,7 +59,7 @@ class PageCommandsTest {
                 "`./ringsim run examples/none.yaml`",
                 "```console\nA=b ringsim node 2> log\n```",
                 "```\n./ringsim run a \\\n  --sedes 1\n```",
-                "`mvn verify -Pprocesses,none`",
+                "`mvn verify -Pfull,none`",
                 "`mvn test -pl none`",
                 "`mvn test -f examples/cluster`",
                 "`mvn test -pl storage -Dtest=PagesTest`",
