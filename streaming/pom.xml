@@ -66,7 +66,7 @@
             </goals>
             <configuration>
               <groups>agent</groups>
-              <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+              <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}"</argLine>
             </configuration>
           </execution>
         </executions>

@@ -136,7 +136,7 @@
             <configuration>
               <groups>agent | seeds</groups>
               <forkCount>2</forkCount>
-              <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+              <argLine>${ringsim.test.jvm} "-javaagent:${ringsim.agent}"</argLine>
             </configuration>
           </execution>
           <execution>

@@ -126,7 +126,7 @@
             <configuration>
               <groups>agent | seeds</groups>
               <forkCount>2</forkCount>
-              <argLine>${ringsim.seeds.jvm} "-javaagent:${ringsim.agent}" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
+              <argLine>${ringsim.seeds.jvm} "-javaagent:${ringsim.agent}"</argLine>
             </configuration>
           </execution>
         </executions>

@@ -53,8 +53,6 @@ class ClusterReplayTest {
         var options = List.of(
                 "-javaagent:" + System.getProperty("ringsim.agent.jar"),
                 one == null ? "-Dringsim.seeds=" + SEEDS.size() : "-Dringsim.seed=" + one,
-                "-XX:+UnlockExperimentalVMOptions",
-                "-XX:hashCode=2",
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "--sun-misc-unsafe-memory-access=allow");
         return OtherJvm.run(javaHome, options, ClusterReplayTest.class);
