@@ -94,7 +94,6 @@
     <rocksdb.version>9.8.4</rocksdb.version>
     <uplot.version>1.6.30</uplot.version>
     <scala.version>2.13.18</scala.version>
-    <scalecube.version>2.7.10</scalecube.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jsonschema.version>2.0.1</jsonschema.version>
     <snakeyaml.version>3.2</snakeyaml.version>
@@ -383,29 +382,14 @@
         <version>${zstd.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-http</artifactId>
+        <version>${netty.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.scalecube</groupId>
-        <artifactId>scalecube-cluster</artifactId>
-        <version>${scalecube.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.scalecube</groupId>
-        <artifactId>scalecube-transport-netty</artifactId>
-        <version>${scalecube.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>io.projectreactor.netty.incubator</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>org.reactivestreams</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -888,8 +872,6 @@
                         <exclude>org.apache.cassandra:*:*:*:runtime</exclude>
                         <exclude>org.rocksdb:*:*:*:compile</exclude>
                         <exclude>org.rocksdb:*:*:*:runtime</exclude>
-                        <exclude>io.scalecube:*:*:*:compile</exclude>
-                        <exclude>io.scalecube:*:*:*:runtime</exclude>
                         <exclude>org.slf4j:*:*:*:compile</exclude>
                         <exclude>org.slf4j:*:*:*:runtime</exclude>
                       </excludes>

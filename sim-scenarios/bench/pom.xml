@@ -32,15 +32,6 @@
       <artifactId>rocksdbjni</artifactId>
     </dependency>
     <dependency>
-      <!-- The baseline of the membership benchmark. -->
-      <groupId>io.scalecube</groupId>
-      <artifactId>scalecube-cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.scalecube</groupId>
-      <artifactId>scalecube-transport-netty</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-planner</artifactId>
       <type>test-jar</type>
@@ -83,7 +74,6 @@
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
-                    <exclude>META-INF/io.netty.versions.properties</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -43,10 +43,8 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Not in dependencyManagement: the baseline of the membership benchmark needs an older Netty. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
-      <version>${netty.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jline</groupId>

@@ -221,8 +221,6 @@
         <dependency>
           <groupId>io.ringsim</groupId>
           <artifactId>ringsim-bench</artifactId>
-          <!-- Its baselines bring another version of Netty than the command. -->
-          <scope>provided</scope>
         </dependency>
       </dependencies>
       <build>

@@ -5,7 +5,6 @@ import io.ringsim.bench.cql.EmbeddingBench;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.membership.GossipBench;
-import io.ringsim.bench.membership.MembershipBench;
 import io.ringsim.bench.runtime.RuntimeBench;
 import io.ringsim.bench.simulator.PlanBench;
 import io.ringsim.bench.simulator.RecordBench;
@@ -31,7 +30,6 @@ public final class Benchmarks implements BenchCommand.Provider {
             new StorageBench(),
             new StreamingBench(),
             new GossipBench(),
-            new MembershipBench(),
             new SweepBench(),
             new RecordBench(),
             new CqlBench(),

@@ -20,6 +20,14 @@ class BenchCommandTest {
                     false));
 
     @Test
+    void anUnknownBenchmarkIsRejectedWithTheListOfBenchmarks() {
+        CommandResult ran = CommandResult.with("bench", "membership");
+
+        assertThat(ran.exitCode()).isEqualTo(2);
+        assertThat(ran.err()).contains("unknown benchmark membership", "gossip");
+    }
+
+    @Test
     void fullIsRejectedForABenchmarkWithoutAdditionalCases() {
         CommandResult ran = CommandResult.with("bench", "plan", "--full");
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Baselines and limits are measured in the same run. Rings of 10,000 nodes are measured only by gossip --full, which needs about 4"
-                    + " more minutes and 2 GiB of heap. The benchmarks and their baselines, RocksDB and ScaleCube, are"
+                    + " more minutes and 2 GiB of heap. The benchmarks and their RocksDB baseline are"
                     + " not in ringsim.jar; they need a checkout of the sources, where ./ringsim builds them on first use. Benchmarks that write files report the best of several rounds,"
                     + " and the others report the median. JSON output has the worst, the median and the best round.",
             "",
@@ -31,7 +31,6 @@ import picocli.CommandLine.Parameters;
             "  ringsim bench runtime",
             "  ringsim bench plan --format json",
             "  ringsim bench gossip -o gossip.html",
-            "  ringsim bench membership",
             "  ringsim bench streaming --slow-receiver -o slow.html"
         })
 public final class BenchCommand implements Callable<Integer> {
@@ -71,7 +70,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             description =
-                    "The benchmark: runtime, plan, storage, streaming, gossip, membership, sweep, record, cql or embedding.")
+                    "The benchmark: runtime, plan, storage, streaming, gossip, sweep, record, cql or embedding.")
     private String name = "";
 
     BenchCommand(Shell shell) {
