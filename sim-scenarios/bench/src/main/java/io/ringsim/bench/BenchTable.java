@@ -3,7 +3,6 @@ package io.ringsim.bench;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
-import io.ringsim.bench.harness.BenchResultsPage;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.TextTable;
 import io.ringsim.report.Csv;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Formats the results of a benchmark as a text table, CSV, JSON or an HTML page. */
+/** Formats the results of a benchmark as a text table, CSV or JSON. */
 final class BenchTable {
     private BenchTable() {}
 
@@ -20,15 +19,6 @@ final class BenchTable {
         var table = new TextTable("Case", ">RingSim", ">Baseline", ">Ratio", "Unit", "Baseline description");
         results.forEach(result -> table.row(cells(result).toArray(String[]::new)));
         return table;
-    }
-
-    static BenchResultsPage page(Bench bench, List<BenchResult> results) {
-        return new BenchResultsPage(
-                "ringsim bench " + bench.name(),
-                "Measured on this machine: " + bench.description() + ".",
-                bench.charts(results),
-                List.of("Case", "#RingSim", "#Baseline", "#Ratio", "Unit", "Baseline description"),
-                results.stream().map(BenchTable::cells).toList());
     }
 
     private static List<String> cells(BenchResult result) {

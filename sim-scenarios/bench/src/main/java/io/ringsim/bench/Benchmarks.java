@@ -13,14 +13,11 @@ import io.ringsim.bench.storage.StorageBench;
 import io.ringsim.bench.streaming.SlowReceiverBench;
 import io.ringsim.bench.streaming.StreamingBench;
 import io.ringsim.cli.BenchCommand;
-import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Suggestion;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 
 /** The registry of all benchmarks. {@code ringsim bench} finds this class with {@link java.util.ServiceLoader}. */
 public final class Benchmarks implements BenchCommand.Provider {
@@ -37,21 +34,9 @@ public final class Benchmarks implements BenchCommand.Provider {
 
     @Override
     public void run(BenchCommand.Request request, Shell shell) {
-        var targets = request.files().stream().map(Benchmarks::page).toList();
         var bench = bench(request);
         var results = bench.run(line -> shell.err().println(line + " ..."));
         print(bench, results, request.format(), shell);
-        for (var target : targets) {
-            BenchTable.page(bench, results).write(target);
-            shell.printErr("Wrote " + target + ".");
-        }
-    }
-
-    private static Path page(String file) {
-        if (!file.toLowerCase(Locale.ROOT).endsWith(".html")) {
-            throw BadInput.in("--output", "unsupported report format for " + file, "use .html");
-        }
-        return Arguments.read("--output", file, Path::of);
     }
 
     private static Bench bench(BenchCommand.Request request) {

@@ -44,15 +44,6 @@ class BenchCommandTest {
     }
 
     @Test
-    void rejectsAnUnsupportedOutputFileBeforeMeasuring() {
-        CommandResult ran = CommandResult.with("bench", "gossip", "-o", "gossip.pdf");
-
-        assertThat(ran.exitCode()).isEqualTo(2);
-        assertThat(ran.err()).contains("gossip.pdf", "use .html");
-        assertThat(ran.out()).isEmpty();
-    }
-
-    @Test
     void aResultWithoutABaselineHasNoRatio() {
         assertThat(BenchTable.csv(RESULTS))
                 .contains("nodes-10/bytes,per node and second,1500.0,,,\n")

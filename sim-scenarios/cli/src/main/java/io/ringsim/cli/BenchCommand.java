@@ -4,8 +4,6 @@ import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Shell;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,8 +28,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ringsim bench runtime",
             "  ringsim bench plan --format json",
-            "  ringsim bench gossip -o gossip.html",
-            "  ringsim bench streaming --slow-receiver -o slow.html"
+            "  ringsim bench gossip --full",
+            "  ringsim bench streaming --slow-receiver"
         })
 public final class BenchCommand implements Callable<Integer> {
     /** The service that runs benchmarks. The module {@code ringsim-bench} provides it. */
@@ -41,7 +39,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     /** The arguments of the command. */
-    public record Request(String name, boolean full, boolean slowReceiver, List<String> files, Format format) {}
+    public record Request(String name, boolean full, boolean slowReceiver, Format format) {}
 
     private final Shell shell;
 
@@ -57,20 +55,12 @@ public final class BenchCommand implements Callable<Integer> {
                             + " Needs about 3 minutes and 5 GiB of disk space.")
     private boolean slowReceiver;
 
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FILE",
-            description =
-                    "Also writes an HTML file with a table of all results, and charts for gossip and --slow-receiver.")
-    private List<String> files = new ArrayList<>();
-
     @Mixin
     private OutputOptions output = new OutputOptions();
 
     @Parameters(
             paramLabel = "NAME",
-            description =
-                    "The benchmark: runtime, plan, storage, streaming, gossip, sweep, record, cql or embedding.")
+            description = "The benchmark: runtime, plan, storage, streaming, gossip, sweep, record, cql or embedding.")
     private String name = "";
 
     BenchCommand(Shell shell) {
@@ -84,7 +74,7 @@ public final class BenchCommand implements Callable<Integer> {
             shell.printErr("ringsim bench: the benchmarks need a checkout of the sources; run ./ringsim bench there");
             return ExitCode.ENVIRONMENT;
         }
-        provider.get().run(new Request(name, full, slowReceiver, files, output.format()), shell);
+        provider.get().run(new Request(name, full, slowReceiver, output.format()), shell);
         return ExitCode.OK;
     }
 }

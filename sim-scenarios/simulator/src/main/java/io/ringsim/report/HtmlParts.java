@@ -7,11 +7,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /** HTML building blocks that all sections of the report share. */
-public final class HtmlParts {
+final class HtmlParts {
     private HtmlParts() {}
 
     /** Returns a section with a heading. Links can refer to the section by its id. */
-    public static Element section(String id, String heading, List<? extends Markup> content) {
+    static Element section(String id, String heading, List<? extends Markup> content) {
         return element("section")
                 .with("id", id)
                 .with("aria-labelledby", id + "-heading")
@@ -19,12 +19,12 @@ public final class HtmlParts {
                 .add(content);
     }
 
-    public static Element paragraph(String text) {
+    static Element paragraph(String text) {
         return element("p").text(text);
     }
 
     /** Returns a table. A column whose heading starts with {@code #} is formatted as numeric. */
-    public static Element table(String caption, List<String> columns, List<Element> rows) {
+    static Element table(String caption, List<String> columns, List<Element> rows) {
         var heads = columns.stream().map(HtmlParts::head).toList();
         var table = element("table")
                 .add(element("caption").text(caption))
@@ -43,19 +43,19 @@ public final class HtmlParts {
     }
 
     /** Returns a table row whose first cell is the row header. */
-    public static Element row(Element head, Element... cells) {
+    static Element row(Element head, Element... cells) {
         return element("tr").add(head).add(Arrays.asList(cells));
     }
 
-    public static Element rowHead(Object text) {
+    static Element rowHead(Object text) {
         return element("th").with("scope", "row").text(text);
     }
 
-    public static Element cell(Object text) {
+    static Element cell(Object text) {
         return element("td").text(text);
     }
 
-    public static Element number(Object text) {
+    static Element number(Object text) {
         return element("td", "number").text(text);
     }
 

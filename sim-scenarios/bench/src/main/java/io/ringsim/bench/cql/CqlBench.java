@@ -41,11 +41,6 @@ public final class CqlBench implements Bench {
     }
 
     @Override
-    public String description() {
-        return "1 KiB writes and reads through the Java driver, with one and three nodes";
-    }
-
-    @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
         try {

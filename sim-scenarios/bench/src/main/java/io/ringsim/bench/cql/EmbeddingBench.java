@@ -41,11 +41,6 @@ public final class EmbeddingBench implements Bench {
     }
 
     @Override
-    public String description() {
-        return "1 KiB writes at QUORUM through the Ring extension, and through the Java driver";
-    }
-
-    @Override
     public List<BenchResult> run(Consumer<String> progress) {
         try (var folder = BenchFolder.fresh("embedding")) {
             var system = ActorSystem.create(Behaviors.<Void>empty(), "bench");

@@ -9,9 +9,6 @@ public interface Bench {
     /** Returns the name that selects this benchmark in {@code ringsim bench NAME}. */
     String name();
 
-    /** Returns a one-line description for the list of benchmarks. */
-    String description();
-
     /**
      * Measures every case, alternating between RingSim and the baseline.
      *
@@ -22,10 +19,5 @@ public interface Bench {
     /** Returns this benchmark extended with the cases that need many minutes or much memory, if it has any. */
     default Optional<Bench> full() {
         return Optional.empty();
-    }
-
-    /** Returns charts of the results. The default is an empty list. */
-    default List<Chart> charts(List<BenchResult> results) {
-        return List.of();
     }
 }

@@ -6,8 +6,6 @@ import static io.ringsim.workload.Percentiles.exactly;
 import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
-import io.ringsim.bench.harness.Chart;
-import io.ringsim.bench.harness.Chart.Line;
 import io.ringsim.bench.harness.TimeLeft;
 import io.ringsim.workload.Percentiles;
 import java.time.Duration;
@@ -61,11 +59,6 @@ public final class GossipBench implements Bench {
     @Override
     public String name() {
         return "gossip";
-    }
-
-    @Override
-    public String description() {
-        return "gossip with up to 1,000 nodes: propagation, failure detection, message loss, traffic, CPU time";
     }
 
     @Override
@@ -143,56 +136,5 @@ public final class GossipBench implements Bench {
     private static double at(List<Double> values, String percentile) {
         int percent = percentile.equals("max") ? 100 : Integer.parseInt(percentile.substring(1));
         return values.isEmpty() ? Double.NaN : new Percentiles<>(values).at(percent);
-    }
-
-    @Override
-    public List<Chart> charts(List<BenchResult> results) {
-        var rings = sizes.stream().map(size -> "nodes-" + size.name()).toList();
-        var ringLabels = sizes.stream().map(Size::label).toList();
-        var losses = LOSSES.stream().map(percent -> "loss-" + percent).toList();
-        var lossLabels = LOSSES.stream().map(percent -> percent + " %").toList();
-        return List.of(
-                chart("Propagation time of a state change", "nodes", ringLabels, lines("spread", rings, results)),
-                chart("Time to detect a crash", "nodes", ringLabels, lines("detected", rings, results)),
-                chart("Propagation time with 100 nodes", "message loss", lossLabels, lines("spread", losses, results)),
-                chart(
-                        "Time to detect a crash with 100 nodes",
-                        "message loss",
-                        lossLabels,
-                        lines("detected", losses, results)),
-                new Chart(
-                        "Live nodes marked down with 100 nodes",
-                        "message loss",
-                        "times per node per hour",
-                        lossLabels,
-                        List.of(line("false positives", "false-positives", losses, results))),
-                new Chart(
-                        "Traffic",
-                        "nodes",
-                        "bytes per node per second",
-                        ringLabels,
-                        List.of(line("sent", "bytes", rings, results))));
-    }
-
-    private static Chart chart(String title, String across, List<String> places, List<Line> lines) {
-        return new Chart(title, across, "virtual seconds", places, lines);
-    }
-
-    private static List<Line> lines(String metric, List<String> cases, List<BenchResult> results) {
-        return PERCENTILES.stream()
-                .map(percentile -> line(percentile, metric + "-" + percentile, cases, results))
-                .toList();
-    }
-
-    private static Line line(String name, String metric, List<String> cases, List<BenchResult> results) {
-        return new Line(
-                name,
-                cases.stream()
-                        .map(caseName -> results.stream()
-                                .filter(result -> result.name().equals(caseName + "/" + metric))
-                                .mapToDouble(result -> result.ours().median())
-                                .findFirst()
-                                .orElse(Double.NaN))
-                        .toList());
     }
 }

@@ -21,11 +21,6 @@ public final class RuntimeBench implements Bench {
     }
 
     @Override
-    public String description() {
-        return "messages and timers per second, against a bare event loop and Akka's default dispatcher";
-    }
-
-    @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var pingPong = new PingPong(100, BenchScale.of(20_000, 100));
         progress.accept("ping-pong between 100 pairs of actors");

@@ -47,11 +47,6 @@ public final class PlanBench implements Bench {
     }
 
     @Override
-    public String description() {
-        return "time to plan and to simulate a bootstrap into 1,000 nodes, against fixed targets";
-    }
-
-    @Override
     public List<BenchResult> run(Consumer<String> progress) {
         progress.accept(String.format(Locale.ROOT, "planning a bootstrap into %,d nodes of 256 tokens, RF 3", NODES));
         var planned = new ArrayList<Double>();

@@ -39,11 +39,6 @@ public final class RecordBench implements Bench {
     }
 
     @Override
-    public String description() {
-        return "overhead of recording a run and writing its report, against the same run without recording";
-    }
-
-    @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
         for (String suite : SUITES.subList(0, BenchScale.of(SUITES.size(), 1))) {

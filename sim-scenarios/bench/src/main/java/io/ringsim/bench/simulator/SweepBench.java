@@ -59,11 +59,6 @@ public final class SweepBench implements Bench {
     }
 
     @Override
-    public String description() {
-        return "seeds per CPU hour, and the speedup of a sweep on two cores";
-    }
-
-    @Override
     public List<BenchResult> run(Consumer<String> progress) {
         progress.accept("sweeping a ring of five nodes that grows and shrinks, with rows and a partition");
         Alternation.warm(WARMUP_ROUNDS, () -> () -> sweep(1));

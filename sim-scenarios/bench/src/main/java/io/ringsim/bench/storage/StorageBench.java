@@ -30,11 +30,6 @@ public final class StorageBench implements Bench {
     }
 
     @Override
-    public String description() {
-        return "puts, commit log, flush, compaction and reads, against RocksDB and plain file I/O";
-    }
-
-    @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
         if (RocksDbBaseline.isAvailable()) {

@@ -7,7 +7,6 @@ import io.ringsim.bench.harness.Bench;
 import io.ringsim.bench.harness.BenchFolder;
 import io.ringsim.bench.harness.BenchResult;
 import io.ringsim.bench.harness.BenchScale;
-import io.ringsim.bench.harness.Chart;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.TokenRange;
@@ -27,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -57,11 +55,6 @@ public final class SlowReceiverBench implements Bench {
     @Override
     public String name() {
         return "streaming";
-    }
-
-    @Override
-    public String description() {
-        return "a receiver with a slow disk: heap at both ends, bytes in flight, throughput of other sessions";
     }
 
     @Override
@@ -265,34 +258,5 @@ public final class SlowReceiverBench implements Bench {
 
     private static String at(int sample, String what) {
         return CASE + what + "/" + sample * SECONDS_PER_SAMPLE + "s";
-    }
-
-    @Override
-    public List<Chart> charts(List<BenchResult> results) {
-        return List.of(
-                chart("Heap in use after garbage collection", results, List.of("heap-sender", "heap-receiver")),
-                chart("Sent but not yet written by the slow disk", results, List.of("in-flight")));
-    }
-
-    private static Chart chart(String title, List<BenchResult> results, List<String> what) {
-        var seconds = IntStream.rangeClosed(0, SAMPLES)
-                .mapToObj(i -> String.valueOf(i * SECONDS_PER_SAMPLE))
-                .toList();
-        var lines = what.stream()
-                .map(each -> new Chart.Line(
-                        each,
-                        IntStream.rangeClosed(0, SAMPLES)
-                                .mapToObj(i -> median(results, at(i, each)))
-                                .toList()))
-                .toList();
-        return new Chart(title, "seconds since the slow session started", "MiB", seconds, lines);
-    }
-
-    private static double median(List<BenchResult> results, String name) {
-        return results.stream()
-                .filter(result -> result.name().equals(name))
-                .mapToDouble(result -> result.ours().median())
-                .findFirst()
-                .orElse(Double.NaN);
     }
 }

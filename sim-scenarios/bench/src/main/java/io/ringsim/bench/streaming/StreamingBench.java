@@ -53,11 +53,6 @@ public final class StreamingBench implements Bench {
     }
 
     @Override
-    public String description() {
-        return "SSTable streaming between two processes and within one, against a minimal program";
-    }
-
-    @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var sender = new AtomicReference<PeerProcess>();
         try (var folder = BenchFolder.fresh("streaming");

@@ -3,11 +3,7 @@ package io.ringsim.bench.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
-import io.ringsim.bench.harness.Bench;
-import io.ringsim.bench.harness.BenchResult;
-import io.ringsim.bench.harness.Chart;
 import io.ringsim.bench.harness.TimeLeft;
-import io.ringsim.workload.Percentiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,22 +73,5 @@ class GossipBenchTest {
         assertThat(done.sum()).isCloseTo(plan.work(), withPercentage(0.1));
         assertThat(trial.spread()).hasSize(2 * 2 * 4);
         assertThat(trial.convicted()).hasSize(2 * 4);
-    }
-
-    @Test
-    void theFullBenchmarkShowsTenThousandNodesToo() {
-        var bench = new GossipBench();
-        var measured = List.of(
-                BenchResult.withoutBaseline("nodes-100/spread-p50", "s", Percentiles.exactly(2.6)),
-                BenchResult.withoutBaseline("nodes-10k/spread-p50", "s", Percentiles.exactly(6)));
-
-        assertThat(spreading(bench, measured).categories()).containsExactly("10", "100", "1,000");
-        var full = spreading(bench.full().orElseThrow(), measured);
-        assertThat(full.categories()).containsExactly("10", "100", "1,000", "10,000");
-        assertThat(full.lines().get(0).values()).containsExactly(Double.NaN, 2.6, Double.NaN, 6.0);
-    }
-
-    private static Chart spreading(Bench bench, List<BenchResult> measured) {
-        return bench.charts(measured).get(0);
     }
 }
