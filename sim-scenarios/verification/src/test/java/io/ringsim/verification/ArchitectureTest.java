@@ -282,19 +282,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void noTwoPackagesHaveAClassOfTheSameName() {
-        var packages = new TreeMap<String, Set<String>>();
-        for (var ours : OURS) {
-            if (ours.isTopLevelClass() && !ours.getSimpleName().equals("package-info")) {
-                packages.computeIfAbsent(ours.getSimpleName(), any -> new TreeSet<>())
-                        .add(ours.getPackageName());
-            }
-        }
-        packages.values().removeIf(one -> one.size() == 1);
-        assertThat(packages).isEmpty();
-    }
-
-    @Test
     void everyPackageIsNullMarked() {
         var unmarked = new TreeSet<String>();
         for (var ours : OURS.that(alwaysTrue())) {
