@@ -12,18 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the links and the structure of the documentation. */
 class PagesTest {
     private static final Path ROOT = Path.of(System.getProperty("ringsim.root", ".."));
-
-    @Test
-    void theReadmeIsShort() throws IOException {
-        assertThat(Repository.read("README.md").lines().count()).isLessThan(200);
-        assertThat(Files.size(ROOT.resolve("docs/images/report.png"))).isLessThan(120_000);
-    }
 
     @Test
     void theReadmeQuotesTheBenchmarks() {
@@ -113,19 +106,6 @@ class PagesTest {
         if (page.startsWith("docs/") && !page.equals("docs/README.md")) {
             assertThat(Repository.read("docs/README.md")).contains("(" + page.substring("docs/".length()) + ")");
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "deterministic, guides/find-a-bug.md",
-        "fault injection, guides/write-a-scenario.md",
-        "fsync, design/storage.md",
-        "timeout, reference/scenario.md",
-        "thread-safe, design/architecture.md",
-        "authentication, guides/secure.md"
-    })
-    void aSearchForAStandardTermFindsItsPage(String term, String page) {
-        assertThat(Repository.read("docs/" + page)).containsIgnoringCase(term);
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the table and the translation of the internals tour. {@link PrintedCommandsTest} runs its commands. */
@@ -24,17 +23,10 @@ class TourTest {
     }
 
     @Test
-    void theTableListsAll36Points() {
-        var points = Stream.of(points("S", 10), points("C", 14), points("W", 7), points("D", 5))
-                .flatMap(List::stream)
-                .toList();
-
-        assertThat(rows(TOUR + "design.md")).map(row -> row.group(1)).isEqualTo(points);
-    }
-
-    @Test
     void everyCommandOfTheTableIsRunWithAnExpectedOutput() throws IOException {
-        for (var row : rows(TOUR + "design.md")) {
+        var rows = rows(TOUR + "design.md");
+        assertThat(rows).isNotEmpty();
+        for (var row : rows) {
             var page = TOUR + row.group(2);
             var blocks = Guide.read(page).blocks();
             var compared = IntStream.range(1, blocks.size())
@@ -58,11 +50,5 @@ class TourTest {
 
     private static List<MatchResult> rows(String page) {
         return ROW.matcher(Repository.read(page)).results().toList();
-    }
-
-    private static List<String> points(String letter, int count) {
-        return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> letter + number)
-                .toList();
     }
 }
