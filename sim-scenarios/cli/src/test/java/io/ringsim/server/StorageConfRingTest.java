@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.data.TableId;
 import io.ringsim.host.config.HostConfig;
+import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.SimulationSettings;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StorageConfRingTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
     private static final int ROWS = 60;
+    private static final TableId ORDERS = new TableId("shop", "orders");
 
     @TempDir
     private Path folder;
@@ -81,8 +83,17 @@ class StorageConfRingTest {
         hosts.runFor(Duration.ofSeconds(5));
     }
 
+    private static void dropOrders(SimulatedHosts hosts) {
+        var live = schema(hosts, 1);
+        var dropped = live.without(live.table(ORDERS).orElseThrow());
+        hosts.node(1, new NodeId("10.0.0.1-1"))
+                .orElseThrow()
+                .tell(new Node.ChangeSchema(live, dropped, hosts.system(1).ignoreRef()));
+        hosts.runFor(Duration.ofSeconds(10));
+    }
+
     @Test
-    void editsApplyToTheRingAtRestartAndAnOlderFileUndoesNothing() {
+    void aRestartCreatesMissingColumnFamiliesAndAltersNone() {
         UnaryOperator<String> original = text -> text.replace("<AutoBootstrap>true", "<AutoBootstrap>false");
         var configurations = List.of(host(1, original), host(2, original));
         try (var hosts = SimulatedHosts.of(SimulationSettings.defaults().seed(1).strict(true), configurations)) {
@@ -91,7 +102,8 @@ class StorageConfRingTest {
             assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
             var writes = new AcknowledgedWrites(hosts, Partitioner.RANDOM, number -> "10.0.0." + number);
             assertThat(writes.write(5, 1)).isEqualTo(5);
-            assertThat(schema(hosts, 1).changes()).isEmpty();
+            var initial = schema(hosts, 1);
+            assertThat(initial.changes()).isEmpty();
 
             hosts.configure(
                     1,
@@ -109,7 +121,17 @@ class StorageConfRingTest {
                             .metadata()
                             .isSuper())
                     .isTrue();
-            var described = new SchemaCatalog(edited, Partitioner.RANDOM).definitions("shop");
+            assertThat(edited.table(ORDERS)).isEqualTo(initial.table(ORDERS));
+
+            restart(hosts, 2);
+            assertThat(List.of(schema(hosts, 1), schema(hosts, 2))).containsOnly(edited);
+            assertThat(writes.missing(2)).isEmpty();
+
+            dropOrders(hosts);
+            assertThat(schema(hosts, 2).table(ORDERS)).isEmpty();
+
+            restart(hosts, 1);
+            var described = new SchemaCatalog(schema(hosts, 2), Partitioner.RANDOM).definitions("shop");
             assertThat(described.get(0).properties())
                     .containsEntry("caching/keys", "NONE")
                     .containsEntry("caching/rows_per_partition", "NONE");
@@ -117,15 +139,6 @@ class StorageConfRingTest {
                     .containsEntry("gc_grace_seconds", "99")
                     .containsEntry("caching/rows_per_partition", "ALL")
                     .containsEntry("compression/enabled", "false");
-
-            restart(hosts, 2);
-            assertThat(List.of(schema(hosts, 1), schema(hosts, 2))).containsOnly(edited);
-            assertThat(writes.missing(2)).isEmpty();
-
-            hosts.configure(1, configurations.get(0));
-            restart(hosts, 1);
-            var orders = schema(hosts, 2).table(new TableId("shop", "orders")).orElseThrow();
-            assertThat(orders.metadata().gcGrace()).isEqualTo(Duration.ofDays(10));
         }
     }
 

@@ -153,7 +153,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.nodes = new HostedNodes(starts.nodes());
         context.spawn(ReadinessLogger.create(context.getSelf(), settings, supervisor.isPresent()), "readiness");
         this.schemaFile =
-                SchemaFileUpdater.create(system, settings, disks).map(updater -> context.spawn(updater, "schema-file"));
+                SchemaFileUpdater.create(system, settings).map(updater -> context.spawn(updater, "schema-file"));
         var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
         this.listeners = settings.clients()
                 .map(ports ->

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class SchemaFileTest {
     private static final TableId ID = new TableId("shop", "orders");
+    private static final String DROP = "DROP TABLE \"shop\".\"orders\"";
     private static final TableMetadata ORDERS = TableMetadata.standard(ID);
     private static final TableOptions DEFAULTS = TableOptions.defaults();
     private static final List<Keyspace> SHOP = List.of(keyspace("shop", 1));
@@ -45,72 +46,70 @@ class SchemaFileTest {
     }
 
     @Test
-    void additionsAreCreatedEvenAtTheFirstStartOfAHost() {
-        var users = new TableId("app", "users");
-        var file = file(List.of(keyspace("app", 1), SHOP.get(0)), ORDERS, TableMetadata.standard(users));
-
-        for (var applied : List.of(ORIGINAL.values(), file.values())) {
-            var plan = file.plan(LIVE, applied);
-            assertThat(plan.changes()).containsExactly("created keyspace app", "created column family app.users");
-            assertThat(plan.schema().table(users)).isPresent();
-            assertThat(plan.warnings()).isEmpty();
-        }
+    void anUnchangedFileHasNoDifferences() {
+        assertThat(ORIGINAL.missingFrom(LIVE)).isEmpty();
+        assertThat(ORIGINAL.differencesFrom(LIVE)).isEmpty();
     }
 
     @Test
-    void anEditOfAnOlderFileChangesOnlyTheEditedValue() {
-        var grace = DEFAULTS.withGcGrace(Duration.ofSeconds(99));
-        var first = file(List.of(keyspace("shop", 2)), ORDERS.with(grace)).plan(LIVE, ORIGINAL.values());
-        assertThat(first.changes().get(0)).contains("{replication_factor=2}", "run repair");
+    void anAddedKeyspaceIsCreatedBeforeItsColumnFamilies() {
+        var users = TableMetadata.standard(new TableId("app", "users"));
+        var file = file(List.of(keyspace("app", 1), SHOP.get(0)), ORDERS, users);
 
-        var second = file(SHOP, ORDERS.with(DEFAULTS.withCaches(7, 5).withColumnIndexSize(1024)))
-                .plan(first.schema(), ORIGINAL.values());
+        assertThat(file.missingFrom(LIVE))
+                .map(SchemaFile::title)
+                .containsExactly("keyspace app", "column family app.users");
+    }
 
-        assertThat(second.schema().metadata())
-                .containsExactly(ORDERS.with(grace.withCaches(7, 5).withColumnIndexSize(1024)));
-        assertThat(second.schema().keyspaces()).isEqualTo(first.schema().keyspaces());
-        assertThat(second.warnings()).hasSize(2).allMatch(warning -> warning.contains("Copy the live value"));
+    @Test
+    void eachEditedOptionIsReportedWithItsRemedy() {
+        var edited =
+                DEFAULTS.withGcGrace(Duration.ofSeconds(99)).withCaches(7, 5).withColumnIndexSize(1024);
+        var file = file(SHOP, ORDERS.with(edited));
+
+        assertThat(file.missingFrom(LIVE)).isEmpty();
+        assertThat(file.differencesFrom(LIVE))
+                .zipSatisfy(
+                        List.of("GCGraceSeconds=99", "ColumnIndexSizeInKB=1", "KeysCached=7", "RowsCached=5"),
+                        (warning, option) -> assertThat(warning)
+                                .contains(option + " in the file", "The live value applies", DROP, "restart"));
+    }
+
+    @Test
+    void anEditedReplicationFactorNeedsAlterKeyspace() {
+        assertThat(file(List.of(keyspace("shop", 2)), ORDERS).differencesFrom(LIVE))
+                .singleElement()
+                .asString()
+                .contains("{replication_factor=2} in the file", "ALTER KEYSPACE");
     }
 
     @Test
     void aNewComparatorAppliesOnlyAfterTheTableIsDropped() {
         var file = file(SHOP, TableMetadata.superFamily(ID, ComparatorType.ASCII, ComparatorType.BYTES));
 
-        var refused = file.plan(LIVE, ORIGINAL.values());
-        assertThat(refused.schema()).isEqualTo(LIVE);
-        assertThat(refused.warnings()).singleElement().asString().contains("DROP TABLE \"shop\".\"orders\"");
+        assertThat(file.missingFrom(LIVE)).isEmpty();
+        assertThat(file.differencesFrom(LIVE)).singleElement().asString().contains("ColumnType=Super", DROP);
 
-        var created = file.plan(dropped(LIVE), refused.applied());
-        assertThat(created.schema().metadata().get(0).isSuper()).isTrue();
-        assertThat(created.applied()).isEqualTo(file.values());
-        assertThat(created.warnings()).isEmpty();
+        var created = dropped(LIVE).with(file.missingFrom(dropped(LIVE)).get(0));
+        assertThat(file.differencesFrom(created)).isEmpty();
     }
 
     @Test
-    void aRemovedColumnFamilyKeepsItsDataAndADroppedOneReturnsOnlyWhenAddedAgain() {
-        var removed = file(SHOP).plan(LIVE, ORIGINAL.values());
-        assertThat(removed.schema()).isEqualTo(LIVE);
-        assertThat(removed.warnings()).singleElement().asString().contains("remains in the ring");
-
-        var older = ORIGINAL.plan(dropped(LIVE), ORIGINAL.values());
-        assertThat(older.schema().tables()).isEmpty();
-        assertThat(older.warnings()).singleElement().asString().contains("was dropped");
-
-        assertThat(ORIGINAL.plan(dropped(LIVE), removed.applied()).schema().tables())
-                .hasSize(1);
+    void aColumnFamilyThatOnlyTheRingOrOnlyTheFileHasIsReported() {
+        assertThat(file(SHOP).differencesFrom(LIVE)).singleElement().asString().contains("remains in the ring");
+        assertThat(ORIGINAL.differencesFrom(dropped(LIVE)))
+                .singleElement()
+                .asString()
+                .contains("was dropped");
     }
 
     @Test
-    void aTableThatAClientCreatedIsNotChanged() {
+    void aTableThatAClientCreatedIsNotReplaced() {
         var key = new ColumnDefinition("k", ColumnDefinition.Kind.PARTITION_KEY, 0, false, "int");
         var live = dropped(LIVE).with(TableDefinition.of(ORDERS, List.of(key), List.of(), new TreeMap<>()));
-        var file = file(SHOP, ORDERS.with(DEFAULTS.withCaches(7, 5)));
 
-        var plan = file.plan(live, ORIGINAL.values());
-
-        assertThat(plan.schema()).isEqualTo(live);
-        assertThat(plan.warnings()).singleElement().asString().contains("created with CQL");
-        assertThat(file.plan(dropped(live), plan.applied()).schema().tables()).hasSize(1);
+        assertThat(ORIGINAL.missingFrom(live)).isEmpty();
+        assertThat(ORIGINAL.differencesFrom(live)).singleElement().asString().contains("created with CQL", DROP);
     }
 
     @Test
@@ -118,7 +117,9 @@ class SchemaFileTest {
         var table = ORDERS.with(DEFAULTS.withCaches(DEFAULTS.keysCached(), 1));
         var file = new SchemaFile(ring(SHOP, table), Map.of(ID, new CacheFractions(0, 1)));
 
-        assertThat(file.plan(LIVE, ORIGINAL.values()).changes())
-                .containsExactly("set RowsCached=100% in column family shop.orders");
+        assertThat(file.differencesFrom(LIVE))
+                .singleElement()
+                .asString()
+                .contains("RowsCached=100% in the file", "The larger cache applies");
     }
 }

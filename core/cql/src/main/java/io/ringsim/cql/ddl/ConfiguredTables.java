@@ -28,8 +28,7 @@ final class ConfiguredTables {
         CqlError.check(
                 !table.columns().isEmpty(),
                 "Table '" + table.metadata().id()
-                        + "' is defined by the ring's configuration and cannot be altered or indexed; create the table with CREATE TABLE instead,"
-                        + " or, if it comes from a storage-conf.xml, edit its options there and restart the host");
+                        + "' is defined by the ring's configuration and cannot be altered or indexed; create the table with CREATE TABLE instead");
     }
 
     /**
