@@ -1,11 +1,9 @@
 package io.ringsim.gossip.cassandra;
 
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.gossip.GossipState;
 import io.ringsim.gossip.SimulatedMembershipLayer;
-import io.ringsim.network.DirectNetwork;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.Route;
@@ -13,6 +11,8 @@ import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Clock;
+import io.ringsim.runtime.EventQueue;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
 import io.ringsim.spi.Membership;
@@ -25,10 +25,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Cassandra's gossip protocol for one ring, in a simulation or in a single real actor system. {@link #member} creates
- * the {@link Gossiper} of a node. This object stores each endpoint state once for all gossipers, and provides their
- * clock, network and random number generators. It therefore cannot span actor systems; use {@code ClusterLayer} for
- * that.
+ * Cassandra's gossip protocol for one simulated ring. {@link #member} creates the {@link Gossiper} of a node. This object
+ * stores each endpoint state once for all gossipers, and provides their clock, network and random number generators. It
+ * is not thread-safe; real actor systems use {@code ClusterLayer}.
  */
 public final class Gossip implements SimulatedMembershipLayer {
     /** An already converged ring: its members, and the state versions that all of them start with. */
@@ -37,7 +36,9 @@ public final class Gossip implements SimulatedMembershipLayer {
         static final PreloadedRing EMPTY = new PreloadedRing(new TreeMap<>(), new BitSet(), List.of(), Digests.NONE);
     }
 
-    private final Environment environment;
+    private final Clock clock;
+    private final EventQueue events;
+    private final SimulatedNetwork network;
     private final Randomness randomness;
     private final GossipSettings settings;
     private final Directory directory = new Directory();
@@ -47,27 +48,17 @@ public final class Gossip implements SimulatedMembershipLayer {
     private final SortedMap<NodeId, PeerVersions> views = new TreeMap<>();
     private PreloadedRing preloadedRing = PreloadedRing.EMPTY;
 
-    private Gossip(Environment environment, Randomness randomness, GossipSettings settings) {
-        this.environment = environment;
-        this.randomness = randomness;
+    private Gossip(Simulation simulation, SimulatedNetwork network, GossipSettings settings) {
+        this.clock = simulation.clock();
+        this.events = simulation.events();
+        this.network = network;
+        this.randomness = simulation.randomness().fork("gossip");
         this.settings = settings;
         this.exchange = new Exchange(directory, settings.rules().wire());
     }
 
     public static Gossip of(Simulation simulation, SimulatedNetwork network, GossipSettings settings) {
-        return new Gossip(
-                new Environment.Simulated(simulation.clock(), simulation.events(), network),
-                simulation.randomness().fork("gossip"),
-                settings);
-    }
-
-    /**
-     * Creates gossip for nodes in an application's actor system, using that system's clock. The membership actors may
-     * be spawned under any parent and on any dispatcher.
-     */
-    public static Gossip embedded(ActorSystem<?> system, DirectNetwork network, GossipSettings settings) {
-        return new Gossip(
-                new Environment.Real(system, network, new Object()), Randomness.of(system, "gossip"), settings);
+        return new Gossip(simulation, network, settings);
     }
 
     @Override
@@ -101,7 +92,7 @@ public final class Gossip implements SimulatedMembershipLayer {
             NodeId node, Location location, int generation, String schema, GossipSettings own) {
         return Behaviors.transformMessages(
                 Membership.Command.class,
-                environment.exclusive(Gossiper.create(this, own, node, location, generation, schema)),
+                Gossiper.create(this, own, node, location, generation, schema),
                 builder -> builder.match(Membership.Command.class, Gossiper.LocalCommand::new));
     }
 
@@ -160,7 +151,7 @@ public final class Gossip implements SimulatedMembershipLayer {
     }
 
     Network network() {
-        return environment.network();
+        return network;
     }
 
     Randomness forkRandom(String name) {
@@ -174,22 +165,22 @@ public final class Gossip implements SimulatedMembershipLayer {
     }
 
     long nanos() {
-        return environment.clock().nanos();
+        return clock.nanos();
     }
 
     /**
      * Returns the monotonic time in milliseconds. It wraps around after 24 days, so only differences are meaningful.
      */
     int millis() {
-        return (int) (environment.clock().nanos() / 1_000_000);
+        return (int) (clock.nanos() / 1_000_000);
     }
 
     long epochSeconds() {
-        return environment.clock().instant().getEpochSecond();
+        return clock.instant().getEpochSecond();
     }
 
     long epochMillis() {
-        return environment.clock().instant().toEpochMilli();
+        return clock.instant().toEpochMilli();
     }
 
     /**
@@ -199,15 +190,15 @@ public final class Gossip implements SimulatedMembershipLayer {
      */
     long echo(NodeId from, NodeId to) {
         int bytes = settings.rules().wire().envelope();
-        long there = environment.probe(from, to, new GossipMessage.Echo(bytes));
+        long there = network.probe(from, to, GossipMessage.CHANNEL, new GossipMessage.Echo(bytes));
         if (there == Route.LOST || !running.containsKey(to)) {
             return Route.LOST;
         }
-        long back = environment.probe(to, from, new GossipMessage.EchoReply(bytes));
+        long back = network.probe(to, from, GossipMessage.CHANNEL, new GossipMessage.EchoReply(bytes));
         return back == Route.LOST ? Route.LOST : there + back;
     }
 
     void schedule(long nanos, Runnable task) {
-        environment.schedule(nanos, task);
+        events.schedule(nanos, task);
     }
 }
