@@ -164,7 +164,7 @@ final class DataChannelContent implements SessionContent {
             DataChannels.Connector channel) {
         return Source.fromGraph(new FileSource())
                 .via(new ThrottleStage(limits.clock(), limits.throttles(), wire.toOtherDatacenter()))
-                .toMat(new DataChannelSink(id, wire, selection, channel, limits, store, this::tell), Keep.both())
+                .toMat(new DataChannelSink(id, selection, channel, limits, store, this::tell), Keep.both())
                 .withAttributes(ActorAttributes.dispatcher(SEND_DISPATCHER));
     }
 

@@ -35,7 +35,6 @@ final class DataChannelSink
     private final Inlet<Piece> in = Inlet.create("DataChannelSink.in");
     private final SinkShape<Piece> shape = SinkShape.of(in);
     private final SessionId id;
-    private final SessionWire wire;
     private final String selection;
     private final DataChannels.Connector opening;
     private final StreamLimits limits;
@@ -44,14 +43,12 @@ final class DataChannelSink
 
     DataChannelSink(
             SessionId id,
-            SessionWire wire,
             String selection,
             DataChannels.Connector opening,
             StreamLimits limits,
             ActorRef<LocalStore.Command> store,
             Consumer<StreamSession.Local> session) {
         this.id = id;
-        this.wire = wire;
         this.selection = selection;
         this.opening = opening;
         this.limits = limits;
@@ -133,8 +130,6 @@ final class DataChannelSink
                     open(out);
                 }
                 if (file != null && channel != null) {
-                    // Counted before sending, so that the count never lags behind the bytes received.
-                    wire.carried(piece.length());
                     file.transfer(piece.offset(), piece.length(), channel);
                 }
             } catch (IOException failed) {

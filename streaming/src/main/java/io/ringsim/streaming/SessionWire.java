@@ -12,9 +12,4 @@ record SessionWire(Network network, NodeId self, NodeId peer, boolean toOtherDat
     void send(StreamMessage message) {
         network.send(self, peer, CHANNEL, message);
     }
-
-    /** Adds bytes sent over a data channel to the network's traffic statistics. */
-    void carried(long bytes) {
-        network.recordTransfer(self, peer, "Content", bytes);
-    }
 }

@@ -4,7 +4,6 @@ import static io.ringsim.streaming.RealNodes.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import io.ringsim.network.Traffic;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.TokenRange;
@@ -66,9 +65,6 @@ class DataChannelStreamingTest {
                     assertThat(session.filesReceived()).isEqualTo(range.equals(ALL) ? 2 * 8 : 2);
                 });
                 nodes.hasRows(target, 0, ROWS, BYTES, range);
-                long bytes = finished.sessions().get(0).bytesReceived();
-                assertThat(nodes.network.traffic())
-                        .contains(new Traffic.Entry(source.id(), target.id(), "Content", new Traffic.Amount(0, bytes)));
                 nodes.awaitIdle(source);
                 nodes.awaitIdle(target);
             }

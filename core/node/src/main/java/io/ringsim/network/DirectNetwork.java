@@ -3,9 +3,7 @@ package io.ringsim.network;
 import io.ringsim.ring.NodeId;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -29,8 +27,6 @@ public final class DirectNetwork implements Network {
 
     private final NavigableMap<Port, Inbox<?>> inboxes = new ConcurrentSkipListMap<>(Port.ORDER);
     private final NavigableSet<End> ends = new ConcurrentSkipListSet<>(End.ORDER);
-    private final Map<NodeId, Integer> numbers = new HashMap<>();
-    private final Traffic traffic = new Traffic();
     private volatile List<NodeId> isolated = List.of();
 
     @Override
@@ -92,32 +88,8 @@ public final class DirectNetwork implements Network {
         return first != null && first.node().equals(node);
     }
 
-    /** Adds a message that is sent over another network to the traffic statistics. */
-    public void count(NodeId from, NodeId to, WireMessage message) {
-        synchronized (traffic) {
-            traffic.count(number(from), number(to), message.kind(), 1, Math.max(1, message.wireBytes()));
-        }
-    }
-
-    @Override
-    public void recordTransfer(NodeId from, NodeId to, String kind, long bytes) {
-        synchronized (traffic) {
-            traffic.count(number(from), number(to), kind, 0, bytes);
-        }
-    }
-
-    /** Returns the traffic statistics so far. */
-    public List<Traffic.Entry> traffic() {
-        synchronized (traffic) {
-            return traffic.entries();
-        }
-    }
-
     @SuppressWarnings("unchecked")
     private <M extends WireMessage> boolean deliver(NodeId from, NodeId to, Channel<M> channel, M message) {
-        if (!from.equals(to)) {
-            count(from, to, message);
-        }
         var inbox = isPartitioned(from, to) ? null : (@Nullable Inbox<M>) inboxes.get(new Port(to, channel.name()));
         if (inbox != null) {
             inbox.received(from, message);
@@ -130,15 +102,5 @@ public final class DirectNetwork implements Network {
         if (inbox != null) {
             inbox.connectionLost(end.peer(), "connection reset by " + end.peer());
         }
-    }
-
-    private int number(NodeId node) {
-        var known = numbers.get(node);
-        if (known == null) {
-            traffic.register(node);
-            known = numbers.size();
-            numbers.put(node, known);
-        }
-        return known;
     }
 }

@@ -14,11 +14,4 @@ public interface Network {
 
     /** Sends a message without blocking. A message from a node to itself has no network cost and is never lost. */
     <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message);
-
-    /**
-     * Adds bytes that were sent over a separate connection to the traffic statistics, if this network keeps any.
-     *
-     * @param kind the category to count the bytes under, like {@link WireMessage#kind()}
-     */
-    default void recordTransfer(NodeId from, NodeId to, String kind, long bytes) {}
 }

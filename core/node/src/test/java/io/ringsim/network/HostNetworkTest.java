@@ -11,7 +11,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 /** Runs the network contract with node b on a different host from nodes a and c. */
 class HostNetworkTest extends NetworkContract {
@@ -84,19 +83,5 @@ class HostNetworkTest extends NetworkContract {
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    @Test
-    void countsBytesAsDirectNetworkDoes() {
-        var a = new NodeId("a");
-        var b = new NodeId("b");
-
-        here.send(a, b, Letter.RADIO, new Letter("x", 30));
-        here.send(a, b, Letter.POST, new Letter("y", 12));
-        here.send(a, a, Letter.RADIO, new Letter("z", 99));
-
-        assertThat(here.traffic())
-                .filteredOn(entry -> entry.from().equals(a))
-                .containsExactly(new Traffic.Entry(a, b, "Letter", new Traffic.Amount(2, 42)));
     }
 }

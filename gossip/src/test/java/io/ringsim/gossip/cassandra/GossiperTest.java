@@ -2,7 +2,10 @@ package io.ringsim.gossip.cassandra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.network.Channel;
+import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.LinkSet;
+import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.spi.Membership;
@@ -189,10 +192,19 @@ class GossiperTest {
     void aNewNodeStaysInItsShadowRoundUntilASeedReplies() {
         try (var world = new GossipWorld(11).ring(3).recording()) {
             var cut = world.network.partition(LinkSet.around(GossipWorld.ids("n4")));
+            var sentByNewNode = new ArrayList<String>();
+            world.network.observe(new NetworkObserver() {
+                @Override
+                public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+                    if (from.equals(GossipWorld.id("n4"))) {
+                        sentByNewNode.add(message.kind());
+                    }
+                }
+            });
             world.start("n4");
             world.announce("n4", Status.BOOT, 4);
             world.run(20);
-            assertThat(world.network.traffic().sentBy(GossipWorld.id("n4"))).containsOnlyKeys("Syn");
+            assertThat(sentByNewNode).containsOnly("Syn");
             cut.heal();
             world.run(30);
 

@@ -11,12 +11,10 @@ import io.ringsim.network.Channel;
 import io.ringsim.network.DirectNetwork;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
-import io.ringsim.network.Traffic;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.wire.Kinds;
 import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.NodeId;
-import java.util.List;
 
 /**
  * The real-time network of one host in a multi-host cluster. Messages between local nodes are delivered immediately, as
@@ -129,21 +127,10 @@ public final class HostNetwork implements Network, AutoCloseable {
             direct.send(from, to, channel, message);
             return;
         }
-        direct.count(from, to, message);
         boolean isReliable = channel.guarantee() == Channel.Guarantee.RELIABLE;
         var kind = Kinds.nameOf(message.getClass());
         service.tell(new MessagingService.Dispatch(
                 from, to, channel.name(), isReliable, kind, Bytes.wrap(codec.write(message)), host));
-    }
-
-    @Override
-    public void recordTransfer(NodeId from, NodeId to, String kind, long bytes) {
-        direct.recordTransfer(from, to, kind, bytes);
-    }
-
-    /** Returns the traffic that this host's nodes have sent, like {@link DirectNetwork#traffic()}. */
-    public List<Traffic.Entry> traffic() {
-        return direct.traffic();
     }
 
     /**

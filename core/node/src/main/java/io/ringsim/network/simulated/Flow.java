@@ -19,9 +19,6 @@ final class Flow {
 
     int inFlight;
 
-    /** The slot hint from the last traffic count. */
-    int counter;
-
     /** The time at which the flow's latest message reaches the receiver's network interface. */
     long lastArrival;
 

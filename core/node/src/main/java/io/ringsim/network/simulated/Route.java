@@ -18,9 +18,6 @@ public final class Route<M extends WireMessage> {
     private final NetworkNode from;
     private final NetworkNode to;
     private final OpenChannel channel;
-    private String kind = "";
-    private int kindNumber;
-    private int counter;
 
     Route(Wire wire, Traffic traffic, NetworkNode from, NetworkNode to, OpenChannel channel) {
         this.wire = wire;
@@ -64,11 +61,6 @@ public final class Route<M extends WireMessage> {
 
     /** Adds the given number of copies of the datagram to the traffic statistics. */
     public void count(long messages, M datagram) {
-        if (!kind.equals(datagram.kind())) {
-            kind = datagram.kind();
-            kindNumber = traffic.kindOf(kind);
-        }
-        long bytes = messages * datagram.wireBytes();
-        counter = traffic.count(from.index, to.index, kindNumber, messages, bytes, counter);
+        traffic.count(datagram.kind(), messages, messages * datagram.wireBytes());
     }
 }

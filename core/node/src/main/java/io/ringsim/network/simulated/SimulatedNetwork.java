@@ -125,10 +125,7 @@ public final class SimulatedNetwork implements Network {
         return new Route<>(wire, traffic, networkNode(from), networkNode(to), open(channel));
     }
 
-    /**
-     * Like {@link Route#probe}, for datagrams that have few distinct sizes and can be sent between any pair of nodes.
-     * Their traffic counters take two bytes per receiver, kind and size.
-     */
+    /** Like {@link Route#probe}, for datagrams between so many pairs of nodes that the caller keeps no routes. */
     public <M extends WireMessage> long probe(NodeId from, NodeId to, Channel<M> channel, M datagram) {
         var sender = networkNode(from);
         if (!sender.up) {
@@ -136,7 +133,7 @@ public final class SimulatedNetwork implements Network {
         }
         var receiver = networkNode(to);
         var open = open(channel);
-        traffic.countSmall(sender.index, receiver.index, datagram.kind(), datagram.wireBytes());
+        traffic.count(datagram.kind(), 1, datagram.wireBytes());
         return receiver.inbox(open) == null ? Route.LOST : wire.probe(sender, receiver, open, datagram);
     }
 
@@ -282,7 +279,6 @@ public final class SimulatedNetwork implements Network {
                 new Ingress(wire, new InterfaceLoad(ingress, random)));
         byNode.put(node, networkNode);
         nodes.add(networkNode);
-        traffic.register(node);
         return networkNode;
     }
 

@@ -42,8 +42,7 @@ final class Wire {
     /** Called when the sender starts to transmit a packet. The transmission ends at {@code sentAt}. */
     void transmit(Packet packet) {
         var flow = packet.flow;
-        flow.counter =
-                traffic.count(flow.from.index, flow.to.index, packet.message.kind(), 1, packet.bytes, flow.counter);
+        traffic.count(packet.message.kind(), 1, packet.bytes);
         if (links.isCut(flow.from, flow.to)) {
             drop(packet, "partition");
             return;

@@ -205,7 +205,7 @@ class FaultsTest {
         network.detach(N2);
         assertThat(probe()).isEqualTo(Route.LOST);
 
-        assertThat(network.traffic().sentBy(N1).get("Letter")).isEqualTo(new Traffic.Amount(4, 400));
+        assertThat(network.traffic().total().get("Letter")).isEqualTo(new Traffic.Amount(4, 400));
         world.run();
         assertThat(world.calls).isEmpty();
     }

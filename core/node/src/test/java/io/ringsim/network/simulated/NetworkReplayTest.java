@@ -5,7 +5,6 @@ import static io.ringsim.network.simulated.NetworkWorld.N2;
 import static io.ringsim.network.simulated.NetworkWorld.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.network.CounterTable;
 import io.ringsim.network.Letter;
 import io.ringsim.network.Traffic;
 import io.ringsim.ring.NodeId;
@@ -13,7 +12,6 @@ import io.ringsim.runtime.Randomness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,44 +43,21 @@ class NetworkReplayTest {
     void trafficCountsMatchTheMessagesSent(long seed) {
         var random = Randomness.of(seed);
         var world = NetworkWorld.steady().attach(N1, N2, N3);
-        Map<String, Traffic.Amount> model = new TreeMap<>();
+        long messages = 0;
+        long bytes = 0;
         for (int i = 0; i < 2_000; i++) {
             var from = random.pick(List.of(N1, N2, N3));
             var to = random.pick(List.of(N1, N2, N3));
             var letter = new Letter("x", 1 + random.nextInt(1_000));
             world.network.send(from, to, random.withProbability(0.5) ? Letter.POST : Letter.RADIO, letter);
             if (!from.equals(to)) {
-                model.merge(
-                        from + " " + to + " Letter", new Traffic.Amount(1, letter.wireBytes()), Traffic.Amount::plus);
+                messages++;
+                bytes += letter.wireBytes();
             }
         }
         world.run();
 
-        var entries = world.network.traffic().entries();
-        assertThat(entries)
-                .extracting(entry -> entry.from() + " " + entry.to() + " " + entry.kind())
-                .containsExactlyElementsOf(model.keySet());
-        assertThat(entries).extracting(Traffic.Entry::amount).containsExactlyElementsOf(model.values());
-        assertThat(world.network.traffic().total().get("Letter"))
-                .isEqualTo(model.values().stream().reduce(new Traffic.Amount(0, 0), Traffic.Amount::plus));
-    }
-
-    @Test
-    void countersKeepThousandsOfPeersApart() {
-        var table = new CounterTable();
-        for (int round = 0; round < 3; round++) {
-            for (int to = 0; to < 5_000; to++) {
-                table.add(to, to % 7, 1, to, 0);
-            }
-        }
-
-        int[] seen = {0};
-        table.forEach((to, kind, amount) -> {
-            seen[0]++;
-            assertThat(kind).isEqualTo(to % 7);
-            assertThat(amount).isEqualTo(new Traffic.Amount(3, 3L * to));
-        });
-        assertThat(seen[0]).isEqualTo(5_000);
+        assertThat(world.network.traffic().total()).isEqualTo(Map.of("Letter", new Traffic.Amount(messages, bytes)));
     }
 
     private static NetworkWorld busy(long seed) {

@@ -62,9 +62,4 @@ final class DelayingNetwork implements Network {
         }
         direct.send(from, to, channel, message);
     }
-
-    @Override
-    public void recordTransfer(NodeId from, NodeId to, String kind, long bytes) {
-        direct.recordTransfer(from, to, kind, bytes);
-    }
 }
