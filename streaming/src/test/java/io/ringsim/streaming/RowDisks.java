@@ -15,6 +15,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Tracing;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.Storage;
 import io.ringsim.storage.disk.CorruptFile;
@@ -170,7 +171,9 @@ final class RowDisks implements RandomStreams.Disks {
                 return "nothing";
             }
             var path = directory + "/" + random.pick(files);
-            disk(node).flip(path, random);
+            try (var file = disk(node).openRead(path)) {
+                disk(node).flip(path, random.nextLong(file.size()), random.nextInt(Byte.SIZE));
+            }
             return node + ":" + path;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -224,7 +227,7 @@ final class RowDisks implements RandomStreams.Disks {
         int found = 0;
         try {
             for (var key : keys) {
-                var read = engine(at).read(PartitionQuery.all(table, key));
+                var read = engine(at).read(PartitionQuery.all(table, key), Tracing.NONE);
                 if (!read.isEmpty()) {
                     assertThat(read).isEqualTo(row(table, key));
                     found++;

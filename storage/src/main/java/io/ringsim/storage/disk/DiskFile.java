@@ -62,9 +62,6 @@ public interface DiskFile extends Closeable {
      */
     void force(boolean metadata) throws IOException;
 
-    /** Truncates the file to the given size. Does nothing if the file is not larger. */
-    void truncate(long size) throws IOException;
-
     @Override
     void close() throws IOException;
 }

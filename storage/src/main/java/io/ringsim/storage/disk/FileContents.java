@@ -14,10 +14,8 @@ final class FileContents {
     /** The sector size in bytes. A sector is written atomically. */
     private static final int SECTOR = 512;
 
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
-
-    /** An unsynced change: a write at a position, or a truncation to that position. */
-    private record Change(long position, ByteBuffer bytes, boolean truncates, long sizeAfter) {}
+    /** An unsynced write. */
+    private record Change(long position, ByteBuffer bytes, long sizeAfter) {}
 
     /** Whether unsynced changes are recorded one by one, so that a crash can keep some of them. */
     private final boolean recordsChanges;
@@ -72,7 +70,7 @@ final class FileContents {
         long end = position + bytes.length;
         size = Math.max(size, end);
         apply(position, bytes, current, durable);
-        recordChange(new Change(position, ByteBuffer.wrap(bytes), false, size));
+        recordChange(new Change(position, ByteBuffer.wrap(bytes), size));
         for (long page = position / Pages.PAGE; page * Pages.PAGE < end; page++) {
             changedPages.add((int) page);
         }
@@ -93,18 +91,6 @@ final class FileContents {
             to.write((int) (at / Pages.PAGE), within, bytes, done, some, shared);
             done += some;
         }
-    }
-
-    void truncate(long to) {
-        if (to >= size) {
-            return;
-        }
-        for (long page = to / Pages.PAGE; page * Pages.PAGE < size; page++) {
-            changedPages.add((int) page);
-        }
-        size = to;
-        recordChange(new Change(to, NOTHING, true, to));
-        current.truncate(to, durable);
     }
 
     void force() {
@@ -140,17 +126,9 @@ final class FileContents {
         if (random.withProbability(0.3)) {
             sizeAfter = unsynced.size() - 1;
         }
-        for (int i = 0; i < unsynced.size(); i++) {
-            var change = unsynced.get(i);
-            if (!change.truncates()) {
-                apply(change.position(), change.bytes().array(), buffered, durable);
-                writeBack(change, buffered, left, random);
-                continue;
-            }
-            buffered.truncate(change.position(), durable);
-            if (i <= sizeAfter) {
-                left.truncate(change.position(), durable);
-            }
+        for (var change : unsynced) {
+            apply(change.position(), change.bytes().array(), buffered, durable);
+            writeBack(change, buffered, left, random);
         }
         long sizeLeft = sizeAfter < 0 ? durableSize : unsynced.get(sizeAfter).sizeAfter();
         left.truncate(sizeLeft, durable);

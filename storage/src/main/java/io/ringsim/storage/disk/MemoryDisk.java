@@ -147,13 +147,6 @@ public final class MemoryDisk implements Disk {
         }
 
         @Override
-        public void truncate(long size) throws IOException {
-            synchronized (disk) {
-                file.truncate(size);
-            }
-        }
-
-        @Override
         public void close() throws IOException {
             synchronized (disk) {
                 file.close();

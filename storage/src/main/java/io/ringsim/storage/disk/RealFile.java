@@ -124,15 +124,6 @@ final class RealFile implements DiskFile {
     }
 
     @Override
-    public void truncate(long size) throws IOException {
-        try {
-            channel.truncate(size);
-        } catch (IOException failed) {
-            throw RealDisk.failure(path, failed);
-        }
-    }
-
-    @Override
     public void close() throws IOException {
         windows = List.of();
         try {

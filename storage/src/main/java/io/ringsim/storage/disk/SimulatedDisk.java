@@ -80,7 +80,7 @@ public final class SimulatedDisk implements Disk {
 
     /**
      * Returns the simulated duration, in nanoseconds, of the operations since the previous call. Returns
-     * {@link Long#MAX_VALUE} if an operation is stuck or the disk hangs.
+     * {@link Long#MAX_VALUE} if the disk hangs.
      */
     public long takeCost() {
         long taken = hung.isPresent() ? Long.MAX_VALUE : cost;
@@ -94,7 +94,7 @@ public final class SimulatedDisk implements Disk {
         return cost;
     }
 
-    /** Returns and removes the part of {@link #takeCost} that is not spent in an fsync. Returns 0 if an operation is stuck. */
+    /** Returns and removes the part of {@link #takeCost} that is not spent in an fsync. Returns 0 if the cost has overflowed. */
     long takeTransferCost() {
         long taken = cost == Long.MAX_VALUE ? 0 : cost - forceCost;
         cost -= taken;
@@ -160,12 +160,6 @@ public final class SimulatedDisk implements Disk {
      */
     public void flip(String path, long offset, int bit) throws IOException {
         find(path).flip(offset, bit);
-    }
-
-    /** Flips a random bit of a non-empty file permanently. */
-    public void flip(String path, Randomness random) throws IOException {
-        var file = find(path);
-        file.flip(random.nextLong(file.size()), random.nextInt(Byte.SIZE));
     }
 
     @Override
@@ -257,10 +251,9 @@ public final class SimulatedDisk implements Disk {
         if (!names.isDirectory(directory)) {
             throw new NoSuchFileException(directory, null, "no such directory");
         }
-        if (beginForce(directory)) {
-            names.sync(directory);
-            faults.namesChanged();
-        }
+        beginForce(directory);
+        names.sync(directory);
+        faults.namesChanged();
     }
 
     @Override
@@ -309,10 +302,8 @@ public final class SimulatedDisk implements Disk {
         }
     }
 
-    /**
-     * Charges the cost of an fsync and applies the fsync faults. Returns false if the fsync must silently do nothing.
-     */
-    boolean beginForce(String path) throws IOException {
+    /** Charges the cost of an fsync and applies the fsync faults. */
+    void beginForce(String path) throws IOException {
         long before = cost;
         charge((double) settings.nanosPerForce());
         forceCost += cost - before;
@@ -320,7 +311,6 @@ public final class SimulatedDisk implements Disk {
         if (faults.forcesFail()) {
             throw new IOException(path + ": fsync failed: the device could not write the buffered data");
         }
-        return !faults.forcesLie();
     }
 
     /** Ends an operation, and throws if a power loss is scheduled for it. */

@@ -15,10 +15,8 @@ public final class SimulatedFaults {
     private int changesLeft;
     private long powerLossAt = NEVER;
     private long noSpaceFrom = NEVER;
-    private boolean lyingForces;
     private boolean failingForces;
     private boolean readOnly;
-    private boolean stuck;
     private double slowdown = 1;
 
     /** Makes every read that is allowed to be short return a random number of bytes. */
@@ -55,11 +53,6 @@ public final class SimulatedFaults {
         noSpaceFrom = NEVER;
     }
 
-    /** Sets whether fsyncs report success without making data durable. */
-    public void lyingForces(boolean lie) {
-        lyingForces = lie;
-    }
-
     /** Sets whether fsyncs fail, as when a device loses data that the operating system had buffered. */
     public void failingForces(boolean fail) {
         failingForces = fail;
@@ -76,11 +69,6 @@ public final class SimulatedFaults {
             throw new IllegalArgumentException("the disk slowdown factor must be positive, but is " + factor);
         }
         slowdown = factor;
-    }
-
-    /** Sets whether operations never complete. Each then costs {@link Long#MAX_VALUE} nanoseconds. */
-    public void stuck(boolean stuck) {
-        this.stuck = stuck;
     }
 
     boolean isDownAt(long operation) {
@@ -105,10 +93,6 @@ public final class SimulatedFaults {
         return operation >= noSpaceFrom;
     }
 
-    boolean forcesLie() {
-        return lyingForces;
-    }
-
     boolean forcesFail() {
         return failingForces;
     }
@@ -124,7 +108,7 @@ public final class SimulatedFaults {
 
     /** Returns the duration, in nanoseconds, of an operation that takes {@code nanos} without faults. */
     long cost(double nanos) {
-        return stuck ? Long.MAX_VALUE : (long) Math.min(nanos * slowdown, Long.MAX_VALUE);
+        return (long) Math.min(nanos * slowdown, Long.MAX_VALUE);
     }
 
     void cancelPowerLoss() {

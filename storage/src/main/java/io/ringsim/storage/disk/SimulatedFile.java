@@ -101,16 +101,8 @@ final class SimulatedFile implements DiskFile {
     public void force(boolean metadata) throws IOException {
         checkOpen();
         disk.begin(path);
-        if (disk.beginForce(path)) {
-            contents.force();
-        }
-    }
-
-    @Override
-    public void truncate(long size) throws IOException {
-        beginChange();
-        contents.truncate(size);
-        disk.end(path);
+        disk.beginForce(path);
+        contents.force();
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.sstable.SSTableWriter;
 import io.ringsim.storage.table.DiskWorkMetrics;
-import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
 import io.ringsim.storage.table.MemtablePool;
 import io.ringsim.storage.table.ResourceLimits;
@@ -315,11 +314,6 @@ public final class StorageEngine implements Closeable {
         return sampler.metrics(tables, memory, replayed);
     }
 
-    /** Reads the requested rows of a partition, including tombstones. */
-    public Partition read(PartitionQuery query) throws IOException {
-        return read(query, Tracing.NONE);
-    }
-
     /** Reads the requested rows of a partition, including tombstones, and records the steps in the trace. */
     public Partition read(PartitionQuery query, Tracing tracing) throws IOException {
         var table = tables.known(query.table());
@@ -327,11 +321,6 @@ public final class StorageEngine implements Closeable {
         sync.syncWritesTo(query.key());
         table.observer().read(partition);
         return partition;
-    }
-
-    /** Reads one page of a token range. */
-    public RangePage read(RangeQuery query) throws IOException {
-        return read(query, Tracing.NONE);
     }
 
     /** Reads one page of a token range, and records the steps of an indexed read in the trace. */
@@ -361,13 +350,6 @@ public final class StorageEngine implements Closeable {
     /** Returns the total size of all tables, on disk and in memtables, in bytes. */
     public long bytes() {
         return tables.diskBytes() + memory.used();
-    }
-
-    /** Rejects further writes and flushes all tables, so that the next startup has nothing to replay. */
-    public void drain(Io.Outcome<? super Long> then) {
-        stopped = true;
-        memory.resumeAll();
-        tables.flush(FlushReason.DRAIN, then);
     }
 
     public CommitLog log() {

@@ -9,6 +9,7 @@ import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.WriteBehind;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,9 +139,7 @@ class CommitLogCorruptionTest {
             }
             int size = (int) size(disk, FIRST);
             for (int length = size; length >= 0; length--) {
-                try (var file = disk.open(FIRST)) {
-                    file.truncate(length);
-                }
+                truncateFirstSegment(disk, length);
                 var restored = new ArrayList<Replayed>();
                 try {
                     Writes.replay(disk, STOPPING, restored);
@@ -162,9 +161,7 @@ class CommitLogCorruptionTest {
         int size = (int) size(disk, FIRST);
 
         for (int length = size - LAST - 1; length >= 0; length--) {
-            try (var file = disk.open(FIRST)) {
-                file.truncate(length);
-            }
+            truncateFirstSegment(disk, length);
             assertThat(reported(disk)).as("cut to %s", length).contains(FIRST);
         }
     }
@@ -227,6 +224,17 @@ class CommitLogCorruptionTest {
     private static long size(SimulatedDisk disk, String path) throws IOException {
         try (var file = disk.openRead(path)) {
             return file.size();
+        }
+    }
+
+    private static void truncateFirstSegment(SimulatedDisk disk, int length) throws IOException {
+        var kept = ByteBuffer.allocate(length);
+        try (var file = disk.openRead(FIRST)) {
+            file.readFully(kept, 0);
+        }
+        disk.delete(FIRST);
+        try (var file = disk.create(FIRST)) {
+            file.write(kept.flip(), 0);
         }
     }
 }

@@ -68,6 +68,16 @@ class DiskContractTest {
         abstract Disk disk() throws IOException;
 
         @Test
+        void aWritePastTheEndLeavesZerosInTheGap() throws IOException {
+            try (var file = disk().create("gap")) {
+                file.write(bytes("0123"), 0);
+                file.write(bytes("x"), 6);
+
+                assertThat(read(file, 0, 7)).isEqualTo("0123\0\0x");
+            }
+        }
+
+        @Test
         void separatesKeyspacesAndTablesThatDifferOnlyInCase() throws IOException {
             var disk = disk();
             for (var table : List.of("Shop/orders", "shop/orders@1.0", "shop/Orders@1.0", "aux/nul")) {
@@ -143,19 +153,6 @@ class DiskContractTest {
 
                 assertThat(text(file.view(0, 4))).isEqualTo("0123");
                 assertThat(text(first)).isEqualTo("01");
-            }
-        }
-
-        @Test
-        void cutsAFile() throws IOException {
-            try (var file = disk().create("cut")) {
-                file.write(bytes("0123456789"), 0);
-                file.truncate(4);
-                file.truncate(8);
-
-                assertThat(file.size()).isEqualTo(4);
-                file.write(bytes("x"), 6);
-                assertThat(read(file, 0, 7)).isEqualTo("0123\0\0x");
             }
         }
 

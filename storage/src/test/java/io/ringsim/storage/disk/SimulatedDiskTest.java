@@ -163,20 +163,6 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void lyingFsyncsMakeNothingDurable() throws IOException {
-        disk.faults().lyingForces(true);
-        write(disk, "a", 1);
-        disk.syncDirectory("");
-        var seen = new ArrayList<Boolean>();
-
-        for (long seed = 0; seed < 20; seed++) {
-            seen.add(disk.crash(Randomness.of(seed)).exists("a"));
-        }
-
-        assertThat(seen).contains(true, false);
-    }
-
-    @Test
     void failsFsyncsWhenTheFaultIsInjected() throws IOException {
         disk.faults().failingForces(true);
 
@@ -234,10 +220,7 @@ class SimulatedDiskTest {
 
         disk.flip("a", 0, 7);
         assertThat(content(disk, "a")).containsExactly(0x81);
-        disk.flip("a", Randomness.of(3));
-
-        var after = content(disk.crash(Randomness.of(1)), "a").get(0);
-        assertThat(Integer.bitCount((after ^ 0x81) & 0xFF)).isEqualTo(1);
+        assertThat(content(disk.crash(Randomness.of(1)), "a")).containsExactly(0x81);
     }
 
     @Test
@@ -257,11 +240,7 @@ class SimulatedDiskTest {
         file.readFully(ByteBuffer.allocate(1000), 0);
         assertThat(measured.takeCost()).isEqualTo(10 + 1_000_000);
         assertThat(measured.takeCost()).isZero();
-
-        measured.faults().stuck(true);
-        file.force(false);
-        assertThat(measured.takeCost()).isEqualTo(Long.MAX_VALUE);
-        assertThat(measured.operations()).isEqualTo(5);
+        assertThat(measured.operations()).isEqualTo(4);
     }
 
     @Test

@@ -186,7 +186,7 @@ final class HistoryRun {
     private void closeAndOpen(boolean drained) throws IOException {
         if (drained) {
             disk.faults().clearNoSpace();
-            engine.drain(new Ignored());
+            engine.tables().flush(FlushReason.USER_FORCED, new Ignored());
             world.settle();
             if (disk.operations() >= powerLossAt) {
                 return;
@@ -300,7 +300,7 @@ final class HistoryRun {
         var next = Optional.of(first);
         while (next.isPresent()) {
             var query = next.get();
-            var page = engine.read(query);
+            var page = engine.read(query, Tracing.NONE);
             for (var partition : page.partitions()) {
                 var rows = ModelStore.seen(partition, table, Slice.ALL, now());
                 if (!rows.isEmpty()) {

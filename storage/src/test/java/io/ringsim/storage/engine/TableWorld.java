@@ -138,7 +138,7 @@ abstract class TableWorld {
     List<Partition> indexed(String value) throws IOException {
         var lookup = new Candidates.Indexed(INDEX, INDEX.term(List.of(Bytes.utf8(value))));
         return engine.read(
-                        RangeQuery.all(ORDERS.id(), Partitioner.MURMUR3, 1_000).among(lookup))
+                        RangeQuery.all(ORDERS.id(), Partitioner.MURMUR3, 1_000).among(lookup), Tracing.NONE)
                 .partitions();
     }
 

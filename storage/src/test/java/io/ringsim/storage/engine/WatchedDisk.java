@@ -133,11 +133,6 @@ final class WatchedDisk implements Disk {
         }
 
         @Override
-        public void truncate(long size) throws IOException {
-            file.truncate(size);
-        }
-
-        @Override
         public void close() throws IOException {
             file.close();
         }
