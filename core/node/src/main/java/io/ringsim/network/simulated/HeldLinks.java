@@ -19,11 +19,6 @@ public final class HeldLinks {
         return links;
     }
 
-    /** Returns the number of held messages. */
-    public int waiting() {
-        return held.size();
-    }
-
     /** Removes the hold and delivers the held messages. */
     public void release() {
         releasing.accept(this);

@@ -16,7 +16,7 @@ final class InterfaceLoad {
 
     private final BusyTime busy = new BusyTime();
     private final ResourceQueue background;
-    private Bandwidth bandwidth;
+    private final Bandwidth bandwidth;
     private @Nullable OpenChannel loaded;
     private double share = 1;
     private long countedBusy;
@@ -29,10 +29,6 @@ final class InterfaceLoad {
     InterfaceLoad(Bandwidth bandwidth, Randomness random) {
         this.bandwidth = bandwidth;
         this.background = new ResourceQueue(1, 0, random);
-    }
-
-    void limit(Bandwidth changed) {
-        bandwidth = changed;
     }
 
     void setBackground(long now, OpenChannel channel, List<SimulatedNetwork.MessageRate> rates) {

@@ -46,7 +46,6 @@ public final class SimulatedNetwork implements Network {
     private final Map<NodeId, NetworkNode> byNode = new HashMap<>();
     private final List<NetworkNode> nodes = new ArrayList<>();
     private final List<OpenChannel> channels = new ArrayList<>();
-    private boolean limited;
 
     public SimulatedNetwork(VirtualClock clock, EventQueue events, Randomness randomness, NetworkSettings settings) {
         this.wire = new Wire(clock, events, settings, traffic);
@@ -58,13 +57,6 @@ public final class SimulatedNetwork implements Network {
     /** Sets the location of a node. The default is {@code datacenter1:rack1}. */
     public void place(NodeId node, Location location) {
         networkNode(node).location = location;
-    }
-
-    /** Overrides the bandwidth limits of one node, in bytes per second. */
-    public void limit(NodeId node, long egressLimit, long ingressLimit) {
-        limited = true;
-        networkNode(node).egress.load.limit(Bandwidth.of(egressLimit));
-        networkNode(node).ingress.load.limit(Bandwidth.of(ingressLimit));
     }
 
     /**
@@ -139,7 +131,7 @@ public final class SimulatedNetwork implements Network {
 
     /** Returns whether the network is fault-free, so that every small message arrives within {@code bound}. */
     public boolean isQuiet(Duration bound) {
-        return !limited && wire.links.areQuiet(bound.toNanos());
+        return wire.links.areQuiet(bound.toNanos());
     }
 
     /** Drops all messages on the given links, including those already in flight. */

@@ -57,15 +57,16 @@ class BandwidthTest {
 
     @Test
     void theSlowerInterfaceIsTheLimit() {
-        world.attach(N1, N2);
-        world.network.limit(N2, RATE, RATE / 10);
+        var settings = new NetworkSettings(
+                SLOW.sameRack(), SLOW.sameDatacenter(), SLOW.betweenDatacenters(), RATE, RATE / 10, SLOW.tcp());
+        var slowIngress = new NetworkWorld(1, settings).attach(N1, N2);
 
         for (int i = 0; i < 3; i++) {
-            send(N1, N2, 100_000);
+            slowIngress.network.send(N1, N2, Letter.POST, new Letter("x", 100_000));
         }
-        world.run();
+        slowIngress.run();
 
-        assertThat(world.calls)
+        assertThat(slowIngress.calls)
                 .extracting(InboxCall::at)
                 .containsExactly(Duration.ofMillis(1001), Duration.ofMillis(2001), Duration.ofMillis(3001));
     }

@@ -90,7 +90,6 @@ class FaultsTest {
         world.sendDatagram(N1, N3, "elsewhere");
         world.runUntil(Duration.ofMinutes(10));
         assertThat(world.calls).extracting(InboxCall::text).containsExactly("elsewhere");
-        assertThat(hold.waiting()).isEqualTo(3);
 
         hold.release();
         world.run();
