@@ -10,7 +10,7 @@ import io.ringsim.host.HostedNode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.sim.AcknowledgedWrites;
-import io.ringsim.sim.SimulatedHosts;
+import io.ringsim.sim.DrivenHosts;
 import io.ringsim.sim.SimulatedHostsTest;
 import io.ringsim.storage.disk.SimulatedDisk;
 import java.io.IOException;
@@ -68,14 +68,14 @@ class DiskFailureReportingTest {
         return reported.lines.stream().filter(line -> line.contains(what)).toList();
     }
 
-    private static SimulatedHosts three(long seed) {
+    private static DrivenHosts three(long seed) {
         var hosts = SimulatedHostsTest.three(seed);
         List.of(1, 2, 3).forEach(hosts::start);
         assertThat(hosts.awaitServing(List.of(1, 2, 3), MINUTES)).isTrue();
         return hosts;
     }
 
-    private static String problem(SimulatedHosts hosts) {
+    private static String problem(DrivenHosts hosts) {
         return hosts.state(1).orElseThrow().nodes().get(0).problem().orElse("");
     }
 
@@ -146,7 +146,7 @@ class DiskFailureReportingTest {
     @Test
     void aDamagedCommitLogStopsItsNodeUnlessItIsToBeSkipped() throws IOException {
         var node2 = new NodeId("host2-1");
-        try (var hosts = SimulatedHosts.of(
+        try (var hosts = DrivenHosts.of(
                 SimulationSettings.defaults().seed(24).strict(true),
                 3,
                 number -> SimulatedHostsTest.configuration(number)

@@ -1,6 +1,6 @@
 package io.ringsim.server;
 
-import io.ringsim.sim.SimulatedHosts;
+import io.ringsim.sim.DrivenHosts;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -18,7 +18,7 @@ record Scraped(Map<String, String> types, Map<String, Double> values) {
             Pattern.compile("([a-z_]+(?:\\{[a-z_]+=\"[^\"]*\"(?:,[a-z_]+=\"[^\"]*\")*})?) ([0-9.E+-]+)");
 
     /** Reads what a simulated host would serve as {@code /metrics}. */
-    static Scraped of(SimulatedHosts hosts, int number, RequestMetrics requests) {
+    static Scraped of(DrivenHosts hosts, int number, RequestMetrics requests) {
 
         return of(PrometheusExporter.of(hosts.ring(number).orElseThrow(), requests));
     }

@@ -11,7 +11,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.schema.Schema;
 import io.ringsim.sim.AcknowledgedWrites;
-import io.ringsim.sim.SimulatedHosts;
+import io.ringsim.sim.DrivenHosts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,18 +72,18 @@ class StorageConfRingTest {
         }
     }
 
-    private static Schema schema(SimulatedHosts hosts, int number) {
+    private static Schema schema(DrivenHosts hosts, int number) {
         return hosts.ring(number).orElseThrow().from().orElseThrow().schema();
     }
 
-    private static void restart(SimulatedHosts hosts, int number) {
+    private static void restart(DrivenHosts hosts, int number) {
         hosts.stop(number);
         hosts.start(number);
         assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
         hosts.runFor(Duration.ofSeconds(5));
     }
 
-    private static void dropOrders(SimulatedHosts hosts) {
+    private static void dropOrders(DrivenHosts hosts) {
         var live = schema(hosts, 1);
         var dropped = live.without(live.table(ORDERS).orElseThrow());
         hosts.node(1, new NodeId("10.0.0.1-1"))
@@ -96,7 +96,7 @@ class StorageConfRingTest {
     void aRestartCreatesMissingColumnFamiliesAndAltersNone() {
         UnaryOperator<String> original = text -> text.replace("<AutoBootstrap>true", "<AutoBootstrap>false");
         var configurations = List.of(host(1, original), host(2, original));
-        try (var hosts = SimulatedHosts.of(SimulationSettings.defaults().seed(1).strict(true), configurations)) {
+        try (var hosts = DrivenHosts.of(SimulationSettings.defaults().seed(1).strict(true), configurations)) {
             hosts.start(1);
             hosts.start(2);
             assertThat(hosts.awaitOneCluster(MINUTES)).isTrue();
@@ -145,7 +145,7 @@ class StorageConfRingTest {
     @Test
     void aNodeThatJoinsTakesHalfOfTheKeysOfTheMostLoadedOne() {
         var configurations = IntStream.rangeClosed(1, 2).mapToObj(this::host).toList();
-        try (var hosts = SimulatedHosts.of(SimulationSettings.defaults().seed(1).strict(true), configurations)) {
+        try (var hosts = DrivenHosts.of(SimulationSettings.defaults().seed(1).strict(true), configurations)) {
             hosts.start(1);
             assertThat(hosts.awaitServing(List.of(1), MINUTES)).isTrue();
             var writes = new AcknowledgedWrites(hosts, Partitioner.RANDOM, number -> "10.0.0." + number);

@@ -3,8 +3,6 @@ package io.ringsim.sim;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
-import akka.cluster.typed.Cluster;
-import com.typesafe.config.ConfigFactory;
 import io.ringsim.client.RequestListener;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.HostSettings;
@@ -14,7 +12,6 @@ import io.ringsim.host.SimulatedHostDisks;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.host.config.HostConfig;
-import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
@@ -24,14 +21,12 @@ import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.EngineSettings;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
@@ -39,8 +34,7 @@ import org.apiguardian.api.API;
  * and simulated disks. Hosts are numbered from 1. Their disks survive stops and crashes.
  */
 @API(status = API.Status.INTERNAL)
-public final class SimulatedHosts implements AutoCloseable {
-    private static final Duration SECOND = Duration.ofSeconds(1);
+public class SimulatedHosts implements AutoCloseable {
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
     private static final long MEMORY = 4L << 20; // per node; small, so that one JVM can simulate many nodes
 
@@ -50,7 +44,6 @@ public final class SimulatedHosts implements AutoCloseable {
         private HostConfig config;
         private Optional<ActorSystem<RingHost.Command>> system = Optional.empty();
         private RequestListener requests = RequestListener.NONE;
-        private boolean isStopped = true;
 
         private Host(HostConfig config, SimulatedHostDisks disks) {
             this.disks = disks;
@@ -62,40 +55,21 @@ public final class SimulatedHosts implements AutoCloseable {
     private final Randomness random;
     private final List<Host> hosts = new ArrayList<>();
 
-    private SimulatedHosts(SimulationSettings world) {
+    SimulatedHosts(SimulationSettings world, List<HostConfig> configurations) {
         this.simulation = Simulation.with(world);
         this.random = simulation.randomness().fork("disks");
-    }
-
-    /**
-     * Creates the given number of hosts, without starting them.
-     *
-     * @param configuration returns the configuration of a host by its number, in the format of {@code ringsim node
-     *     --config}
-     */
-    public static SimulatedHosts of(SimulationSettings world, int hosts, Function<Integer, String> configuration) {
-        var all = new ArrayList<HostConfig>();
-        for (int number = 1; number <= hosts; number++) {
-            var written = ConfigFactory.parseString(configuration.apply(number));
-            all.add(HostConfig.of(Path.of("host" + number + ".conf"), written, () -> LibraryConfig.DEFAULTS));
+        for (var config : configurations) {
+            hosts.add(new Host(config, new SimulatedHostDisks(simulation.clock(), random)));
         }
-        return of(world, all);
     }
 
     /** Creates hosts with the given configurations, without starting them. */
     public static SimulatedHosts of(SimulationSettings world, List<HostConfig> configurations) {
-        var all = new SimulatedHosts(world);
-        configurations.forEach(
-                each -> all.hosts.add(new Host(each, new SimulatedHostDisks(all.simulation.clock(), all.random))));
-        return all;
+        return new SimulatedHosts(world, configurations);
     }
 
     public Simulation simulation() {
         return simulation;
-    }
-
-    public int size() {
-        return hosts.size();
     }
 
     /** Returns the host's address in the simulated network. */
@@ -134,23 +108,6 @@ public final class SimulatedHosts implements AutoCloseable {
                 HostConfig.SYSTEM, HostParts.of(host.disks, host.requests).host(settings), host.config.akka());
         HostParts.drainOnShutdown(system);
         host.system = Optional.of(system);
-        host.isStopped = false;
-    }
-
-    /** Advances virtual time. Hosts that terminate in order to restart are restarted, as {@code ringsim node} does. */
-    public void runFor(Duration duration) {
-        var end = simulation.now().plus(duration);
-        while (simulation.now().compareTo(end) < 0) {
-            var left = end.minus(simulation.now());
-            simulation.runFor(left.compareTo(SECOND) < 0 ? left : SECOND);
-            for (int number = 1; number <= hosts.size(); number++) {
-                if (!host(number).isStopped
-                        && !isRunning(number)
-                        && refusal(number).isEmpty()) {
-                    start(number);
-                }
-            }
-        }
     }
 
     /** Returns the disks of a stopped host: see {@link SimulatedHostDisks#byName}. */
@@ -158,31 +115,14 @@ public final class SimulatedHosts implements AutoCloseable {
         return host(number).disks.byName();
     }
 
-    /** Returns a node's disk. Each start and crash replaces the instance. */
-    public SimulatedDisk disk(int number, NodeId node) {
-        var disk = disks(number).get(node);
-        if (disk == null) {
-            throw new IllegalArgumentException("host " + number + " never had a node " + node);
-        }
-        return disk;
-    }
-
-    /** Drains a host and makes it leave the cluster, as SIGTERM does, and waits for it to terminate. */
-    public void stop(int number) {
-        host(number).isStopped = true;
-        simulation.stop(system(number));
-    }
-
     /** Simulates a power loss of a host. Data that was not fsynced is lost. */
     public void crash(int number) {
-        host(number).isStopped = true;
         simulation.crash(system(number));
         host(number).disks.processDied(true);
     }
 
     /** Kills the process of a host. Its connections are reset, and its disks keep what was not fsynced. */
     public void kill(int number) {
-        host(number).isStopped = true;
         simulation.kill(system(number));
     }
 
@@ -250,51 +190,6 @@ public final class SimulatedHosts implements AutoCloseable {
                 .toCompletableFuture();
         simulation.runUntil(answer::isDone, ASK_TIMEOUT.multipliedBy(2));
         return answer.isDone() && !answer.isCompletedExceptionally() ? Optional.of(answer.join()) : Optional.empty();
-    }
-
-    /** Runs until all nodes of the given hosts are NORMAL. Returns false on timeout. */
-    public boolean awaitServing(List<Integer> numbers, Duration within) {
-        var end = simulation.now().plus(within);
-        while (simulation.now().compareTo(end) < 0) {
-            if (numbers.stream().allMatch(this::serves)) {
-                return true;
-            }
-            runFor(SECOND);
-        }
-        return false;
-    }
-
-    /** Runs until all nodes are NORMAL and all hosts are reachable in one Akka cluster. Returns false on timeout. */
-    public boolean awaitOneCluster(Duration within) {
-        var end = simulation.now().plus(within);
-        while (simulation.now().compareTo(end) < 0) {
-            if (numbers()
-                    .allMatch(number -> isRunning(number) && reachable(number) == hosts.size() && serves(number))) {
-                return true;
-            }
-            runFor(SECOND);
-        }
-        return false;
-    }
-
-    private IntStream numbers() {
-        return IntStream.rangeClosed(1, hosts.size());
-    }
-
-    private int reachable(int number) {
-        var state = Cluster.get(system(number)).state();
-        int reachable = 0;
-        for (var member : state.getMembers()) {
-            reachable += state.getUnreachable().contains(member) ? 0 : 1;
-        }
-        return reachable;
-    }
-
-    private boolean serves(int number) {
-        return state(number)
-                .filter(state -> state.phase() == RingHost.Phase.RUNNING)
-                .filter(state -> state.nodes().stream().allMatch(node -> node.mode() == Mode.NORMAL))
-                .isPresent();
     }
 
     private Host host(int number) {

@@ -38,18 +38,18 @@ public final class AcknowledgedWrites {
      */
     private static final int TRIES = 180;
 
-    private final SimulatedHosts hosts;
+    private final DrivenHosts hosts;
     private final Partitioner partitioner;
     private final IntFunction<String> names;
     private final List<Key> acknowledged = new ArrayList<>();
     private int written;
 
-    public AcknowledgedWrites(SimulatedHosts hosts) {
+    public AcknowledgedWrites(DrivenHosts hosts) {
         this(hosts, Partitioner.MURMUR3, number -> "host" + number);
     }
 
     /** Creates the client from the host names, from which the node names are derived. */
-    public AcknowledgedWrites(SimulatedHosts hosts, Partitioner partitioner, IntFunction<String> names) {
+    public AcknowledgedWrites(DrivenHosts hosts, Partitioner partitioner, IntFunction<String> names) {
         this.hosts = hosts;
         this.partitioner = partitioner;
         this.names = names;

@@ -25,7 +25,7 @@ class DataChannelFaultsTest {
             .seed(1)
             .strict(true)
             .recorder(event -> resent += event.what().contains("SendAgain") ? 1 : 0);
-    private final SimulatedHosts hosts = SimulatedHosts.of(world, 2, number -> """
+    private final DrivenHosts hosts = DrivenHosts.of(world, 2, number -> """
                 ringsim.host {
                   name = host%1$d, listen-address = "10.0.0.%1$d", seeds = ["10.0.0.1:25520"]
                   keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }

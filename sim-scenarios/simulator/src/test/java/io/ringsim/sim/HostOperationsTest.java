@@ -46,7 +46,7 @@ class HostOperationsTest {
         return new NodeId("host" + host + "-1");
     }
 
-    private static void operate(SimulatedHosts hosts, int asked, Request request) {
+    private static void operate(DrivenHosts hosts, int asked, Request request) {
         var node = hosts.node(asked, node(asked)).orElseThrow();
         CompletableFuture<Operation.Outcome> outcome = AskPattern.<Node.Command, Operation.Outcome>ask(
                         node,
@@ -62,7 +62,7 @@ class HostOperationsTest {
 
     @Test
     void noAcknowledgedWriteIsLost() {
-        try (var hosts = SimulatedHosts.of(
+        try (var hosts = DrivenHosts.of(
                 SimulationSettings.defaults().seed(1).strict(true), 5, HostOperationsTest::configuration)) {
             List.of(1, 2, 3).forEach(hosts::start);
             assertThat(hosts.awaitServing(List.of(1, 2, 3), MINUTES)).isTrue();

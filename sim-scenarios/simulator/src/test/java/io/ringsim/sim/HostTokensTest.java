@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class HostTokensTest {
     @Test
     void foundersAndHostsThatJoinConcurrentlyGetBalancedTokens() {
-        try (var hosts = SimulatedHosts.of(SimulationSettings.defaults().seed(1).strict(true), 5, number ->
+        try (var hosts = DrivenHosts.of(SimulationSettings.defaults().seed(1).strict(true), 5, number ->
                 """
                 ringsim.host {
                   name = host%1$d, listen-address = "10.0.0.%1$d", nodes = %2$d, ring-delay = 4s

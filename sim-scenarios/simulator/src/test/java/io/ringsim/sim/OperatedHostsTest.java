@@ -32,7 +32,7 @@ class OperatedHostsTest {
     private static final NodeId FIRST = new NodeId("host4-1");
     private static final NodeId SECOND = new NodeId("host4-2");
 
-    private final SimulatedHosts hosts = SimulatedHosts.of(
+    private final DrivenHosts hosts = DrivenHosts.of(
             SimulationSettings.defaults().seed(1),
             4,
             number -> SimulatedHostsTest.configuration(number)

@@ -26,8 +26,8 @@ class OtherRingTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
 
     /** Creates hosts whose only seed is host 1. */
-    private static SimulatedHosts withOneSeed(long seed, int count) {
-        return SimulatedHosts.of(
+    private static DrivenHosts withOneSeed(long seed, int count) {
+        return DrivenHosts.of(
                 SimulationSettings.defaults().seed(seed).strict(true), count, number -> """
                 ringsim.host {
                   name = host%1$d, listen-address = "10.0.0.%1$d", rack = r%1$d, nodes = 2, num-tokens = 4
@@ -40,13 +40,13 @@ class OtherRingTest {
     }
 
     /** Starts a host, and has it found a ring without its seed. */
-    private static void foundAlone(SimulatedHosts hosts, int number) {
+    private static void foundAlone(DrivenHosts hosts, int number) {
         hosts.start(number);
         hosts.system(number).tell(new RingHost.Init(hosts.system(number).ignoreRef()));
         assertThat(hosts.awaitServing(List.of(number), MINUTES)).isTrue();
     }
 
-    private static String problem(SimulatedHosts hosts, int number) {
+    private static String problem(DrivenHosts hosts, int number) {
         return hosts.state(number).orElseThrow().nodes().get(0).problem().orElse("");
     }
 
@@ -97,7 +97,7 @@ class OtherRingTest {
                 .map(read -> new HostConfig(
                         read.name(), read.settings(), read.admin(), seeds.withFallback(read.akka()), List.of()))
                 .toList();
-        try (var hosts = SimulatedHosts.of(SimulationSettings.defaults().seed(5).strict(true), configurations)) {
+        try (var hosts = DrivenHosts.of(SimulationSettings.defaults().seed(5).strict(true), configurations)) {
             hosts.start(1);
             hosts.runFor(Duration.ofSeconds(20));
             assertThat(problem(hosts, 1)).startsWith("1 of 2 hosts have met");
@@ -172,7 +172,7 @@ class OtherRingTest {
         }
     }
 
-    private static Disk ownDisk(SimulatedHosts hosts, int number) {
+    private static Disk ownDisk(DrivenHosts hosts, int number) {
         return requireNonNull(hosts.disks(number).get(new NodeId("host")));
     }
 }

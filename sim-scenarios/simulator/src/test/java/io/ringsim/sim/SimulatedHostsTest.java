@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 public class SimulatedHostsTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
 
-    public static SimulatedHosts three(long seed) {
+    public static DrivenHosts three(long seed) {
         return hosts(seed, 3);
     }
 
-    private static SimulatedHosts hosts(long seed, int count) {
-        return SimulatedHosts.of(
+    private static DrivenHosts hosts(long seed, int count) {
+        return DrivenHosts.of(
                 SimulationSettings.defaults().seed(seed).strict(true), count, SimulatedHostsTest::configuration);
     }
 
