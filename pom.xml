@@ -676,12 +676,9 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <version>3.12.0</version>
         <configuration>
-          <!-- In the API packages, missing documentation is an error. -->
-          <doclint>all</doclint>
+          <!-- Tags are optional. ApiCommentsTest requires the comments. -->
+          <doclint>all,-missing</doclint>
           <failOnWarnings>true</failOnWarnings>
-          <additionalOptions>
-            <option>-Xdoclint/package:io.ringsim.runtime,io.ringsim.runtime.junit,io.ringsim.ring,io.ringsim.plugin,io.ringsim.data,io.ringsim.schema,io.ringsim.client,io.ringsim.membership,io.ringsim.node,io.ringsim.streaming.files,io.ringsim.host,io.ringsim.junit,io.ringsim.sim,io.ringsim.testkit</option>
-          </additionalOptions>
           <!-- The internal types of the API packages. -->
           <sourceFileExcludes>
             <exclude>io/ringsim/client/RequestListener.java</exclude>
@@ -694,6 +691,7 @@
             <exclude>io/ringsim/data/RangeTombstoneMarker.java</exclude>
             <exclude>io/ringsim/data/Unfiltered.java</exclude>
             <exclude>io/ringsim/data/UnfilteredRows.java</exclude>
+            <exclude>io/ringsim/host/CqlHooks.java</exclude>
             <exclude>io/ringsim/host/DataDirectories.java</exclude>
             <exclude>io/ringsim/host/DataFormat.java</exclude>
             <exclude>io/ringsim/host/HostDirectory.java</exclude>
@@ -722,6 +720,7 @@
             <exclude>io/ringsim/runtime/BlockingCode.java</exclude>
             <exclude>io/ringsim/runtime/BusyTime.java</exclude>
             <exclude>io/ringsim/runtime/DurationText.java</exclude>
+            <exclude>io/ringsim/runtime/RealTime.java</exclude>
             <exclude>io/ringsim/runtime/Stages.java</exclude>
             <exclude>io/ringsim/runtime/VirtualDevice.java</exclude>
             <exclude>io/ringsim/runtime/BuildTool.java</exclude>

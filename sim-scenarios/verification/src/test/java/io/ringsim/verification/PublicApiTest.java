@@ -34,7 +34,7 @@ class PublicApiTest {
 
     private static final Pattern TYPE_NAME = Pattern.compile("(?:[a-z]\\w*\\.)+[A-Z][\\w$]*");
 
-    private static final List<Class<?>> TYPES = MainClasses.ALL.stream()
+    static final List<Class<?>> TYPES = MainClasses.ALL.stream()
             .filter(type -> !type.getSimpleName().equals("package-info"))
             .<Class<?>>map(JavaClass::reflect)
             .filter(PublicApiTest::isApi)
