@@ -67,7 +67,6 @@ public final class RingMembership implements Extension {
     /**
      * Returns the extension of an actor system, and starts it on the first call.
      *
-     * @param system the application's actor system
      * @return the same instance for each call with that system
      * @throws ConfigException if {@code ringsim.membership} has an unknown key or a value of the wrong type
      */
@@ -133,7 +132,6 @@ public final class RingMembership implements Extension {
     /**
      * Removes a node that is down, from any member. A node that was only unreachable joins again when the partition heals.
      *
-     * @param name the name of the node
      * @return a stage that completes when the node is removed, and fails if the node is up or is not in the ring
      * @throws IllegalArgumentException if the name is empty or contains white space
      */

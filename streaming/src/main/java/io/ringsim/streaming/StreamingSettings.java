@@ -36,13 +36,6 @@ public record StreamingSettings(
     /**
      * Validates the settings.
      *
-     * @param protocol the streaming protocol
-     * @param maxStreamingRetries how many times a session may request corrupt files again, in total, before it fails
-     * @param resumeRetries whether a retry resumes after the last valid byte instead of resending the whole file
-     * @param throughput the outbound rate limits
-     * @param streamingConnectionsPerHost the maximum number of sessions per peer in one plan
-     * @param timeouts the session timeouts
-     * @param chunks the chunk and window sizes for content sent over the messaging network
      * @throws IllegalArgumentException if the retry limit is negative or the number of connections is less than 1
      */
     public StreamingSettings {
@@ -71,12 +64,6 @@ public record StreamingSettings(
         /**
          * Validates the timeouts.
          *
-         * @param streamingSocketTimeout how long a session may receive no message from its peer, or transfer no content
-         *     on its data channel, before it fails
-         * @param streamingKeepAlivePeriod the interval between keep-alive messages, at which the timeouts are also
-         *     checked
-         * @param streamTransferTaskTimeout how long a session may make no progress on any file before it fails, as in
-         *     Cassandra 4.1
          * @throws IllegalArgumentException if the keep-alive period is zero or longer than the socket timeout
          */
         public Timeouts {
@@ -111,9 +98,6 @@ public record StreamingSettings(
         /**
          * Validates the sizes.
          *
-         * @param bytesMin the smallest chunk size in bytes
-         * @param bytesMax the largest chunk size in bytes
-         * @param windowBytes the maximum bytes in flight per session
          * @throws IllegalArgumentException unless {@code 1 <= bytesMin <= bytesMax} and the window holds at least four
          *     chunks of {@code bytesMax}
          */
@@ -163,11 +147,7 @@ public record StreamingSettings(
                 Chunks.DEFAULT);
     }
 
-    /**
-     * {@return the defaults of the Cassandra version that uses the given protocol}
-     *
-     * @param protocol the streaming protocol
-     */
+    /** {@return the defaults of the Cassandra version that uses the given protocol} */
     public static StreamingSettings of(StreamProtocol protocol) {
         return switch (protocol) {
             case V0_6 -> profile06();
@@ -212,38 +192,25 @@ public record StreamingSettings(
      *
      * @param outbound the total outbound limit in bytes per second, or 0 for no limit
      * @param interDc the limit to other datacenters in bytes per second, or 0 for no limit
-     * @return the modified copy
      * @throws IllegalArgumentException if a limit is negative
      */
     public StreamingSettings withThroughput(long outbound, long interDc) {
         return with(Throughput.of(outbound, interDc));
     }
 
-    /**
-     * {@return a copy with the given rate limits}
-     *
-     * @param changed the new rate limits
-     */
+    /** {@return a copy with the given rate limits} */
     public StreamingSettings with(Throughput changed) {
         return new StreamingSettings(
                 protocol, maxStreamingRetries, resumeRetries, changed, streamingConnectionsPerHost, timeouts, chunks);
     }
 
-    /**
-     * {@return a copy with the given timeouts}
-     *
-     * @param changed the new timeouts
-     */
+    /** {@return a copy with the given timeouts} */
     public StreamingSettings with(Timeouts changed) {
         return new StreamingSettings(
                 protocol, maxStreamingRetries, resumeRetries, throughput, streamingConnectionsPerHost, changed, chunks);
     }
 
-    /**
-     * {@return a copy with the given chunk and window sizes}
-     *
-     * @param size the new sizes
-     */
+    /** {@return a copy with the given chunk and window sizes} */
     public StreamingSettings with(Chunks size) {
         return new StreamingSettings(
                 protocol, maxStreamingRetries, resumeRetries, throughput, streamingConnectionsPerHost, timeouts, size);
@@ -260,11 +227,7 @@ public record StreamingSettings(
                 protocol, max, resumeRetries, throughput, streamingConnectionsPerHost, timeouts, chunks);
     }
 
-    /**
-     * {@return a copy with resumed retries enabled or disabled}
-     *
-     * @param resume whether a retry resumes after the last valid byte
-     */
+    /** {@return a copy with resumed retries enabled or disabled} */
     public StreamingSettings withResumedRetries(boolean resume) {
         return new StreamingSettings(
                 protocol, maxStreamingRetries, resume, throughput, streamingConnectionsPerHost, timeouts, chunks);
@@ -273,7 +236,6 @@ public record StreamingSettings(
     /**
      * {@return a copy with the given number of sessions per peer}
      *
-     * @param sessions the maximum number of sessions per peer in one plan
      * @throws IllegalArgumentException if the number is less than 1
      */
     public StreamingSettings withConnectionsPerHost(int sessions) {
@@ -285,7 +247,6 @@ public record StreamingSettings(
      * Returns a copy with the given socket timeout. The keep-alive period is shortened to at most half of the timeout.
      *
      * @param timeout the new socket timeout, or zero for no timeout
-     * @return the modified copy
      */
     public StreamingSettings withSocketTimeout(Duration timeout) {
         return with(timeouts.withSocketTimeout(timeout));

@@ -21,9 +21,6 @@ public record Throughput(long outbound, long interDc, Optional<Throughput> entir
     /**
      * Validates the limits.
      *
-     * @param outbound the total limit
-     * @param interDc the limit to other datacenters
-     * @param entire separate limits for entire SSTables, if any
      * @throws IllegalArgumentException if a limit is negative, or if {@code entire} has separate limits itself
      */
     public Throughput {
@@ -40,7 +37,6 @@ public record Throughput(long outbound, long interDc, Optional<Throughput> entir
      *
      * @param outbound the total limit in bytes per second, or 0 for no limit
      * @param interDc the limit to other datacenters in bytes per second, or 0 for no limit
-     * @return the limits
      * @throws IllegalArgumentException if a limit is negative
      */
     public static Throughput of(long outbound, long interDc) {

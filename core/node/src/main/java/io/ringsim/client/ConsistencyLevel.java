@@ -41,8 +41,6 @@ public enum ConsistencyLevel {
      * {@return the number of replicas that must respond, not counting pending replicas} Corresponds to Cassandra's
      * {@code ConsistencyLevel.blockFor}.
      *
-     * @param replication the replication strategy of the keyspace
-     * @param ring the current ring
      * @param datacenter the coordinator's datacenter
      */
     public int required(ReplicationStrategy replication, TokenRing ring, String datacenter) {
@@ -64,13 +62,7 @@ public enum ConsistencyLevel {
                 : factors.values().stream().mapToInt(ConsistencyLevel::quorum).sum();
     }
 
-    /**
-     * {@return the quorum size of a datacenter, or of all replicas if the strategy has no per-datacenter factors}
-     *
-     * @param replication the replication strategy of the keyspace
-     * @param ring the current ring
-     * @param datacenter the name of the datacenter
-     */
+    /** {@return the quorum size of a datacenter, or of all replicas if the strategy has no per-datacenter factors} */
     public static int quorumOf(ReplicationStrategy replication, TokenRing ring, String datacenter) {
         return quorum(
                 countsDatacenters(replication)
@@ -81,8 +73,6 @@ public enum ConsistencyLevel {
     /**
      * {@return a new map of the non-zero replication factors by datacenter name} The map is empty if the strategy has
      * no per-datacenter factors.
-     *
-     * @param replication the replication strategy of the keyspace
      */
     public static SortedMap<String, Integer> datacenters(ReplicationStrategy replication) {
         var factors = new TreeMap<String, Integer>();

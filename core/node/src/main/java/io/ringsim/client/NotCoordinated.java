@@ -3,8 +3,6 @@ package io.ringsim.client;
 /**
  * The node rejected the request without contacting any replica, because the node is not a ring member or the request is
  * invalid.
- *
- * @param reason why the request was rejected
  */
 public record NotCoordinated(String reason) implements WriteOutcome, ReadOutcome, ConditionalOutcome {
     @Override

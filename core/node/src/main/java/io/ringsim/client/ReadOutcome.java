@@ -20,7 +20,6 @@ public sealed interface ReadOutcome extends RequestListener.Outcome
     /**
      * Converts the outcome of the Paxos round of a serial read.
      *
-     * @param outcome the outcome of the Paxos round
      * @return the equivalent read outcome, in which a write timeout becomes a read timeout
      */
     static ReadOutcome of(ConditionalOutcome outcome) {
@@ -39,12 +38,7 @@ public sealed interface ReadOutcome extends RequestListener.Outcome
      * @param replicas the replicas that responded, nearest first; after read repair, all of them store this result
      */
     record Found(Partition partition, List<NodeId> replicas) implements ReadOutcome {
-        /**
-         * Creates the outcome with an immutable copy of the list.
-         *
-         * @param partition the live rows up to the limit, and the tombstones
-         * @param replicas the replicas that responded, nearest first; after read repair, all of them store this result
-         */
+        /** Creates the outcome with an immutable copy of the list. */
         public Found {
             replicas = List.copyOf(replicas);
         }
@@ -65,14 +59,7 @@ public sealed interface ReadOutcome extends RequestListener.Outcome
      */
     record Page(List<Partition> partitions, int rows, Optional<RangeQuery> next, List<NodeId> replicas)
             implements ReadOutcome {
-        /**
-         * Creates the outcome with immutable copies of the lists.
-         *
-         * @param partitions the partitions, in token order
-         * @param rows the number of live rows that count toward the limit
-         * @param next the query for the next page, or empty if the range is exhausted
-         * @param replicas the replicas that responded for any part of the page
-         */
+        /** Creates the outcome with immutable copies of the lists. */
         public Page {
             partitions = List.copyOf(partitions);
             replicas = List.copyOf(replicas);
@@ -87,10 +74,6 @@ public sealed interface ReadOutcome extends RequestListener.Outcome
     /**
      * Too few replicas responded before the timeout. A stale replica counts only after it has acknowledged its read
      * repair. There are no digest requests, so every response contains data.
-     *
-     * @param level the requested consistency level
-     * @param received the number of responses received
-     * @param required the number of responses required
      */
     record ReadTimedOut(ConsistencyLevel level, int received, int required) implements ReadOutcome, ConditionalOutcome {
         @Override
@@ -108,21 +91,12 @@ public sealed interface ReadOutcome extends RequestListener.Outcome
     /**
      * The read failed because a replica responded with an error.
      *
-     * @param level the requested consistency level
      * @param received the number of successful responses
-     * @param required the number of responses required
      * @param reasons the error message of each failed replica
      */
     record ReadFailed(ConsistencyLevel level, int received, int required, SortedMap<NodeId, String> reasons)
             implements ReadOutcome, ConditionalOutcome {
-        /**
-         * Creates the outcome with an immutable copy of the map.
-         *
-         * @param level the requested consistency level
-         * @param received the number of successful responses
-         * @param required the number of responses required
-         * @param reasons the error message of each failed replica
-         */
+        /** Creates the outcome with an immutable copy of the map. */
         public ReadFailed {
             reasons = Collections.unmodifiableSortedMap(new TreeMap<>(reasons));
         }

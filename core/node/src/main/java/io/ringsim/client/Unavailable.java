@@ -3,7 +3,6 @@ package io.ringsim.client;
 /**
  * Too few replicas are alive to achieve the consistency level. The coordinator sent no requests.
  *
- * @param level the requested consistency level
  * @param required the number of replicas required; for EACH_QUORUM, in the first datacenter that has too few
  * @param alive the number of live replicas that count toward the level
  */

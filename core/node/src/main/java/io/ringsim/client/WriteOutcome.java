@@ -19,11 +19,7 @@ public sealed interface WriteOutcome extends RequestListener.Outcome
      * @param replicas the replicas that had acknowledged the write at that point, sorted by name
      */
     record Written(List<NodeId> replicas) implements WriteOutcome {
-        /**
-         * Creates the outcome with an immutable copy of the list.
-         *
-         * @param replicas the replicas that had acknowledged the write at that point, sorted by name
-         */
+        /** Creates the outcome with an immutable copy of the list. */
         public Written {
             replicas = List.copyOf(replicas);
         }
@@ -37,11 +33,6 @@ public sealed interface WriteOutcome extends RequestListener.Outcome
     /**
      * Too few replicas acknowledged the write before the timeout. The write is not rolled back, and may still reach
      * further replicas.
-     *
-     * @param level the requested consistency level
-     * @param received the number of acknowledgements received
-     * @param required the number of acknowledgements required
-     * @param type the type of the write
      */
     record WriteTimedOut(ConsistencyLevel level, int received, int required, WriteType type)
             implements WriteOutcome, ConditionalOutcome {
@@ -61,24 +52,12 @@ public sealed interface WriteOutcome extends RequestListener.Outcome
      * So many replicas rejected the write that the consistency level cannot be achieved. The other replicas may have
      * applied it.
      *
-     * @param level the requested consistency level
-     * @param received the number of acknowledgements received
-     * @param required the number of acknowledgements required
-     * @param type the type of the write
      * @param reasons the error message of each failed replica
      */
     record WriteFailed(
             ConsistencyLevel level, int received, int required, WriteType type, SortedMap<NodeId, String> reasons)
             implements WriteOutcome {
-        /**
-         * Creates the outcome with an immutable copy of the map.
-         *
-         * @param level the requested consistency level
-         * @param received the number of acknowledgements received
-         * @param required the number of acknowledgements required
-         * @param type the type of the write
-         * @param reasons the error message of each failed replica
-         */
+        /** Creates the outcome with an immutable copy of the map. */
         public WriteFailed {
             reasons = Collections.unmodifiableSortedMap(new TreeMap<>(reasons));
         }

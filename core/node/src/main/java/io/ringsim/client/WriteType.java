@@ -17,11 +17,7 @@ public enum WriteType {
     /** A lightweight transaction. After a timeout, the client cannot know whether it was applied. */
     CAS;
 
-    /**
-     * {@return {@link #SIMPLE} if the mutation updates one table, otherwise {@link #UNLOGGED_BATCH}}
-     *
-     * @param mutation the mutation to classify
-     */
+    /** {@return {@link #SIMPLE} if the mutation updates one table, otherwise {@link #UNLOGGED_BATCH}} */
     public static WriteType of(Mutation mutation) {
         return mutation.updates().size() == 1 ? SIMPLE : UNLOGGED_BATCH;
     }

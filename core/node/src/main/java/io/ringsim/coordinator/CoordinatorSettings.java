@@ -29,12 +29,6 @@ public record CoordinatorSettings(
     /**
      * Validates the timeouts.
      *
-     * @param writeRequestTimeout the time to wait for all required acknowledgements of a write
-     * @param readRequestTimeout the time limit of a read, including retries and read repair
-     * @param rangeRequestTimeout the time limit of one page of a range read
-     * @param hints the hinted handoff settings
-     * @param readRepair the background read repair settings
-     * @param acknowledgements how pending replicas count towards the consistency level
      * @throws IllegalArgumentException if a timeout is zero or negative
      */
     public CoordinatorSettings {
@@ -58,39 +52,25 @@ public record CoordinatorSettings(
     /**
      * Returns a copy with the same timeout for all requests, like {@code RpcTimeoutInMillis} in Cassandra 0.6.
      *
-     * @param timeout the write, read and range timeout
-     * @return the modified copy
      * @throws IllegalArgumentException if the timeout is zero or negative
      */
     public CoordinatorSettings withTimeout(Duration timeout) {
         return new CoordinatorSettings(timeout, timeout, timeout, hints, readRepair, acknowledgements);
     }
 
-    /**
-     * {@return a copy with the given hinted handoff settings}
-     *
-     * @param other the new hinted handoff settings
-     */
+    /** {@return a copy with the given hinted handoff settings} */
     public CoordinatorSettings with(HintSettings other) {
         return new CoordinatorSettings(
                 writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, other, readRepair, acknowledgements);
     }
 
-    /**
-     * {@return a copy with the given background read repair settings}
-     *
-     * @param other the new read repair settings
-     */
+    /** {@return a copy with the given background read repair settings} */
     public CoordinatorSettings with(ReadRepair other) {
         return new CoordinatorSettings(
                 writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, other, acknowledgements);
     }
 
-    /**
-     * {@return a copy with the given rule for pending replicas}
-     *
-     * @param other the new rule
-     */
+    /** {@return a copy with the given rule for pending replicas} */
     public CoordinatorSettings with(AcknowledgementRule other) {
         return new CoordinatorSettings(
                 writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, other);

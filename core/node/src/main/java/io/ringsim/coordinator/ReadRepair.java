@@ -23,8 +23,6 @@ public record ReadRepair(double probability, boolean isLocal) {
     /**
      * Validates the probability.
      *
-     * @param probability the probability that a read triggers a background read repair, from 0 to 1
-     * @param isLocal whether only replicas in the coordinator's datacenter are compared
      * @throws IllegalArgumentException if {@code probability} is not between 0 and 1
      */
     public ReadRepair {
@@ -37,7 +35,6 @@ public record ReadRepair(double probability, boolean isLocal) {
      * Returns a copy with the given read repair chance.
      *
      * @param other the new probability, from 0 to 1
-     * @return the modified copy
      * @throws IllegalArgumentException if the probability is out of range
      */
     public ReadRepair withProbability(double other) {

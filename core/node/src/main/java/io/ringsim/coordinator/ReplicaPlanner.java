@@ -21,11 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Validates requests before they start, and selects the replicas that take part in them.
- *
- * @param schema the node's current schema
- */
+/** Validates requests before they start, and selects the replicas that take part in them. */
 record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledgements) {
     private static final int BATCHLOG_REPLICAS = 2;
 

@@ -18,21 +18,11 @@ import org.apiguardian.api.API;
 
 /** A client request to a node, which the node passes to its coordinator. */
 public sealed interface ClientCommand extends Node.Command {
-    /**
-     * {@return the equivalent coordinator command}
-     *
-     * @param ring the node's current view of the ring
-     */
+    /** {@return the equivalent coordinator command} */
     @API(status = API.Status.INTERNAL)
     Coordinator.Command toCoordinatorCommand(Coordinator.RingSnapshot ring);
 
-    /**
-     * Writes to one partition. The reply arrives within the write request timeout.
-     *
-     * @param mutation the changes to write
-     * @param level the consistency level
-     * @param replyTo the receiver of the outcome
-     */
+    /** Writes to one partition. The reply arrives within the write request timeout. */
     record Write(Mutation mutation, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
             implements ClientCommand {
         @Override
@@ -42,13 +32,7 @@ public sealed interface ClientCommand extends Node.Command {
         }
     }
 
-    /**
-     * Reads from one partition. The reply arrives within the read request timeout.
-     *
-     * @param query the rows to read
-     * @param level the consistency level
-     * @param replyTo the receiver of the outcome
-     */
+    /** Reads from one partition. The reply arrives within the read request timeout. */
     record Read(PartitionQuery query, ConsistencyLevel level, ActorRef<? super ReadOutcome> replyTo)
             implements ClientCommand {
         @Override
@@ -58,13 +42,7 @@ public sealed interface ClientCommand extends Node.Command {
         }
     }
 
-    /**
-     * Reads one page of a token range. The reply arrives within the range request timeout.
-     *
-     * @param query the range and rows to read
-     * @param level the consistency level
-     * @param replyTo the receiver of the outcome
-     */
+    /** Reads one page of a token range. The reply arrives within the range request timeout. */
     record ReadRange(RangeQuery query, ConsistencyLevel level, ActorRef<? super ReadOutcome> replyTo)
             implements ClientCommand {
         @Override
@@ -77,10 +55,7 @@ public sealed interface ClientCommand extends Node.Command {
     /**
      * Writes a batch to several partitions.
      *
-     * @param writes the mutations of the batch
      * @param logged whether to use the batchlog, which ensures that eventually all or none of the mutations apply
-     * @param level the consistency level
-     * @param replyTo the receiver of the outcome
      */
     record WriteBatch(
             List<Mutation> writes, boolean logged, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
@@ -99,7 +74,6 @@ public sealed interface ClientCommand extends Node.Command {
      * @param casRequest the conditions, and the mutation to apply if they are met
      * @param serial the consistency level of the Paxos round: SERIAL or LOCAL_SERIAL
      * @param commit the consistency level of the commit
-     * @param replyTo the receiver of the outcome
      */
     record WriteIf(
             PartitionQuery read,
@@ -119,8 +93,6 @@ public sealed interface ClientCommand extends Node.Command {
      * Increments counters in one table.
      *
      * @param increments the increments; each cell value is an eight-byte delta for its column
-     * @param level the consistency level
-     * @param replyTo the receiver of the outcome
      */
     record Count(Mutation increments, ConsistencyLevel level, ActorRef<? super WriteOutcome> replyTo)
             implements ClientCommand {
@@ -134,7 +106,6 @@ public sealed interface ClientCommand extends Node.Command {
     /**
      * Runs a command with tracing enabled.
      *
-     * @param command the command to run
      * @param trace the trace to which the coordinator adds its events
      */
     @API(status = API.Status.INTERNAL)
@@ -146,11 +117,7 @@ public sealed interface ClientCommand extends Node.Command {
         }
     }
 
-    /**
-     * Stores a completed trace in the cluster, so that clients can query it.
-     *
-     * @param request the completed trace
-     */
+    /** Stores a completed trace in the cluster, so that clients can query it. */
     @API(status = API.Status.INTERNAL)
     record StoreTrace(TracedRequest request) implements ClientCommand {
         @Override
@@ -160,11 +127,7 @@ public sealed interface ClientCommand extends Node.Command {
         }
     }
 
-    /**
-     * Requests the most recent traces.
-     *
-     * @param replyTo the receiver of the traces
-     */
+    /** Requests the most recent traces. */
     @API(status = API.Status.INTERNAL)
     record GetTraces(ActorRef<? super TracedRequest.Known> replyTo) implements ClientCommand {
         @Override
@@ -176,9 +139,6 @@ public sealed interface ClientCommand extends Node.Command {
 
     /**
      * Deletes all rows of a table, by a schema change that gives it a new incarnation. Requires all ring members to be up.
-     *
-     * @param table the table to truncate
-     * @param replyTo the receiver of the outcome
      */
     record Truncate(TableId table, ActorRef<? super WriteOutcome> replyTo) implements ClientCommand {
         @Override

@@ -69,12 +69,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                     WrappedRepairEvent,
                     WrappedRemovalEvent {}
 
-    /**
-     * Starts an operation such as bootstrap or decommission. Replies when the operation ends or is rejected.
-     *
-     * @param request the operation to run
-     * @param replyTo the receiver of the outcome
-     */
+    /** Starts an operation such as bootstrap or decommission. Replies when the operation ends or is rejected. */
     public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /**
@@ -83,11 +78,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
      */
     public record ForceRemoval() implements Command {}
 
-    /**
-     * Cancels the running operation, which then fails.
-     *
-     * @param reason the failure reason to report
-     */
+    /** Cancels the running operation, which then fails. */
     public record CancelOperation(String reason) implements Command {}
 
     /**
@@ -95,23 +86,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
      * change, or after a timeout. If both schemas are equal, the majority only confirms that the schema is current.
      *
      * @param from the schema that the change is based on; the change is not applied if the current schema differs
-     * @param to the new schema
-     * @param replyTo the receiver of the outcome
      */
     public record ChangeSchema(Schema from, Schema to, ActorRef<? super SchemaOutcome> replyTo) implements Command {}
 
-    /**
-     * Subscribes to the node's state. The subscriber receives the current state, then every change.
-     *
-     * @param watcher the subscriber
-     */
+    /** Subscribes to the node's state. The subscriber receives the current state, then every change. */
     public record Watch(ActorRef<? super State> watcher) implements Command {}
 
-    /**
-     * Requests the node's current state.
-     *
-     * @param replyTo the receiver of the state
-     */
+    /** Requests the node's current state. */
     public record GetState(ActorRef<? super State> replyTo) implements Command {}
 
     record RecordLoaded(NodeRecord record) implements Command {}
@@ -132,11 +113,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
     /**
      * An immutable snapshot of a node's state.
      *
-     * @param node the id of the node
-     * @param mode the operation mode
      * @param knowledge the node's view of the ring and of which peers are up
      * @param record the state that the node saves across restarts
-     * @param schema the node's current schema
      */
     public record State(
             NodeId node,
@@ -148,19 +126,13 @@ public final class Node extends AbstractBehavior<Node.Command> {
     /** An event that a node publishes about its mode, operations and streams. */
     public sealed interface Event {}
 
-    /**
-     * The operation mode of a node changed.
-     *
-     * @param node the node
-     * @param mode the new mode
-     */
+    /** The operation mode of a node changed. */
     public record ModeChanged(NodeId node, Mode mode) implements Event {}
 
     /**
      * An operation reached a new step, made streaming progress, or ended.
      *
      * @param node the node that runs the operation
-     * @param request the operation
      * @param event the progress or outcome
      */
     public record OperationProgressed(NodeId node, Request request, Operation.Event event) implements Event {
@@ -183,7 +155,6 @@ public final class Node extends AbstractBehavior<Node.Command> {
      * A stream session made progress. Published on both the initiator and the follower.
      *
      * @param node the node that reports the event
-     * @param event the streaming event
      */
     public record Streamed(NodeId node, RangeStreamer.Event event) implements Event {}
 
@@ -209,14 +180,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private int plans;
     private @Nullable ActorRef<LoadBroadcast.Command> loadBroadcast;
 
-    /**
-     * Creates the behavior of a node, which starts when it is spawned.
-     *
-     * @param settings the node's settings
-     * @param subsystems the factory of the node's subsystems
-     * @param watcher the receiver of the node's events
-     * @return the behavior to spawn
-     */
+    /** Creates the behavior of a node, which starts when it is spawned. */
     @API(status = API.Status.INTERNAL)
     public static Behavior<Command> create(
             NodeSettings settings, Subsystems subsystems, ActorRef<? super Event> watcher) {

@@ -92,7 +92,6 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     /**
      * {@return the keyspaces after this change, in the same order} A system keyspace is appended when it is first altered.
      *
-     * @param keyspaces the keyspaces before this change
      * @param rules the rules that define the system keyspaces
      */
     public List<Keyspace> applyTo(List<Keyspace> keyspaces, TopologyRules rules) {

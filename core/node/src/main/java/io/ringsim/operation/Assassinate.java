@@ -22,8 +22,6 @@ import org.apiguardian.api.API;
  * A request to remove a dead node from gossip without re-replicating its data, like {@code nodetool assassinate}. The
  * node may be a member or may never have finished joining. This is a last resort for nodes that cannot be removed
  * otherwise. Another member runs the operation. Immutable.
- *
- * @param node the dead node
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Assassinate(NodeId node) implements Request {

@@ -20,8 +20,6 @@ import org.apiguardian.api.API;
  * A request to bootstrap a node: the node streams the data for its ranges and then becomes a ring member. A node that
  * is already JOINING, or that chose tokens in an earlier attempt, resumes with those tokens. Immutable.
  *
- * @param node the joining node
- * @param location the datacenter and rack of the node
  * @param tokens the tokens that the node will own; if empty and there is no {@code allocation}, the Cassandra 0.6
  *     profile chooses a token by load and other profiles reject the request
  * @param allocation how the node allocates its tokens if {@code tokens} is empty
@@ -29,25 +27,12 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Bootstrap(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
         implements Request {
-    /**
-     * Creates the request with an unmodifiable copy of the tokens.
-     *
-     * @param node the joining node
-     * @param location the datacenter and rack of the node
-     * @param tokens the tokens that the node will own
-     * @param allocation how the node allocates its tokens if {@code tokens} is empty
-     */
+    /** Creates the request with an unmodifiable copy of the tokens. */
     public Bootstrap {
         tokens = List.copyOf(tokens);
     }
 
-    /**
-     * Creates a request without token allocation.
-     *
-     * @param node the joining node
-     * @param location the datacenter and rack of the node
-     * @param tokens the tokens that the node will own
-     */
+    /** Creates a request without token allocation. */
     public Bootstrap(NodeId node, Location location, List<Token> tokens) {
         this(node, location, tokens, Optional.empty());
     }

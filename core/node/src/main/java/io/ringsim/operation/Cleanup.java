@@ -16,8 +16,6 @@ import org.apiguardian.api.API;
  * A request to delete the data in ranges that a member no longer replicates, like {@code nodetool cleanup}. The request
  * is rejected while the node has pending ranges, because their data would be deleted too. A running cleanup stops if
  * the node gets pending ranges. Immutable.
- *
- * @param node the member to clean up
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Cleanup(NodeId node) implements Request {

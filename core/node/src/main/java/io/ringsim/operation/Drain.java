@@ -20,8 +20,6 @@ import org.apiguardian.api.API;
 /**
  * A request to stop a member from serving requests and flush all memtables, like {@code nodetool drain}. The next start
  * has no commit log to replay. The node counts as down until it is restarted. Immutable.
- *
- * @param node the member to drain
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Drain(NodeId node) implements Request {

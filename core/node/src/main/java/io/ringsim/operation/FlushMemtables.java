@@ -18,8 +18,6 @@ import org.apiguardian.api.API;
 /**
  * A request to write all memtables of a member to SSTables, like {@code nodetool flush}. The request is rejected while
  * the node runs another operation. Immutable.
- *
- * @param node the member to flush
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record FlushMemtables(NodeId node) implements Request {

@@ -20,33 +20,18 @@ import org.apiguardian.api.API;
  * A request to join the ring immediately without streaming any data, like a seed or a node with {@code auto_bootstrap:
  * false}. The request is rejected if a member with the same name exists. Immutable.
  *
- * @param node the joining node
- * @param location the datacenter and rack of the node
  * @param tokens the tokens that the node will own
  * @param allocation how the node allocates its tokens if {@code tokens} is empty
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Join(NodeId node, Location location, List<Token> tokens, Optional<TokenChoice> allocation)
         implements Request {
-    /**
-     * Creates the request with an unmodifiable copy of the tokens.
-     *
-     * @param node the joining node
-     * @param location the datacenter and rack of the node
-     * @param tokens the tokens that the node will own
-     * @param allocation how the node allocates its tokens if {@code tokens} is empty
-     */
+    /** Creates the request with an unmodifiable copy of the tokens. */
     public Join {
         tokens = List.copyOf(tokens);
     }
 
-    /**
-     * Creates a request without token allocation.
-     *
-     * @param node the joining node
-     * @param location the datacenter and rack of the node
-     * @param tokens the tokens that the node will own
-     */
+    /** Creates a request without token allocation. */
     public Join(NodeId node, Location location, List<Token> tokens) {
         this(node, location, tokens, Optional.empty());
     }

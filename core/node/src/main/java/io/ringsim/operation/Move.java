@@ -20,9 +20,6 @@ import org.apiguardian.api.API;
 /**
  * A request to move a single-token member to another token, like {@code nodetool move}. The node streams out the ranges
  * that it loses and fetches the ranges that it gains. Immutable.
- *
- * @param node the member to move
- * @param token the new token
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Move(NodeId node, Token token) implements Request {

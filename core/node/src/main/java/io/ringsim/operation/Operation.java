@@ -41,18 +41,10 @@ public interface Operation {
                     MetadataReplied,
                     RepairResponded {}
 
-    /**
-     * Signals that the ring or the liveness of a peer has changed.
-     *
-     * @param now the node's current knowledge of the ring
-     */
+    /** Signals that the ring or the liveness of a peer has changed. */
     record RingChanged(RingKnowledge now) implements Command {}
 
-    /**
-     * Aborts the operation. States that were already announced are not rolled back.
-     *
-     * @param reason the reason reported in the failed outcome
-     */
+    /** Aborts the operation. States that were already announced are not rolled back. */
     record Cancel(String reason) implements Command {}
 
     /**
@@ -69,18 +61,10 @@ public interface Operation {
         INSTANCE
     }
 
-    /**
-     * Delivers an event of the operation's stream plan.
-     *
-     * @param event the stream event
-     */
+    /** Delivers an event of the operation's stream plan. */
     record Streamed(RangeStreamer.Event event) implements Command {}
 
-    /**
-     * Delivers the result of a maintenance command that was sent to the local store.
-     *
-     * @param outcome the store's success or failure
-     */
+    /** Delivers the result of a maintenance command that was sent to the local store. */
     record StoreReplied(Maintenance.Result outcome) implements Command {}
 
     /**
@@ -93,16 +77,10 @@ public interface Operation {
     /**
      * Signals that a peer has finished restoring replicas for a node removal.
      *
-     * @param peer the confirming peer
      * @param missing the data that the peer could not fetch
      */
     record Confirmed(NodeId peer, List<MissingData> missing) implements Command {
-        /**
-         * Creates the message with an unmodifiable copy of the list.
-         *
-         * @param peer the confirming peer
-         * @param missing the data that the peer could not fetch
-         */
+        /** Creates the message with an unmodifiable copy of the list. */
         public Confirmed {
             missing = List.copyOf(missing);
         }
@@ -115,19 +93,13 @@ public interface Operation {
      */
     record BootstrapTokenChosen(Token token) implements Command {}
 
-    /**
-     * Delivers the outcome of a request to the metadata log.
-     *
-     * @param outcome the outcome of the request
-     */
+    /** Delivers the outcome of a request to the metadata log. */
     record MetadataReplied(SchemaOutcome outcome) implements Command {}
 
     /**
      * Delivers a replica's response to a repair request.
      *
-     * @param replica the responding replica
      * @param sequence the sequence number of the request, used to discard stale responses
-     * @param response the response
      */
     record RepairResponded(NodeId replica, int sequence, RepairResponse response) implements Command {}
 
@@ -140,11 +112,7 @@ public interface Operation {
      * @param trees the replica's Merkle trees by table, one for each range
      */
     record Trees(SortedMap<TableId, List<MerkleTree>> trees) implements RepairResponse {
-        /**
-         * Creates the response with an unmodifiable copy of the map.
-         *
-         * @param trees the replica's Merkle trees by table, one for each range
-         */
+        /** Creates the response with an unmodifiable copy of the map. */
         public Trees {
             trees = Collections.unmodifiableSortedMap(new TreeMap<>(trees));
         }
@@ -156,11 +124,7 @@ public interface Operation {
         INSTANCE
     }
 
-    /**
-     * Signals that a validation or sync failed on the replica.
-     *
-     * @param reason the cause of the failure
-     */
+    /** Signals that a validation or sync failed on the replica. */
     record RepairFailure(String reason) implements RepairResponse {}
 
     /** An event that a running operation reports to its node. */
@@ -178,8 +142,6 @@ public interface Operation {
     /**
      * Asks the node to persist its membership state, so that the state survives a restart.
      *
-     * @param stage the lifecycle stage
-     * @param tokens the node's tokens
      * @param done the transfers that have completed
      * @param replyTo the actor to notify of the write's result, if any
      */
@@ -190,44 +152,23 @@ public interface Operation {
             List<Transfer> done,
             Optional<ActorRef<Maintenance.Result>> replyTo)
             implements Event {
-        /**
-         * Creates the event with unmodifiable copies of the lists.
-         *
-         * @param stage the lifecycle stage
-         * @param tokens the node's tokens
-         * @param done the transfers that have completed
-         * @param replyTo the actor to notify of the write's result, if any
-         */
+        /** Creates the event with unmodifiable copies of the lists. */
         public PersistState {
             tokens = List.copyOf(tokens);
             done = List.copyOf(done);
         }
 
-        /**
-         * Creates the event without requesting an acknowledgement.
-         *
-         * @param stage the lifecycle stage
-         * @param tokens the node's tokens
-         * @param done the transfers that have completed
-         */
+        /** Creates the event without requesting an acknowledgement. */
         public PersistState(NodeRecord.Stage stage, List<Token> tokens, List<Transfer> done) {
             this(stage, tokens, done, Optional.empty());
         }
     }
 
-    /**
-     * Reports streaming progress of the operation.
-     *
-     * @param event the event of the operation's stream plan
-     */
+    /** Reports streaming progress of the operation. */
     @API(status = API.Status.EXPERIMENTAL)
     record Streaming(RangeStreamer.Event event) implements Event {}
 
-    /**
-     * Reports that the operation has ended. Sent exactly once.
-     *
-     * @param outcome the result of the operation
-     */
+    /** Reports that the operation has ended. Sent exactly once. */
     @API(status = API.Status.EXPERIMENTAL)
     record Ended(Outcome outcome) implements Event {}
 
@@ -252,12 +193,7 @@ public interface Operation {
      */
     @API(status = API.Status.EXPERIMENTAL)
     record Completed(List<SessionResult> sessions, List<MissingData> missing) implements Outcome {
-        /**
-         * Creates the outcome with unmodifiable copies of the lists.
-         *
-         * @param sessions the results of the stream sessions, in order of completion
-         * @param missing the data that did not reach its new replicas
-         */
+        /** Creates the outcome with unmodifiable copies of the lists. */
         public Completed {
             sessions = List.copyOf(sessions);
             missing = List.copyOf(missing);
@@ -282,27 +218,17 @@ public interface Operation {
      * The outcome of an operation that started but could not finish. The node stays in the state that it announced.
      * Most operations can be resumed by requesting them again.
      *
-     * @param reason the cause of the failure
      * @param sessions the results of the stream sessions, in order of completion
      */
     @API(status = API.Status.EXPERIMENTAL)
     record Failed(String reason, List<SessionResult> sessions) implements Outcome {
-        /**
-         * Creates the outcome with an unmodifiable copy of the list.
-         *
-         * @param reason the cause of the failure
-         * @param sessions the results of the stream sessions, in order of completion
-         */
+        /** Creates the outcome with an unmodifiable copy of the list. */
         public Failed {
             sessions = List.copyOf(sessions);
         }
     }
 
-    /**
-     * The outcome of an operation that was rejected before it started. Nothing has changed.
-     *
-     * @param reason why the request was rejected
-     */
+    /** The outcome of an operation that was rejected before it started. Nothing has changed. */
     @API(status = API.Status.EXPERIMENTAL)
     record Refused(String reason) implements Outcome {}
 }

@@ -63,12 +63,7 @@ public record OperationSettings(
     /**
      * Creates settings for Cassandra 0.7 and later, without the delays of 0.6.
      *
-     * @param ringDelay how long a node waits for its state change to propagate
-     * @param replaceDelay how long a replacing node waits to verify that the replaced node is dead
-     * @param batchlogTimeout how long a leaving node allows pending batches to finish
-     * @param consistentRangeMovement whether each range is streamed from the replica that loses it
      * @param balancedSources whether non-strict stream sources are balanced instead of picked by proximity
-     * @param resumable whether a retry skips the ranges that were already received
      */
     public OperationSettings(
             Duration ringDelay,
@@ -103,29 +98,17 @@ public record OperationSettings(
         return ringDelay.compareTo(batchlogTimeout) > 0 ? ringDelay : batchlogTimeout;
     }
 
-    /**
-     * {@return a copy with the given ring delay}
-     *
-     * @param delay how long a node waits for its state change to propagate
-     */
+    /** {@return a copy with the given ring delay} */
     public OperationSettings withRingDelay(Duration delay) {
         return changed(copy -> copy.ringDelay = delay);
     }
 
-    /**
-     * {@return a copy with the given replace delay}
-     *
-     * @param delay how long a replacing node waits to verify that the replaced node is dead
-     */
+    /** {@return a copy with the given replace delay} */
     public OperationSettings withReplaceDelay(Duration delay) {
         return changed(copy -> copy.replaceDelay = delay);
     }
 
-    /**
-     * {@return a copy with consistent range movement enabled or disabled}
-     *
-     * @param consistent whether each range is streamed from the replica that loses it
-     */
+    /** {@return a copy with consistent range movement enabled or disabled} */
     public OperationSettings withConsistentRangeMovement(boolean consistent) {
         return changed(copy -> copy.consistentRangeMovement = consistent);
     }
@@ -138,9 +121,6 @@ public record OperationSettings(
     /**
      * Returns a copy that behaves like Cassandra 0.6: a node without a token splits the range of the most loaded
      * member, and streaming is not resumable.
-     *
-     * @param delays the delays specific to Cassandra 0.6
-     * @return the modified copy
      */
     public OperationSettings with(LegacyDelays delays) {
         return changed(copy -> {
@@ -159,20 +139,12 @@ public record OperationSettings(
         return changed(copy -> copy.quorumSources = false);
     }
 
-    /**
-     * {@return a copy with the given stream source policy}
-     *
-     * @param policy chooses among several stream sources
-     */
+    /** {@return a copy with the given stream source policy} */
     public OperationSettings withSources(StreamSourcePolicy policy) {
         return changed(copy -> copy.sources = policy);
     }
 
-    /**
-     * {@return a copy with the checks and system keyspaces of another version}
-     *
-     * @param other the version's rules
-     */
+    /** {@return a copy with the checks and system keyspaces of another version} */
     public OperationSettings with(TopologyRules other) {
         return changed(copy -> copy.rules = other);
     }
@@ -181,7 +153,6 @@ public record OperationSettings(
      * {@return the source choice with which an operation plans its transfers}
      *
      * @param strict whether each range is streamed from the replica that loses it
-     * @param alive tests whether a node is up
      */
     @API(status = API.Status.INTERNAL)
     public SourceChoice sourceChoice(boolean strict, Predicate<NodeId> alive) {

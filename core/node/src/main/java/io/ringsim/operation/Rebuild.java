@@ -18,7 +18,6 @@ import org.apiguardian.api.API;
  * A request for a member to stream all of its ranges from other replicas, like {@code nodetool rebuild}. Use it after
  * adding a datacenter to a keyspace's replication, or after raising the replication factor. Immutable.
  *
- * @param node the member to rebuild
  * @param fromDatacenter the datacenter to stream from, or empty for any datacenter
  * @param keyspace the keyspace to rebuild, or empty for all keyspaces
  */

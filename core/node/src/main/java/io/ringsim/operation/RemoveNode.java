@@ -17,8 +17,6 @@ import org.apiguardian.api.API;
 /**
  * A request to remove a dead node from the ring and re-replicate its data from the remaining replicas, like
  * {@code nodetool removenode}. Another member coordinates the removal. Immutable.
- *
- * @param node the dead member
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record RemoveNode(NodeId node) implements Request {

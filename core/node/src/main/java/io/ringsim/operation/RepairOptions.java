@@ -47,19 +47,7 @@ public record RepairOptions(
     public static final RepairOptions ALL = new RepairOptions(
             List.of(), List.of(), false, Parallelism.PARALLEL, false, List.of(), List.of(), List.of(), false);
 
-    /**
-     * Creates the options with unmodifiable copies of the lists.
-     *
-     * @param keyspaces the keyspaces to repair
-     * @param datacenters the datacenters whose replicas take part
-     * @param isPrimaryOnly whether to repair only the node's primary ranges
-     * @param parallelism how many replicas build their Merkle trees at the same time
-     * @param isPreview whether to report mismatches without streaming
-     * @param hosts the replicas that take part
-     * @param start the exclusive start token of the range to repair
-     * @param end the inclusive end token of the range to repair
-     * @param isIncremental whether to repair only unrepaired data
-     */
+    /** Creates the options with unmodifiable copies of the lists. */
     public RepairOptions {
         keyspaces = List.copyOf(keyspaces);
         datacenters = List.copyOf(datacenters);
@@ -73,11 +61,7 @@ public record RepairOptions(
         return start.isEmpty() ? List.of() : List.of(new TokenRange(start.get(0), end.get(0)));
     }
 
-    /**
-     * {@return a copy with the given parallelism}
-     *
-     * @param other the new parallelism
-     */
+    /** {@return a copy with the given parallelism} */
     public RepairOptions with(Parallelism other) {
         return new RepairOptions(
                 keyspaces, datacenters, isPrimaryOnly, other, isPreview, hosts, start, end, isIncremental);

@@ -60,7 +60,6 @@ public interface Request {
      * Checks the preconditions that do not depend on the ring. By default, the node must be a member and must not be
      * running another operation.
      *
-     * @param preconditions the state of the node that received the request
      * @return the reason for rejecting the request, or empty if the operation can start
      */
     @API(status = API.Status.INTERNAL)
@@ -72,27 +71,18 @@ public interface Request {
      * Plans the data movement of the operation.
      *
      * @param view the ring before the operation
-     * @param keyspaces the keyspaces whose data moves
      * @param choice the rules for selecting stream sources
      * @return the required transfers, or the reason why the ring change is not allowed
      */
     @API(status = API.Status.INTERNAL)
     MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice);
 
-    /**
-     * {@return the token ring after the operation has completed}
-     *
-     * @param ring the token ring before the operation
-     */
+    /** {@return the token ring after the operation has completed} */
     default TokenRing after(TokenRing ring) {
         return ring;
     }
 
-    /**
-     * {@return the total of the operation's fixed delays, excluding streaming time}
-     *
-     * @param settings the settings that define the delays
-     */
+    /** {@return the total of the operation's fixed delays, excluding streaming time} */
     default Duration fixedDelay(OperationSettings settings) {
         return Duration.ZERO;
     }
@@ -109,7 +99,6 @@ public interface Request {
      * Creates the actor behavior that runs the operation. Called by the node that executes the request.
      *
      * @param operation the node's settings and actors
-     * @param now the node's current knowledge of the ring
      * @return the behavior of the first step
      */
     @API(status = API.Status.INTERNAL)

@@ -34,11 +34,7 @@ public record RingKnowledge(
         boolean ringDiscovered,
         List<Keyspace> keyspaces,
         SortedMap<NodeId, Long> loads) {
-    /**
-     * {@return the initial state of a node, with no live peers and no keyspaces, before ring discovery}
-     *
-     * @param view the node's initial view of the ring
-     */
+    /** {@return the initial state of a node, with no live peers and no keyspaces, before ring discovery} */
     public static RingKnowledge alone(RingView view) {
         return new RingKnowledge(
                 view,
@@ -49,11 +45,7 @@ public record RingKnowledge(
                 Collections.emptySortedMap());
     }
 
-    /**
-     * {@return a predicate that is true for the local node and for peers that are marked up}
-     *
-     * @param self the local node
-     */
+    /** {@return a predicate that is true for the local node and for peers that are marked up} */
     public Predicate<NodeId> alive(NodeId self) {
         return node -> node.equals(self) || up.contains(node);
     }
@@ -61,7 +53,6 @@ public record RingKnowledge(
     /**
      * {@return a copy updated with a membership event}
      *
-     * @param event the event to apply
      * @param schema the digest of the local schema
      */
     @API(status = API.Status.INTERNAL)
@@ -107,20 +98,12 @@ public record RingKnowledge(
         }
     }
 
-    /**
-     * {@return a copy with the given view of the ring}
-     *
-     * @param next the new view
-     */
+    /** {@return a copy with the given view of the ring} */
     public RingKnowledge withView(RingView next) {
         return new RingKnowledge(next, up, otherSchema, ringDiscovered, keyspaces, loads);
     }
 
-    /**
-     * {@return a copy with the given keyspaces}
-     *
-     * @param served the keyspaces of the node's schema
-     */
+    /** {@return a copy with the given keyspaces} */
     public RingKnowledge withKeyspaces(List<Keyspace> served) {
         return new RingKnowledge(view, up, otherSchema, ringDiscovered, List.copyOf(served), loads);
     }
@@ -137,20 +120,12 @@ public record RingKnowledge(
                 view, up, otherSchema, ringDiscovered, keyspaces, Collections.unmodifiableSortedMap(next));
     }
 
-    /**
-     * {@return a copy in which the given peers are marked up}
-     *
-     * @param peers the peers to mark up
-     */
+    /** {@return a copy in which the given peers are marked up} */
     public RingKnowledge withUp(Collection<NodeId> peers) {
         return new RingKnowledge(view, with(up, peers), otherSchema, ringDiscovered, keyspaces, loads);
     }
 
-    /**
-     * {@return a copy in which the given peers are marked down}
-     *
-     * @param peers the peers to mark down
-     */
+    /** {@return a copy in which the given peers are marked down} */
     public RingKnowledge withDown(Collection<NodeId> peers) {
         return new RingKnowledge(view, without(up, peers), otherSchema, ringDiscovered, keyspaces, loads);
     }
@@ -173,11 +148,7 @@ public record RingKnowledge(
         return new RingKnowledge(view, up, Collections.unmodifiableSortedMap(others), ringDiscovered, keyspaces, loads);
     }
 
-    /**
-     * {@return a copy in which the given nodes have the same schema as the local node}
-     *
-     * @param nodes the nodes that are known to agree
-     */
+    /** {@return a copy in which the given nodes have the same schema as the local node} */
     public RingKnowledge withSchemaAgreement(Collection<NodeId> nodes) {
         if (nodes.stream().noneMatch(node -> otherSchema.containsKey(node))) {
             return this;
@@ -190,7 +161,6 @@ public record RingKnowledge(
     /**
      * {@return a copy with the schema disagreements recomputed after a local schema change}
      *
-     * @param self the local node
      * @param before the digest of the previous local schema
      * @param now the digest of the new local schema
      */

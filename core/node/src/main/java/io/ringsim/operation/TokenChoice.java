@@ -33,8 +33,6 @@ public record TokenChoice(int count, int replicationFactor) {
     /**
      * Validates the settings.
      *
-     * @param count the number of tokens
-     * @param replicationFactor the number of replicas per datacenter
      * @throws IllegalArgumentException if a number is less than 1
      */
     public TokenChoice {

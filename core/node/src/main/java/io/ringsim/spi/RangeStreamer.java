@@ -17,30 +17,16 @@ public interface RangeStreamer {
      *
      * @param plan the plan id; unique per node and generation
      * @param operation the stream operation, such as {@code Bootstrap} or {@code Unbootstrap}
-     * @param transfers the ranges to stream, with their sources and targets
-     * @param replyTo the receiver of the events
      */
     record Stream(String plan, String operation, List<Transfer> transfers, ActorRef<? super Event> replyTo)
             implements Command {
-        /**
-         * Creates the command with an immutable copy of the list.
-         *
-         * @param plan the plan id; unique per node and generation
-         * @param operation the stream operation, such as {@code Bootstrap} or {@code Unbootstrap}
-         * @param transfers the ranges to stream, with their sources and targets
-         * @param replyTo the receiver of the events
-         */
+        /** Creates the command with an immutable copy of the list. */
         public Stream {
             transfers = List.copyOf(transfers);
         }
     }
 
-    /**
-     * Fails all sessions of a plan.
-     *
-     * @param plan the plan id
-     * @param reason the failure reason to report
-     */
+    /** Fails all sessions of a plan. */
     record Cancel(String plan, String reason) implements Command {}
 
     /** A message specific to one streamer implementation, sent by its peers or by itself. */
@@ -56,7 +42,6 @@ public interface RangeStreamer {
     /**
      * Both ends of a session have agreed on the files to transfer.
      *
-     * @param plan the plan id
      * @param peer the other end of the session
      * @param filesToSend the number of files that this node will send
      * @param bytesToSend the total size of the files to send
@@ -71,10 +56,8 @@ public interface RangeStreamer {
     /**
      * The transfer of a file made progress.
      *
-     * @param plan the plan id
      * @param peer the other end of the session
      * @param direction whether this node sends or receives the file
-     * @param file the file name
      * @param bytes the bytes transferred so far
      * @param total the total bytes to transfer for this file
      */
@@ -91,29 +74,14 @@ public interface RangeStreamer {
         RECEIVED
     }
 
-    /**
-     * A session completed or failed. Sent once per session.
-     *
-     * @param plan the plan id
-     * @param result the result of the session
-     */
+    /** A session completed or failed. Sent once per session. */
     @API(status = API.Status.EXPERIMENTAL)
     record SessionEnded(String plan, SessionResult result) implements Event {}
 
-    /**
-     * All sessions of a plan have ended. Sent once per plan.
-     *
-     * @param plan the plan id
-     * @param sessions the result of each session
-     */
+    /** All sessions of a plan have ended. Sent once per plan. */
     @API(status = API.Status.EXPERIMENTAL)
     record Finished(String plan, List<SessionResult> sessions) implements Event {
-        /**
-         * Creates the event with an immutable copy of the list.
-         *
-         * @param plan the plan id
-         * @param sessions the result of each session
-         */
+        /** Creates the event with an immutable copy of the list. */
         public Finished {
             sessions = List.copyOf(sessions);
         }
@@ -130,11 +98,6 @@ public interface RangeStreamer {
      * @param peer the other end of the session
      * @param completed whether the session succeeded
      * @param failure the failure reason; empty if the session succeeded
-     * @param filesSent the number of files sent
-     * @param filesReceived the number of files received
-     * @param bytesSent the number of bytes sent
-     * @param bytesReceived the number of bytes received
-     * @param retries the number of retries
      * @param done the transfers that are complete and need not be repeated; all of them if the session succeeded
      */
     @API(status = API.Status.EXPERIMENTAL)
@@ -148,19 +111,7 @@ public interface RangeStreamer {
             long bytesReceived,
             int retries,
             List<Transfer> done) {
-        /**
-         * Creates the result with an immutable copy of the list.
-         *
-         * @param peer the other end of the session
-         * @param completed whether the session succeeded
-         * @param failure the failure reason; empty if the session succeeded
-         * @param filesSent the number of files sent
-         * @param filesReceived the number of files received
-         * @param bytesSent the number of bytes sent
-         * @param bytesReceived the number of bytes received
-         * @param retries the number of retries
-         * @param done the transfers that are complete and need not be repeated; all of them if the session succeeded
-         */
+        /** Creates the result with an immutable copy of the list. */
         public SessionResult {
             done = List.copyOf(done);
         }

@@ -17,11 +17,7 @@ public final class Bytes implements Comparable<Bytes> {
         this.bytes = bytes;
     }
 
-    /**
-     * {@return a sequence that holds a copy of the array}
-     *
-     * @param bytes the bytes to copy
-     */
+    /** {@return a sequence that holds a copy of the array} */
     public static Bytes of(byte... bytes) {
         return bytes.length == 0 ? EMPTY : new Bytes(bytes.clone());
     }
@@ -35,11 +31,7 @@ public final class Bytes implements Comparable<Bytes> {
         return bytes.length == 0 ? EMPTY : new Bytes(bytes);
     }
 
-    /**
-     * {@return the UTF-8 encoding of a string}
-     *
-     * @param text the string to encode
-     */
+    /** {@return the UTF-8 encoding of a string} */
     public static Bytes utf8(String text) {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -54,11 +46,7 @@ public final class Bytes implements Comparable<Bytes> {
         return wrap(HexFormat.of().parseHex(digits));
     }
 
-    /**
-     * {@return the eight-byte, big-endian encoding of a long}
-     *
-     * @param value the number to encode
-     */
+    /** {@return the eight-byte, big-endian encoding of a long} */
     public static Bytes ofLong(long value) {
         return wrap(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
     }
@@ -67,7 +55,6 @@ public final class Bytes implements Comparable<Bytes> {
      * {@return a copy of the next bytes of a buffer}
      *
      * @param buffer the buffer, whose position is advanced
-     * @param length the number of bytes to read
      * @throws java.nio.BufferUnderflowException if fewer bytes remain
      */
     public static Bytes read(ByteBuffer buffer, int length) {

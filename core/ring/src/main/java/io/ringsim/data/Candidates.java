@@ -10,7 +10,6 @@ public sealed interface Candidates {
     /**
      * The partitions that a secondary index lists under a term. A replica that has not built the index scans the range.
      *
-     * @param index the index
      * @param term the {@link TableIndex#term term} of the value to find
      */
     record Indexed(TableIndex index, long term) implements Candidates {}
@@ -21,11 +20,7 @@ public sealed interface Candidates {
      * @param keys the keys, in token order
      */
     record Listed(List<Key> keys) implements Candidates {
-        /**
-         * Creates the value with an immutable copy of the list.
-         *
-         * @param keys the keys, in token order
-         */
+        /** Creates the value with an immutable copy of the list. */
         public Listed {
             keys = List.copyOf(keys);
         }

@@ -8,7 +8,6 @@ import java.util.List;
  * <p>A non-frozen collection has one cell per element. A tombstone for the whole column deletes the elements that were
  * written at or before its timestamp.
  *
- * @param column the column name
  * @param path the cell path of a collection element (a set element or map key), otherwise empty; column and path
  *     together are unique within a row
  * @param timestamp the write timestamp, by convention in microseconds
@@ -27,14 +26,6 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     /**
      * Validates the TTL.
      *
-     * @param column the column name
-     * @param path the cell path of a collection element (a set element or map key), otherwise empty; column and path
-     *     together are unique within a row
-     * @param timestamp the write timestamp, by convention in microseconds
-     * @param ttl the time to live in seconds, or 0 for no expiry
-     * @param localDeletionTime the time of expiry or deletion, in seconds since the epoch; {@link #NEVER} if neither
-     *     applies
-     * @param value the serialized value; empty for a tombstone
      * @throws IllegalArgumentException if the TTL is not between 0 and {@link #MAX_TTL}, or an expiring cell has no
      *     expiry time
      */
@@ -50,11 +41,9 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     /**
      * Creates a cell that is not a collection element.
      *
-     * @param column the column name
      * @param timestamp the write timestamp, by convention in microseconds
      * @param ttl the time to live in seconds, or 0 for no expiry
      * @param localDeletionTime the time of expiry or deletion, in seconds since the epoch, or {@link #NEVER}
-     * @param value the serialized value
      */
     public Cell(Bytes column, long timestamp, int ttl, long localDeletionTime, Bytes value) {
         this(column, List.of(), timestamp, ttl, localDeletionTime, value);
@@ -63,9 +52,7 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     /**
      * {@return a cell that does not expire}
      *
-     * @param column the column name
      * @param timestamp the write timestamp, by convention in microseconds
-     * @param value the serialized value
      */
     public static Cell live(Bytes column, long timestamp, Bytes value) {
         return new Cell(column, timestamp, 0, NEVER, value);
@@ -74,11 +61,9 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     /**
      * {@return a cell that expires {@code ttl} seconds from now}
      *
-     * @param column the column name
      * @param timestamp the write timestamp, by convention in microseconds
      * @param ttl the time to live in seconds, or 0 for no expiry
      * @param nowSeconds the current time, in seconds since the epoch
-     * @param value the serialized value
      */
     public static Cell expiring(Bytes column, long timestamp, int ttl, long nowSeconds, Bytes value) {
         return ttl == 0 ? live(column, timestamp, value) : new Cell(column, timestamp, ttl, nowSeconds + ttl, value);
@@ -87,7 +72,6 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     /**
      * {@return a tombstone for a column}
      *
-     * @param column the column name
      * @param timestamp the timestamp of the deletion, in microseconds
      * @param localDeletionTime the time of the deletion, in seconds since the epoch
      */
@@ -98,12 +82,9 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     /**
      * {@return a cell for one element of a collection}
      *
-     * @param column the name of the collection column
-     * @param path the cell path of the element
      * @param timestamp the write timestamp, by convention in microseconds
      * @param ttl the time to live in seconds, or 0 for no expiry
      * @param nowSeconds the current time, in seconds since the epoch
-     * @param value the serialized value
      */
     public static Cell element(Bytes column, Bytes path, long timestamp, int ttl, long nowSeconds, Bytes value) {
         return new Cell(column, List.of(path), timestamp, ttl, ttl == 0 ? NEVER : nowSeconds + ttl, value);
@@ -112,8 +93,6 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     /**
      * {@return a tombstone for one element of a collection}
      *
-     * @param column the name of the collection column
-     * @param path the cell path of the element
      * @param timestamp the timestamp of the deletion, in microseconds
      * @param localDeletionTime the time of the deletion, in seconds since the epoch
      */
@@ -143,7 +122,6 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
     /**
      * Compares two cells of a row by column, then by path. A cell for a whole column sorts before its elements.
      *
-     * @param other the cell to compare with
      * @return a negative number, zero or a positive number if this cell sorts before, with or after the other
      */
     public int compareNames(Cell other) {
@@ -188,8 +166,6 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
      * {@return the winner of two versions of a cell} The higher timestamp wins. Ties go to a tombstone, then an
      * expiring cell, then the later deletion time, then the shorter TTL, then the greater value. Follows Cassandra's
      * {@code Cells.resolveRegular}.
-     *
-     * @param other another version of the same cell
      */
     public Cell reconcile(Cell other) {
         if (timestamp != other.timestamp) {

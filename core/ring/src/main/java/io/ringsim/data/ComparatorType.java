@@ -65,30 +65,17 @@ public sealed interface ComparatorType extends Comparator<Bytes>
         return new TypeNameReader(name).read();
     }
 
-    /**
-     * {@return the type of a frozen list}
-     *
-     * @param element the element type
-     */
+    /** {@return the type of a frozen list} */
     static ComparatorType list(ComparatorType element) {
         return new FrozenType(FrozenType.Kind.LIST, List.of(element));
     }
 
-    /**
-     * {@return the type of a frozen set}
-     *
-     * @param element the element type
-     */
+    /** {@return the type of a frozen set} */
     static ComparatorType set(ComparatorType element) {
         return new FrozenType(FrozenType.Kind.SET, List.of(element));
     }
 
-    /**
-     * {@return the type of a frozen map}
-     *
-     * @param key the key type
-     * @param value the value type
-     */
+    /** {@return the type of a frozen map} */
     static ComparatorType map(ComparatorType key, ComparatorType value) {
         return new FrozenType(FrozenType.Kind.MAP, List.of(key, value));
     }
@@ -108,11 +95,7 @@ public sealed interface ComparatorType extends Comparator<Bytes>
      */
     String className();
 
-    /**
-     * {@return the text form of a value}
-     *
-     * @param value a serialized value of this type
-     */
+    /** {@return the text form of a value} */
     String print(Bytes value);
 
     /**
@@ -126,7 +109,6 @@ public sealed interface ComparatorType extends Comparator<Bytes>
     /**
      * Checks that a value is valid for this type.
      *
-     * @param value the serialized value
      * @throws IllegalArgumentException if the value is invalid
      */
     void validate(Bytes value);

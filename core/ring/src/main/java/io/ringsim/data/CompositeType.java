@@ -29,11 +29,7 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
      */
     public record Bound(Bytes value, boolean inclusive) {}
 
-    /**
-     * Creates the type with an immutable copy of the list.
-     *
-     * @param parts the component types, in order
-     */
+    /** Creates the type with an immutable copy of the list. */
     public CompositeType {
         parts = List.copyOf(parts);
     }

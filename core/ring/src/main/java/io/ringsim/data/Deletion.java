@@ -26,11 +26,7 @@ public record Deletion(long markedForDeleteAt, long localDeletionTime) {
         return timestamp <= markedForDeleteAt && !isLive();
     }
 
-    /**
-     * {@return whether this deletion has a higher timestamp, or the same timestamp and a later local deletion time}
-     *
-     * @param other the deletion to compare with
-     */
+    /** {@return whether this deletion has a higher timestamp, or the same timestamp and a later local deletion time} */
     public boolean supersedes(Deletion other) {
         return markedForDeleteAt > other.markedForDeleteAt
                 || (markedForDeleteAt == other.markedForDeleteAt
@@ -38,11 +34,7 @@ public record Deletion(long markedForDeleteAt, long localDeletionTime) {
                         && !isLive());
     }
 
-    /**
-     * {@return the deletion that supersedes the other, or this deletion if they are equal}
-     *
-     * @param other the deletion to compare with
-     */
+    /** {@return the deletion that supersedes the other, or this deletion if they are equal} */
     public Deletion max(Deletion other) {
         return isLive() || (!other.isLive() && other.supersedes(this)) ? other : this;
     }

@@ -6,14 +6,12 @@ import io.ringsim.ring.Token;
 /**
  * A partition key with its token, like Cassandra's {@code DecoratedKey}. Ordered by token, then by bytes. Immutable.
  *
- * @param token the token of the key
  * @param bytes the serialized partition key
  */
 public record Key(Token token, Bytes bytes) implements Comparable<Key> {
     /**
      * {@return the key decorated with its token}
      *
-     * @param partitioner the partitioner that computes the token
      * @param bytes the serialized partition key
      * @throws IllegalArgumentException if the key is empty or invalid for the partitioner
      */

@@ -15,9 +15,6 @@ public record Liveness(long timestamp, int ttl, long localExpirationTime) {
     /**
      * Validates the TTL.
      *
-     * @param timestamp the write timestamp of the insert, by convention in microseconds
-     * @param ttl the time to live in seconds, or 0 for no expiry
-     * @param localExpirationTime the expiry time, in seconds since the epoch; {@link Long#MAX_VALUE} for no expiry
      * @throws IllegalArgumentException if the TTL is negative
      */
     public Liveness {
@@ -68,8 +65,6 @@ public record Liveness(long timestamp, int ttl, long localExpirationTime) {
     /**
      * {@return whether this liveness wins over another} The higher timestamp wins. Ties go to an expiring liveness,
      * then to the later expiry time.
-     *
-     * @param other the liveness to compare with
      */
     public boolean supersedes(Liveness other) {
         if (timestamp != other.timestamp) {

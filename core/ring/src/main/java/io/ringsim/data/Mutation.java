@@ -5,14 +5,12 @@ import java.util.List;
 /**
  * The changes to one partition key in one or more tables of a keyspace. Applied atomically. Immutable.
  *
- * @param key the partition key
  * @param updates the changes by table; not empty
  */
 public record Mutation(Key key, List<Update> updates) {
     /**
      * The changes to one table.
      *
-     * @param table the table
      * @param partition the rows and tombstones to write
      */
     public record Update(TableId table, Partition partition) {}
@@ -20,8 +18,6 @@ public record Mutation(Key key, List<Update> updates) {
     /**
      * Validates and copies the updates.
      *
-     * @param key the partition key
-     * @param updates the changes by table; not empty
      * @throws IllegalArgumentException if there are no updates, or they do not all have the given key and the same
      *     keyspace
      */
@@ -44,7 +40,6 @@ public record Mutation(Key key, List<Update> updates) {
     /**
      * {@return a mutation of a single table}
      *
-     * @param table the table
      * @param partition the rows and tombstones to write
      */
     public static Mutation of(TableId table, Partition partition) {

@@ -45,21 +45,12 @@ public final class Partition {
         return bytes;
     }
 
-    /**
-     * {@return a partition without data or tombstones}
-     *
-     * @param key the partition key
-     */
+    /** {@return a partition without data or tombstones} */
     public static Partition empty(Key key) {
         return new Partition(key, Deletion.LIVE, NO_STATIC, RowTree.EMPTY, RangeTombstones.NONE);
     }
 
-    /**
-     * {@return a partition with one row}
-     *
-     * @param key the partition key
-     * @param row the row
-     */
+    /** {@return a partition with one row} */
     public static Partition of(Key key, Row row) {
         return new Partition(key, Deletion.LIVE, NO_STATIC, RowTree.of(row), RangeTombstones.NONE);
     }
@@ -67,29 +58,18 @@ public final class Partition {
     /**
      * {@return a partition with the given rows}
      *
-     * @param key the partition key
      * @param sorted the rows, in clustering order
      */
     public static Partition of(Key key, List<Row> sorted) {
         return new Partition(key, Deletion.LIVE, NO_STATIC, RowTree.of(sorted.toArray(NO_ROWS)), RangeTombstones.NONE);
     }
 
-    /**
-     * {@return a partition tombstone}
-     *
-     * @param key the partition key
-     * @param deletion the deletion time
-     */
+    /** {@return a partition tombstone} */
     public static Partition deleted(Key key, Deletion deletion) {
         return new Partition(key, deletion, NO_STATIC, RowTree.EMPTY, RangeTombstones.NONE);
     }
 
-    /**
-     * {@return a partition that contains only a range tombstone}
-     *
-     * @param key the partition key
-     * @param range the range tombstone
-     */
+    /** {@return a partition that contains only a range tombstone} */
     public static Partition deleted(Key key, RangeTombstone range) {
         return new Partition(key, Deletion.LIVE, NO_STATIC, RowTree.EMPTY, new RangeTombstones(List.of(range)));
     }
@@ -97,7 +77,6 @@ public final class Partition {
     /**
      * {@return a partition with the given content}
      *
-     * @param key the partition key
      * @param deletion the partition deletion, or {@link Deletion#LIVE}
      * @param staticRow the static row, or an empty row
      * @param rows the rows, in clustering order
@@ -141,11 +120,7 @@ public final class Partition {
                 ranges.isEmpty() ? RangeTombstones.NONE : new RangeTombstones(ranges));
     }
 
-    /**
-     * {@return a copy with the given static row}
-     *
-     * @param row the new static row
-     */
+    /** {@return a copy with the given static row} */
     public Partition withStatic(Row row) {
         return new Partition(key, deletion, row, rows, ranges, rowBytes);
     }
@@ -191,7 +166,6 @@ public final class Partition {
     /**
      * {@return the row with the given clustering, or empty if there is none}
      *
-     * @param clustering the clustering of the row
      * @param order the clustering comparator of the table
      */
     public Optional<Row> row(Bytes clustering, Comparator<Bytes> order) {
@@ -211,12 +185,7 @@ public final class Partition {
         return deletion.isLive() && staticRow.isEmpty() && rows.size() == 0 && ranges.isEmpty();
     }
 
-    /**
-     * {@return the union of two versions of a partition, with conflicts resolved by timestamp}
-     *
-     * @param other another version of this partition
-     * @param table the table that the partition belongs to
-     */
+    /** {@return the union of two versions of a partition, with conflicts resolved by timestamp} */
     public Partition merge(Partition other, TableMetadata table) {
         var union = new Union();
         var merged = rows;
@@ -254,20 +223,13 @@ public final class Partition {
     /**
      * {@return the partition or range deletion that covers a row, or {@link Deletion#LIVE} if there is none}
      *
-     * @param clustering the clustering of the row
      * @param order the clustering comparator of the table
      */
     public Deletion covering(Bytes clustering, Comparator<Bytes> order) {
         return deletion.max(ranges.at(Position.of(clustering), order));
     }
 
-    /**
-     * {@return an iterator over the rows and range tombstone markers in a slice}
-     *
-     * @param slice the rows to read
-     * @param reversed whether to iterate in reverse clustering order
-     * @param table the table that the partition belongs to
-     */
+    /** {@return an iterator over the rows and range tombstone markers in a slice} */
     @API(status = API.Status.INTERNAL)
     public UnfilteredRows read(Slice slice, boolean reversed, TableMetadata table) {
         var order = table.comparator();
@@ -282,11 +244,7 @@ public final class Partition {
                 new SliceIterator(rows, markers, from, Math.max(from, to), reversed, order));
     }
 
-    /**
-     * {@return an iterator over all rows and range tombstone markers, in clustering order}
-     *
-     * @param table the table that the partition belongs to
-     */
+    /** {@return an iterator over all rows and range tombstone markers, in clustering order} */
     @API(status = API.Status.INTERNAL)
     public UnfilteredRows read(TableMetadata table) {
         return read(Slice.ALL, false, table);

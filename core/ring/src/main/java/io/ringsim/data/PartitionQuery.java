@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * A query for rows of a single partition. Immutable.
  *
- * @param table the table to read
- * @param key the partition key
  * @param slices the rows to read, sorted and non-overlapping; not empty
  * @param columns the columns to read; empty for all
  * @param reversed whether to read in reverse clustering order
@@ -25,13 +23,6 @@ public record PartitionQuery(
     /**
      * Validates the query and copies the lists.
      *
-     * @param table the table to read
-     * @param key the partition key
-     * @param slices the rows to read, sorted and non-overlapping; not empty
-     * @param columns the columns to read; empty for all
-     * @param reversed whether to read in reverse clustering order
-     * @param limit the maximum number of live rows; at least 1
-     * @param nowSeconds the time by which TTLs expire, in seconds since the epoch; empty to use each node's clock
      * @throws IllegalArgumentException if there are no slices or the limit is less than 1
      */
     public PartitionQuery {
@@ -45,11 +36,8 @@ public record PartitionQuery(
     /**
      * Creates a query that each node evaluates at its current time.
      *
-     * @param table the table to read
-     * @param key the partition key
      * @param slices the rows to read, sorted and non-overlapping; not empty
      * @param columns the columns to read; empty for all
-     * @param reversed whether to read in reverse clustering order
      * @param limit the maximum number of live rows; at least 1
      */
     public PartitionQuery(
@@ -57,12 +45,7 @@ public record PartitionQuery(
         this(table, key, slices, columns, reversed, limit, Optional.empty());
     }
 
-    /**
-     * {@return a query for the whole partition}
-     *
-     * @param table the table to read
-     * @param key the partition key
-     */
+    /** {@return a query for the whole partition} */
     public static PartitionQuery all(TableId table, Key key) {
         return slice(table, key, Slice.ALL, Integer.MAX_VALUE);
     }
@@ -70,8 +53,6 @@ public record PartitionQuery(
     /**
      * {@return a query for the rows with the given clusterings}
      *
-     * @param table the table to read
-     * @param key the partition key
      * @param clusterings the clusterings, in clustering order; not empty
      */
     public static PartitionQuery named(TableId table, Key key, List<Bytes> clusterings) {
@@ -82,9 +63,6 @@ public record PartitionQuery(
     /**
      * {@return a query for the rows in a slice}
      *
-     * @param table the table to read
-     * @param key the partition key
-     * @param slice the rows to read
      * @param limit the maximum number of live rows; at least 1
      */
     public static PartitionQuery slice(TableId table, Key key, Slice slice, int limit) {
@@ -109,7 +87,6 @@ public record PartitionQuery(
      * {@return the query for the rows that follow a row in reading order, or empty if no slice remains}
      *
      * @param clustering the clustering of the last row read
-     * @param metadata the definition of the table
      */
     public Optional<PartitionQuery> after(Bytes clustering, TableMetadata metadata) {
         var order = metadata.comparator();

@@ -22,9 +22,6 @@ public record Position(Bytes clustering, int side) {
     /**
      * Validates the side.
      *
-     * @param clustering the clustering of the row; empty for {@link #BOTTOM} and {@link #TOP}
-     * @param side -1 for just before the row, 0 for the row itself, 1 for just after it; -2 and 2 for before and after
-     *     all rows
      * @throws IllegalArgumentException if the side is not between -2 and 2, or is -2 or 2 with a non-empty clustering
      */
     public Position {
@@ -33,29 +30,17 @@ public record Position(Bytes clustering, int side) {
         }
     }
 
-    /**
-     * {@return the position of a row}
-     *
-     * @param clustering the clustering of the row
-     */
+    /** {@return the position of a row} */
     public static Position of(Bytes clustering) {
         return new Position(clustering, 0);
     }
 
-    /**
-     * {@return the position just before a row}
-     *
-     * @param clustering the clustering of the row
-     */
+    /** {@return the position just before a row} */
     public static Position before(Bytes clustering) {
         return new Position(clustering, -1);
     }
 
-    /**
-     * {@return the position just after a row}
-     *
-     * @param clustering the clustering of the row
-     */
+    /** {@return the position just after a row} */
     public static Position after(Bytes clustering) {
         return new Position(clustering, 1);
     }
@@ -68,7 +53,6 @@ public record Position(Bytes clustering, int side) {
     /**
      * Compares two positions in clustering order.
      *
-     * @param other the position to compare with
      * @param comparator the clustering comparator of the table
      * @return a negative number, zero or a positive number if this position is before, at or after the other
      */

@@ -15,14 +15,7 @@ import org.apiguardian.api.API;
  * @param end the position at which the limit was reached, or empty if the range is exhausted
  */
 public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Optional<RangeQuery.PagingPosition> end) {
-    /**
-     * Creates the page with an immutable copy of the list.
-     *
-     * @param partitions the partitions in token order, including tombstones
-     * @param rows the number of live rows that count toward the limit
-     * @param rowsOfLast the number of those rows in the last partition
-     * @param end the position at which the limit was reached, or empty if the range is exhausted
-     */
+    /** Creates the page with an immutable copy of the list. */
     public RangePage {
         partitions = List.copyOf(partitions);
     }
@@ -32,8 +25,6 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
      *
      * @param source the partitions of the query's range in token order, starting where the previous page ended; consumed
      *     only until the page is full
-     * @param query the query
-     * @param table the definition of the table
      * @param nowSeconds the current time, in seconds since the epoch
      */
     @API(status = API.Status.INTERNAL)

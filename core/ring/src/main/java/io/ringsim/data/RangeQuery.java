@@ -9,8 +9,6 @@ import java.util.Optional;
 /**
  * A paged query for the rows of a token range, in token order. Immutable.
  *
- * @param table the table to read
- * @param range the token range
  * @param after the position at which the previous page ended; empty for the first page
  * @param slices the rows to read in each partition, sorted and non-overlapping; not empty
  * @param columns the columns to read; empty for all
@@ -38,11 +36,7 @@ public record RangeQuery(
      * @param rows the number of live rows read from that partition so far
      */
     public record PagingPosition(Key key, Optional<Bytes> clustering, int rows) {
-        /**
-         * {@return the position at the end of a partition}
-         *
-         * @param key the partition key
-         */
+        /** {@return the position at the end of a partition} */
         public static PagingPosition after(Key key) {
             return new PagingPosition(key, Optional.empty(), 0);
         }
@@ -50,7 +44,6 @@ public record RangeQuery(
         /**
          * {@return whether this position comes before another}
          *
-         * @param other the position to compare with
          * @param order the clustering comparator of the table
          */
         public boolean isBefore(PagingPosition other, ComparatorType order) {
@@ -65,16 +58,6 @@ public record RangeQuery(
     /**
      * Validates the query and copies the lists.
      *
-     * @param table the table to read
-     * @param range the token range
-     * @param after the position at which the previous page ended; empty for the first page
-     * @param slices the rows to read in each partition, sorted and non-overlapping; not empty
-     * @param columns the columns to read; empty for all
-     * @param perPartition the maximum number of live rows per partition; at least 1
-     * @param limit the maximum number of live rows in the page; at least 1. A partition with only a live static row
-     *     counts as one row
-     * @param candidates the partitions that an indexed query must read; empty to read all partitions
-     * @param nowSeconds the time by which TTLs expire, in seconds since the epoch; empty to use each node's clock
      * @throws IllegalArgumentException if there are no slices or a limit is less than 1
      */
     public RangeQuery {
@@ -88,8 +71,6 @@ public record RangeQuery(
     /**
      * Creates a query that reads all partitions of the range.
      *
-     * @param table the table to read
-     * @param range the token range
      * @param after the position at which the previous page ended; empty for the first page
      * @param slices the rows to read in each partition, sorted and non-overlapping; not empty
      * @param columns the columns to read; empty for all
@@ -107,11 +88,7 @@ public record RangeQuery(
         this(table, range, after, slices, columns, perPartition, limit, Optional.empty(), Optional.empty());
     }
 
-    /**
-     * {@return a copy that needs to read only the given partitions}
-     *
-     * @param wanted the partitions
-     */
+    /** {@return a copy that needs to read only the given partitions} */
     public RangeQuery among(Candidates wanted) {
         return new RangeQuery(
                 table, range, after, slices, columns, perPartition, limit, Optional.of(wanted), nowSeconds);
@@ -130,8 +107,6 @@ public record RangeQuery(
     /**
      * {@return the query for the first page of a full table scan}
      *
-     * @param table the table to read
-     * @param partitioner the partitioner of the ring
      * @param limit the maximum number of live rows in the page; at least 1
      */
     public static RangeQuery all(TableId table, Partitioner partitioner, int limit) {
@@ -139,11 +114,7 @@ public record RangeQuery(
         return new RangeQuery(table, ring, Optional.empty(), List.of(Slice.ALL), List.of(), Integer.MAX_VALUE, limit);
     }
 
-    /**
-     * {@return a copy that resumes after the given position}
-     *
-     * @param position the position at which the previous page ended
-     */
+    /** {@return a copy that resumes after the given position} */
     public RangeQuery from(PagingPosition position) {
         return new RangeQuery(
                 table, range, Optional.of(position), slices, columns, perPartition, limit, candidates, nowSeconds);
@@ -158,11 +129,7 @@ public record RangeQuery(
         return new RangeQuery(table, range, after, slices, columns, perPartition, rows, candidates, nowSeconds);
     }
 
-    /**
-     * {@return a copy restricted to a subrange} The paging position is kept only if it lies in the subrange.
-     *
-     * @param part the subrange
-     */
+    /** {@return a copy restricted to a subrange} The paging position is kept only if it lies in the subrange. */
     public RangeQuery within(TokenRange part) {
         var within = after.filter(position -> part.contains(position.key().token()));
         return new RangeQuery(table, part, within, slices, columns, perPartition, limit, candidates, nowSeconds);
@@ -215,11 +182,7 @@ public record RangeQuery(
                         .toList());
     }
 
-    /**
-     * {@return the number of live rows that earlier pages returned from a partition}
-     *
-     * @param key the partition key
-     */
+    /** {@return the number of live rows that earlier pages returned from a partition} */
     public int rowsBefore(Key key) {
         return after.filter(last -> last.key().equals(key))
                 .map(PagingPosition::rows)

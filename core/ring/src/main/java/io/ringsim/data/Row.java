@@ -28,7 +28,6 @@ public final class Row implements Unfiltered {
     /**
      * {@return a row with cells that are already sorted}
      *
-     * @param clustering the clustering of the row
      * @param liveness the primary key liveness, or {@link Liveness#NONE}
      * @param deletion the row deletion, or {@link Deletion#LIVE}
      * @param cells the cells in the order of {@link Cell#compareNames}, without duplicates
@@ -40,7 +39,6 @@ public final class Row implements Unfiltered {
     /**
      * {@return a row built from unsorted cells} Duplicate cells are reconciled, and shadowed cells are dropped.
      *
-     * @param clustering the clustering of the row
      * @param liveness the primary key liveness, or {@link Liveness#NONE}
      * @param deletion the row deletion, or {@link Deletion#LIVE}
      * @param cells the cells, in any order
@@ -61,31 +59,17 @@ public final class Row implements Unfiltered {
         return row.merge(of(clustering, Liveness.NONE, Deletion.LIVE, distinct));
     }
 
-    /**
-     * {@return a row with one cell and no primary key liveness}
-     *
-     * @param clustering the clustering of the row
-     * @param cell the cell
-     */
+    /** {@return a row with one cell and no primary key liveness} */
     public static Row of(Bytes clustering, Cell cell) {
         return new Row(clustering, Liveness.NONE, Deletion.LIVE, new Cell[] {cell});
     }
 
-    /**
-     * {@return a row tombstone}
-     *
-     * @param clustering the clustering of the row
-     * @param deletion the deletion time
-     */
+    /** {@return a row tombstone} */
     public static Row deleted(Bytes clustering, Deletion deletion) {
         return new Row(clustering, Liveness.NONE, deletion, NO_CELLS);
     }
 
-    /**
-     * {@return a row without cells, liveness or deletion}
-     *
-     * @param clustering the clustering of the row
-     */
+    /** {@return a row without cells, liveness or deletion} */
     public static Row empty(Bytes clustering) {
         return new Row(clustering, Liveness.NONE, Deletion.LIVE, NO_CELLS);
     }
@@ -129,11 +113,7 @@ public final class Row implements Unfiltered {
         return cells[index];
     }
 
-    /**
-     * {@return the first cell of a column, which may be a tombstone, or empty if there is none}
-     *
-     * @param column the column name
-     */
+    /** {@return the first cell of a column, which may be a tombstone, or empty if there is none} */
     public Optional<Cell> cell(Bytes column) {
         for (var cell : cells) {
             if (cell.column().equals(column)) {
@@ -146,18 +126,12 @@ public final class Row implements Unfiltered {
     /**
      * {@return an unmodifiable list of all cells of a column} For a collection, these are its elements and any
      * collection tombstone.
-     *
-     * @param column the column name
      */
     public List<Cell> cells(Bytes column) {
         return cells().stream().filter(cell -> cell.column().equals(column)).toList();
     }
 
-    /**
-     * {@return the value of a counter column as the sum of its shards, or empty if it has none}
-     *
-     * @param column the column name
-     */
+    /** {@return the value of a counter column as the sum of its shards, or empty if it has none} */
     public Optional<Long> counter(Bytes column) {
         return cells(column).stream()
                 .filter(cell -> cell.isElement() && !cell.isTombstone())
@@ -196,11 +170,7 @@ public final class Row implements Unfiltered {
         return size;
     }
 
-    /**
-     * {@return the union of two versions of a row} Cells are reconciled, and shadowed cells are dropped.
-     *
-     * @param other another version of this row
-     */
+    /** {@return the union of two versions of a row} Cells are reconciled, and shadowed cells are dropped. */
     public Row merge(Row other) {
         var newest = deletion.max(other.deletion);
         var alive = liveness.supersedes(other.liveness) ? liveness : other.liveness;
@@ -221,11 +191,7 @@ public final class Row implements Unfiltered {
         return of(clustering, newest.deletes(alive.timestamp()) ? Liveness.NONE : alive, newest, merged);
     }
 
-    /**
-     * {@return a copy that has only the cells of the given columns}
-     *
-     * @param columns the column names
-     */
+    /** {@return a copy that has only the cells of the given columns} */
     public Row only(List<Bytes> columns) {
         var kept = new ArrayList<Cell>(size());
         int previous = 0;
@@ -284,8 +250,6 @@ public final class Row implements Unfiltered {
     /**
      * {@return this row with expired cells converted to tombstones and purgeable tombstones dropped} The result may be
      * an empty row.
-     *
-     * @param purge the criteria for purging
      */
     @API(status = API.Status.INTERNAL)
     public Row purge(Purge purge) {

@@ -16,8 +16,6 @@ public record Slice(Position from, Position to) {
     /**
      * Validates the bounds.
      *
-     * @param from the start, which is a position between rows
-     * @param to the end, which is a position between rows
      * @throws IllegalArgumentException if a bound is at a row rather than before or after it
      */
     public Slice {
@@ -52,11 +50,7 @@ public record Slice(Position from, Position to) {
         return remaining;
     }
 
-    /**
-     * {@return the slice that contains exactly one row}
-     *
-     * @param clustering the clustering of the row
-     */
+    /** {@return the slice that contains exactly one row} */
     public static Slice of(Bytes clustering) {
         return new Slice(Position.before(clustering), Position.after(clustering));
     }

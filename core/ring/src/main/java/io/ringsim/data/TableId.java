@@ -8,8 +8,6 @@ package io.ringsim.data;
  * incarnation. Everything that is stored or sent from there on carries that id, so it never reaches a table that was
  * recreated or truncated in the meantime.
  *
- * @param keyspace the keyspace name
- * @param table the table name
  * @param incarnation the incarnation, which the schema assigns
  */
 public record TableId(String keyspace, String table, Incarnation incarnation) implements Comparable<TableId> {
@@ -35,9 +33,6 @@ public record TableId(String keyspace, String table, Incarnation incarnation) im
     /**
      * Validates the names.
      *
-     * @param keyspace the keyspace name
-     * @param table the table name
-     * @param incarnation the incarnation, which the schema assigns
      * @throws IllegalArgumentException if a name is blank
      */
     public TableId {
@@ -49,19 +44,13 @@ public record TableId(String keyspace, String table, Incarnation incarnation) im
     /**
      * Creates an id that is only a name. In a client request, it refers to the table's current incarnation.
      *
-     * @param keyspace the keyspace name
-     * @param table the table name
      * @throws IllegalArgumentException if a name is blank
      */
     public TableId(String keyspace, String table) {
         this(keyspace, table, Incarnation.INITIAL);
     }
 
-    /**
-     * {@return the id of another incarnation of the same name}
-     *
-     * @param other the incarnation
-     */
+    /** {@return the id of another incarnation of the same name} */
     public TableId with(Incarnation other) {
         return new TableId(keyspace, table, other);
     }
@@ -76,11 +65,7 @@ public record TableId(String keyspace, String table, Incarnation incarnation) im
         return incarnation.equals(Incarnation.INITIAL);
     }
 
-    /**
-     * {@return whether both ids belong to the same table, which may have been truncated but was not recreated}
-     *
-     * @param other the id to compare with
-     */
+    /** {@return whether both ids belong to the same table, which may have been truncated but was not recreated} */
     public boolean isSameTable(TableId other) {
         return incarnation.created == other.incarnation.created
                 && table.equals(other.table)

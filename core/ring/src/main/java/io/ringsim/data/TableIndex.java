@@ -13,7 +13,6 @@ import java.util.function.LongConsumer;
  * considers equal, such as the decimals 1.0 and 1.00, have the same term. Different values can share a term, so the
  * result of a lookup must be filtered.
  *
- * @param name the index name
  * @param source the part of the data that is indexed
  * @param column the name of the indexed column
  * @param position the zero-based position of a primary key column in the partition key or the clustering
@@ -36,15 +35,7 @@ public record TableIndex(String name, Source source, Bytes column, int position,
         ENTRY
     }
 
-    /**
-     * Creates the definition with an immutable copy of the list.
-     *
-     * @param name the index name
-     * @param source the part of the data that is indexed
-     * @param column the name of the indexed column
-     * @param position the zero-based position of a primary key column in the partition key or the clustering
-     * @param types the type of the indexed values; for {@link Source#ENTRY}, the key type and the value type
-     */
+    /** Creates the definition with an immutable copy of the list. */
     public TableIndex {
         types = List.copyOf(types);
     }
@@ -66,7 +57,6 @@ public record TableIndex(String name, Source source, Bytes column, int position,
      * Passes the terms of a row to a consumer. Tombstones have no terms. Expired cells keep theirs, so that the result
      * does not depend on a clock.
      *
-     * @param key the partition key
      * @param row a row of the partition, or its static row
      * @param terms the consumer, which may receive a term more than once
      */

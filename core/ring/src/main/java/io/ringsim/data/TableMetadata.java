@@ -24,17 +24,7 @@ public record TableMetadata(
         Optional<ComparatorType> subcomparator,
         List<TableIndex> indexed,
         TableOptions options) {
-    /**
-     * Creates the definition with an immutable copy of the list.
-     *
-     * @param id the name of the table
-     * @param comparator the order of rows within a partition: {@code CompareWith}, or in a super column family the
-     *     composite of {@code CompareWith} and {@code subcomparator}
-     * @param subcomparator the order of subcolumns ({@code CompareSubcolumnsWith}); present only for super column
-     *     families
-     * @param indexed the local secondary indexes
-     * @param options the table options
-     */
+    /** Creates the definition with an immutable copy of the list. */
     public TableMetadata {
         indexed = List.copyOf(indexed);
         if (subcomparator.isPresent() && !(comparator instanceof CompositeType)) {
@@ -43,11 +33,7 @@ public record TableMetadata(
         }
     }
 
-    /**
-     * {@return a standard table with default options whose rows are ordered as bytes}
-     *
-     * @param id the name of the table
-     */
+    /** {@return a standard table with default options whose rows are ordered as bytes} */
     public static TableMetadata standard(TableId id) {
         return standard(id, ComparatorType.BYTES);
     }
@@ -55,7 +41,6 @@ public record TableMetadata(
     /**
      * {@return a standard table with default options}
      *
-     * @param id the name of the table
      * @param comparator the order of rows
      */
     public static TableMetadata standard(TableId id, ComparatorType comparator) {
@@ -65,7 +50,6 @@ public record TableMetadata(
     /**
      * {@return a super column family with default options}
      *
-     * @param id the name of the table
      * @param comparator the order of supercolumns
      * @param subcomparator the order of subcolumns
      */
@@ -74,20 +58,12 @@ public record TableMetadata(
         return new TableMetadata(id, both, Optional.of(subcomparator), List.of(), TableOptions.defaults());
     }
 
-    /**
-     * {@return a copy with the given options}
-     *
-     * @param changed the new options
-     */
+    /** {@return a copy with the given options} */
     public TableMetadata with(TableOptions changed) {
         return new TableMetadata(id, comparator, subcomparator, indexed, changed);
     }
 
-    /**
-     * {@return a copy with exactly the given secondary indexes}
-     *
-     * @param indexes the indexes
-     */
+    /** {@return a copy with exactly the given secondary indexes} */
     public TableMetadata indexing(List<TableIndex> indexes) {
         return new TableMetadata(id, comparator, subcomparator, indexes, options);
     }

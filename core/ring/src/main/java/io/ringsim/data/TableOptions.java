@@ -7,7 +7,6 @@ import java.time.Duration;
  *
  * @param gcGrace how long tombstones are kept ({@code gc_grace_seconds}); not negative
  * @param defaultTtl the TTL in seconds of writes that specify none, or 0 for no expiry ({@code default_time_to_live})
- * @param compression the compression algorithm of SSTables
  * @param chunkLength the compression chunk size in bytes; a power of two, at least 1024 ({@code chunk_length_in_kb})
  * @param bloomFilterChance the target false-positive rate, above 0 and at most 1; 1 disables the Bloom filter
  * @param columnIndexSize the bytes of partition data per column index entry; positive ({@code column_index_size})
@@ -36,16 +35,6 @@ public record TableOptions(
     /**
      * Validates the options.
      *
-     * @param gcGrace how long tombstones are kept ({@code gc_grace_seconds}); not negative
-     * @param defaultTtl the TTL in seconds of writes that specify none, or 0 for no expiry
-     *     ({@code default_time_to_live})
-     * @param compression the compression algorithm of SSTables
-     * @param chunkLength the compression chunk size in bytes; a power of two, at least 1024
-     *     ({@code chunk_length_in_kb})
-     * @param bloomFilterChance the target false-positive rate, above 0 and at most 1; 1 disables the Bloom filter
-     * @param columnIndexSize the bytes of partition data per column index entry; positive ({@code column_index_size})
-     * @param keysCached the capacity of the key cache, in keys; not negative
-     * @param rowsCached the capacity of the row cache, in whole partitions; not negative
      * @throws IllegalArgumentException if an option is out of range
      */
     public TableOptions {
@@ -85,7 +74,6 @@ public record TableOptions(
     /**
      * {@return a copy with the given compression}
      *
-     * @param changed the compression algorithm
      * @param length the chunk size in bytes; a power of two, at least 1024
      */
     public TableOptions withCompression(Compression changed, int length) {

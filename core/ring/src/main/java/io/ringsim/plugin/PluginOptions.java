@@ -26,7 +26,6 @@ public final class PluginOptions {
     /**
      * {@return an option as it is written}
      *
-     * @param key the name of the option
      * @param fallback the value if the option is absent
      */
     public String text(String key, String fallback) {
@@ -36,7 +35,6 @@ public final class PluginOptions {
     /**
      * {@return an option that is a 32-bit integer}
      *
-     * @param key the name of the option
      * @param fallback the value if the option is absent
      */
     public int integer(String key, int fallback) {
@@ -46,7 +44,6 @@ public final class PluginOptions {
     /**
      * {@return an option that is a decimal number}
      *
-     * @param key the name of the option
      * @param fallback the value if the option is absent
      */
     public double number(String key, double fallback) {
@@ -56,7 +53,6 @@ public final class PluginOptions {
     /**
      * {@return an option that is {@code true} or {@code false}}
      *
-     * @param key the name of the option
      * @param fallback the value if the option is absent
      */
     public boolean flag(String key, boolean fallback) {
@@ -66,7 +62,6 @@ public final class PluginOptions {
     /**
      * {@return an option that is a duration with a unit, such as {@code 1m30s}}
      *
-     * @param key the name of the option
      * @param fallback the value if the option is absent
      */
     public Duration duration(String key, Duration fallback) {
@@ -76,8 +71,6 @@ public final class PluginOptions {
     /**
      * {@return an option of any type}
      *
-     * @param <T> the type of the option
-     * @param key the name of the option
      * @param parser converts the text, and throws {@link IllegalArgumentException} if the text is invalid
      * @param fallback the value if the option is absent
      */
@@ -94,11 +87,7 @@ public final class PluginOptions {
         return fallback;
     }
 
-    /**
-     * Records an error if an option is absent.
-     *
-     * @param key the name of the option
-     */
+    /** Records an error if an option is absent. */
     public void require(String key) {
         if (!values.containsKey(key)) {
             reject(key, "the option is required");
@@ -108,7 +97,6 @@ public final class PluginOptions {
     /**
      * Records an error at an option, unless the option already has one.
      *
-     * @param key the name of the option
      * @param problem what is wrong and how to correct it, such as {@code must be at least 1s}
      */
     public void reject(String key, String problem) {

@@ -51,7 +51,6 @@ public final class CassandraTokenAllocator implements TokenAllocator {
     /**
      * {@return the allocator of {@code allocate_tokens_for_keyspace}}
      *
-     * @param replication the replication of the keyspace
      * @throws Rejected unless the strategy is SimpleStrategy or NetworkTopologyStrategy
      */
     public static CassandraTokenAllocator forKeyspace(ReplicationStrategy replication) {
@@ -65,8 +64,6 @@ public final class CassandraTokenAllocator implements TokenAllocator {
     /**
      * {@return the allocator of {@code allocate_tokens_for_keyspace}}
      *
-     * @param name the name of the keyspace
-     * @param keyspaces the existing keyspaces
      * @throws Rejected if the keyspace does not exist, or its strategy is not supported
      */
     public static CassandraTokenAllocator forKeyspace(String name, List<Keyspace> keyspaces) {
@@ -99,7 +96,6 @@ public final class CassandraTokenAllocator implements TokenAllocator {
      * {@return an immutable list of tokens for a new node, ascending}
      *
      * @param ring the ring without the new node; may be empty
-     * @param location the datacenter and rack of the new node
      * @param count the number of tokens; at least 1
      * @param random the source of the first token of a datacenter
      * @throws Rejected if Cassandra would not start the node, usually because there are fewer racks than replicas

@@ -5,11 +5,8 @@ import java.util.List;
 /**
  * The state of one node as disseminated by the membership protocol, like Cassandra's {@code EndpointState}. Immutable.
  *
- * @param node the id of the node
- * @param location the datacenter and rack of the node
  * @param generation a number that increases each time the node starts
  * @param version a number that increases with each change within a generation
- * @param status the status of the node in the ring
  * @param tokens the tokens of the node; for a {@link Status#MOVING} node, its current tokens
  * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
  * @param replaces the dead member that a {@link Status#BOOT_REPLACE} node replaces; otherwise empty
@@ -40,17 +37,6 @@ public record Endpoint(
     /**
      * Validates the state and copies the lists.
      *
-     * @param node the id of the node
-     * @param location the datacenter and rack of the node
-     * @param generation a number that increases each time the node starts
-     * @param version a number that increases with each change within a generation
-     * @param status the status of the node in the ring
-     * @param tokens the tokens of the node; for a {@link Status#MOVING} node, its current tokens
-     * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
-     * @param replaces the dead member that a {@link Status#BOOT_REPLACE} node replaces; otherwise empty
-     * @param remover the node that is removing a {@link Status#REMOVING} node; otherwise empty
-     * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
-     * @param load the size of the live data that the node reports, in bytes
      * @throws IllegalArgumentException if {@code replaces} or {@code remover} does not match the status, or the node
      *     replaces itself
      */
@@ -76,11 +62,8 @@ public record Endpoint(
     /**
      * Creates the state of a node that is not being removed.
      *
-     * @param node the id of the node
-     * @param location the datacenter and rack of the node
      * @param generation a number that increases each time the node starts
      * @param version a number that increases with each change within a generation
-     * @param status the status of the node in the ring
      * @param tokens the tokens of the node; for a {@link Status#MOVING} node, its current tokens
      * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
      * @param replaces the dead member that a {@link Status#BOOT_REPLACE} node replaces; otherwise empty
@@ -104,11 +87,8 @@ public record Endpoint(
     /**
      * Creates the state of a node that is neither being removed nor replacing another node.
      *
-     * @param node the id of the node
-     * @param location the datacenter and rack of the node
      * @param generation a number that increases each time the node starts
      * @param version a number that increases with each change within a generation
-     * @param status the status of the node in the ring
      * @param tokens the tokens of the node; for a {@link Status#MOVING} node, its current tokens
      * @param movingTo the target token of a {@link Status#MOVING} node; otherwise empty
      * @param schema the schema version of the node, followed by {@code @} and its metadata epoch unless that is 0
@@ -132,7 +112,6 @@ public record Endpoint(
      *
      * @param laterVersion the version of the new state
      * @param newStatus the new status; not BOOT_REPLACE or REMOVING
-     * @param newTokens the new tokens
      * @param newMovingTo the target token if the status is MOVING; otherwise empty
      */
     public Endpoint with(int laterVersion, Status newStatus, List<Token> newTokens, List<Token> newMovingTo) {
@@ -143,8 +122,6 @@ public record Endpoint(
      * {@return a copy with status {@link Status#BOOT_REPLACE}}
      *
      * @param laterVersion the version of the new state
-     * @param replaced the dead member to replace
-     * @param replacedTokens the tokens of the dead member
      */
     public Endpoint replacing(int laterVersion, NodeId replaced, List<Token> replacedTokens) {
         return new Endpoint(
@@ -175,7 +152,6 @@ public record Endpoint(
      * {@return a copy with a new schema version}
      *
      * @param laterVersion the version of the new state
-     * @param newSchema the new schema version
      */
     public Endpoint withSchema(int laterVersion, String newSchema) {
         return new Endpoint(
@@ -187,7 +163,6 @@ public record Endpoint(
      *
      * @param newGeneration a generation that the node itself has not used yet
      * @param removalStatus REMOVING or REMOVED
-     * @param by the node that performs the removal
      */
     public Endpoint removedBy(int newGeneration, Status removalStatus, NodeId by) {
         return new Endpoint(
@@ -218,7 +193,6 @@ public record Endpoint(
     /**
      * {@return the value of {@link #schema()} that a node announces}
      *
-     * @param schemaVersion the version of the node's schema
      * @param metadataEpoch the newest entry of the metadata log that the node serves
      */
     public static String announced(String schemaVersion, long metadataEpoch) {

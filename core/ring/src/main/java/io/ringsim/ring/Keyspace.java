@@ -1,17 +1,10 @@
 package io.ringsim.ring;
 
-/**
- * The name and replication strategy of a keyspace. Immutable.
- *
- * @param name the keyspace name
- * @param replication the replication strategy
- */
+/** The name and replication strategy of a keyspace. Immutable. */
 public record Keyspace(String name, ReplicationStrategy replication) {
     /**
      * Validates the name.
      *
-     * @param name the keyspace name
-     * @param replication the replication strategy
      * @throws IllegalArgumentException if the name is blank
      */
     public Keyspace {

@@ -58,13 +58,7 @@ public final class LegacyReplicaOrder {
 
     private LegacyReplicaOrder() {}
 
-    /**
-     * {@return an immutable list of the replicas of a token, in the order of Cassandra before 3.10}
-     *
-     * @param strategy the replication strategy
-     * @param ring the token ring
-     * @param token the token
-     */
+    /** {@return an immutable list of the replicas of a token, in the order of Cassandra before 3.10} */
     public static List<NodeId> of(NetworkTopologyStrategy strategy, TokenRing ring, Token token) {
         Map<String, Datacenter> datacenters = new LinkedHashMap<>();
         strategy.datacenters().forEach((name, factor) -> datacenters.put(name, new Datacenter(ring, name, factor)));

@@ -3,15 +3,12 @@ package io.ringsim.ring;
 /**
  * The datacenter and rack of a node. Immutable.
  *
- * @param datacenter the datacenter name
  * @param rack the rack name within the datacenter
  */
 public record Location(String datacenter, String rack) {
     /**
      * Validates the names.
      *
-     * @param datacenter the datacenter name
-     * @param rack the rack name within the datacenter
      * @throws IllegalArgumentException if a name is blank
      */
     public Location {

@@ -13,7 +13,6 @@ public record NetworkTopologyStrategy(SortedMap<String, Integer> datacenters) im
     /**
      * Validates and copies the map.
      *
-     * @param datacenters the replication factor by datacenter name; unlisted datacenters get no replicas
      * @throws IllegalArgumentException if a replication factor is negative
      */
     public NetworkTopologyStrategy {

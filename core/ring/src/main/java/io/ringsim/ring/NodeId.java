@@ -10,7 +10,6 @@ public record NodeId(String value) implements Comparable<NodeId> {
     /**
      * Validates the name.
      *
-     * @param value the name; not empty and without white space
      * @throws IllegalArgumentException if the name is empty or contains white space
      */
     public NodeId {

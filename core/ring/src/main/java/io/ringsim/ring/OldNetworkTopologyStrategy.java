@@ -13,7 +13,6 @@ public record OldNetworkTopologyStrategy(int replicationFactor) implements Repli
     /**
      * Validates the replication factor.
      *
-     * @param replicationFactor the total number of replicas
      * @throws IllegalArgumentException if the replication factor is negative
      */
     public OldNetworkTopologyStrategy {

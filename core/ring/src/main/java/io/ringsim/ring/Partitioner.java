@@ -60,25 +60,16 @@ public sealed interface Partitioner
      */
     Token midpoint(Token left, Token right);
 
-    /**
-     * {@return a random token other than the minimum}
-     *
-     * @param random the source of randomness
-     */
+    /** {@return a random token other than the minimum} */
     Token randomToken(RandomGenerator random);
 
-    /**
-     * {@return the fraction of the ring that a range covers, from 0 to 1}
-     *
-     * @param range the range
-     */
+    /** {@return the fraction of the ring that a range covers, from 0 to 1} */
     double fraction(TokenRange range);
 
     /**
      * {@return the number of tokens in a range} The whole ring has 2^64 for {@link #MURMUR3}, and 2^127 for
      * {@link #RANDOM}.
      *
-     * @param range the range
      * @throws UnsupportedOperationException if this partitioner preserves key order
      */
     BigInteger width(TokenRange range);
@@ -88,11 +79,7 @@ public sealed interface Partitioner
         return false;
     }
 
-    /**
-     * {@return whether a token is of the type that this partitioner produces}
-     *
-     * @param token the token
-     */
+    /** {@return whether a token is of the type that this partitioner produces} */
     default boolean owns(Token token) {
         return token.getClass() == minimum().getClass();
     }
@@ -121,11 +108,7 @@ public sealed interface Partitioner
         return Partitioners.named(name);
     }
 
-    /**
-     * {@return the partitioner that produces tokens of the given token's type}
-     *
-     * @param token the token
-     */
+    /** {@return the partitioner that produces tokens of the given token's type} */
     static Partitioner of(Token token) {
         return Stream.of(MURMUR3, RANDOM, ORDER_PRESERVING, BYTE_ORDERED)
                 .filter(partitioner -> partitioner.owns(token))
@@ -136,7 +119,6 @@ public sealed interface Partitioner
     /**
      * Infers the partitioner from the text form of its tokens.
      *
-     * @param tokens the tokens as strings
      * @return {@link #RANDOM} for non-negative integers of which any exceeds {@link Long#MAX_VALUE}, {@link #MURMUR3}
      *     for other integers, {@link #BYTE_ORDERED} for hexadecimal strings, and otherwise {@link #ORDER_PRESERVING}
      */

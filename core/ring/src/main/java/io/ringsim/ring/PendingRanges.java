@@ -34,21 +34,12 @@ public final class PendingRanges {
         byRange = Collections.unmodifiableSortedMap(lists);
     }
 
-    /**
-     * {@return the pending ranges of a view, which are computed once per view and strategy}
-     *
-     * @param view the ring view
-     * @param strategy the replication strategy of the keyspace
-     */
+    /** {@return the pending ranges of a view, which are computed once per view and strategy} */
     public static PendingRanges of(RingView view, ReplicationStrategy strategy) {
         return view.cached(strategy);
     }
 
-    /**
-     * {@return an immutable, sorted list of the pending replicas of a token}
-     *
-     * @param token the token
-     */
+    /** {@return an immutable, sorted list of the pending replicas of a token} */
     public List<NodeId> pending(Token token) {
         if (byRange.isEmpty()) {
             return List.of();
@@ -61,11 +52,7 @@ public final class PendingRanges {
         return known.at(token);
     }
 
-    /**
-     * {@return an immutable list of the ranges that are pending for a node}
-     *
-     * @param node the node
-     */
+    /** {@return an immutable list of the ranges that are pending for a node} */
     public List<TokenRange> rangesOf(NodeId node) {
         return byRange.entrySet().stream()
                 .filter(entry -> entry.getValue().contains(node))

@@ -38,18 +38,12 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
     /**
      * {@return the configured number of replicas for a ring} Differs from {@link #replicationFactor()} only for
      * {@link EverywhereStrategy}.
-     *
-     * @param ring the token ring
      */
     default int replicationFactor(TokenRing ring) {
         return replicationFactor();
     }
 
-    /**
-     * {@return the replication factor of a datacenter, or the total if this strategy has no per-datacenter factors}
-     *
-     * @param datacenter the datacenter name
-     */
+    /** {@return the replication factor of a datacenter, or the total if this strategy has no per-datacenter factors} */
     default int replicationFactor(String datacenter) {
         return replicationFactor();
     }
@@ -57,20 +51,13 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
     /**
      * {@return an immutable list of the natural replicas of a token, primary replica first} It is empty for an empty
      * ring.
-     *
-     * @param ring the token ring
-     * @param token the token
      */
     @Override
     default List<NodeId> replicas(TokenRing ring, Token token) {
         return ring.size() == 0 ? List.of() : ring.replicas(this).at(ring.position(token));
     }
 
-    /**
-     * {@return an unmodifiable map from each primary range to its replicas, sorted by the right bound of the range}
-     *
-     * @param ring the token ring
-     */
+    /** {@return an unmodifiable map from each primary range to its replicas, sorted by the right bound of the range} */
     default SortedMap<TokenRange, List<NodeId>> replicas(TokenRing ring) {
         var all = new TreeMap<TokenRange, List<NodeId>>(Comparator.comparing(TokenRange::right));
         for (int position = 0; position < ring.size(); position++) {
@@ -82,7 +69,6 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
     /**
      * {@return an immutable list of the primary ranges that a node replicates, sorted by right bound}
      *
-     * @param ring the token ring
      * @param node the node; a node outside the ring has no ranges
      */
     default List<TokenRange> rangesOf(TokenRing ring, NodeId node) {

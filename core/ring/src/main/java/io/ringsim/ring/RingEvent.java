@@ -10,31 +10,15 @@ public sealed interface RingEvent {
     /** {@return the node that the event is about} */
     NodeId node();
 
-    /**
-     * A node has become a member of the ring, and owns its tokens.
-     *
-     * @param node the id of the node
-     */
+    /** A node has become a member of the ring, and owns its tokens. */
     record NodeJoined(NodeId node) implements RingEvent {}
 
-    /**
-     * A node has left the ring or was removed from it, and owns no tokens any more.
-     *
-     * @param node the id of the node
-     */
+    /** A node has left the ring or was removed from it, and owns no tokens any more. */
     record NodeLeft(NodeId node) implements RingEvent {}
 
-    /**
-     * A member is running and reachable.
-     *
-     * @param node the id of the node
-     */
+    /** A member is running and reachable. */
     record NodeUp(NodeId node) implements RingEvent {}
 
-    /**
-     * A member has stopped or is unreachable. It keeps its tokens.
-     *
-     * @param node the id of the node
-     */
+    /** A member has stopped or is unreachable. It keeps its tokens. */
     record NodeDown(NodeId node) implements RingEvent {}
 }

@@ -47,20 +47,12 @@ public final class RingView {
         generations = Collections.unmodifiableSortedMap(builder.generations);
     }
 
-    /**
-     * {@return a view without nodes}
-     *
-     * @param partitioner the partitioner of the ring
-     */
+    /** {@return a view without nodes} */
     public static RingView empty(Partitioner partitioner) {
         return of(TokenRing.empty(partitioner));
     }
 
-    /**
-     * {@return a view with the members of a ring and no topology changes in progress}
-     *
-     * @param ring the token ring
-     */
+    /** {@return a view with the members of a ring and no topology changes in progress} */
     public static RingView of(TokenRing ring) {
         return new RingView(new RingViewBuilder(ring));
     }
@@ -73,9 +65,6 @@ public final class RingView {
      * A node that loses its last token is no longer a member. A node that bootstraps at a token in use is ignored,
      * unless it replaces the member with exactly those tokens. In that case the view contains both nodes, and the
      * replacement gets the tokens when it becomes NORMAL, regardless of generations.
-     *
-     * @param endpoint the new state of a node
-     * @return the updated view
      */
     public RingView with(Endpoint endpoint) {
         return withAll(List.of(endpoint));
@@ -138,11 +127,7 @@ public final class RingView {
                 .toList();
     }
 
-    /**
-     * {@return a view without any state of the given node}
-     *
-     * @param node the node to remove
-     */
+    /** {@return a view without any state of the given node} */
     public RingView without(NodeId node) {
         return changed(builder -> builder.forget(node));
     }
@@ -207,20 +192,12 @@ public final class RingView {
         return moving;
     }
 
-    /**
-     * {@return the known generation of a member or joining node, or 0 for any other node}
-     *
-     * @param node the node
-     */
+    /** {@return the known generation of a member or joining node, or 0 for any other node} */
     public int generation(NodeId node) {
         return generations.getOrDefault(node, 0);
     }
 
-    /**
-     * {@return whether a node is a member or is joining}
-     *
-     * @param node the node
-     */
+    /** {@return whether a node is a member or is joining} */
     public boolean knows(NodeId node) {
         return joiners.containsKey(node) || ring.isMember(node);
     }
@@ -228,7 +205,6 @@ public final class RingView {
     /**
      * {@return the datacenter and rack of a member or joining node}
      *
-     * @param node the node
      * @throws IllegalArgumentException if the node is neither a member nor joining
      */
     public Location location(NodeId node) {
@@ -236,20 +212,13 @@ public final class RingView {
         return location != null ? location : ring.location(node);
     }
 
-    /**
-     * {@return the ranges that nodes will gain from the topology changes in progress}
-     *
-     * @param strategy the replication strategy of the keyspace
-     */
+    /** {@return the ranges that nodes will gain from the topology changes in progress} */
     public PendingRanges pendingRanges(ReplicationStrategy strategy) {
         return PendingRanges.of(this, strategy);
     }
 
     /**
      * {@return an immutable list of the nodes that receive a write: the natural replicas, then the pending replicas}
-     *
-     * @param strategy the replication strategy of the keyspace
-     * @param token the token of the partition
      */
     public List<NodeId> writeTargets(ReplicationStrategy strategy, Token token) {
         var natural = strategy.replicas(ring, token);

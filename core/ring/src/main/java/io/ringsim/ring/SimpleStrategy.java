@@ -12,7 +12,6 @@ public record SimpleStrategy(int replicationFactor) implements ReplicationStrate
     /**
      * Validates the replication factor.
      *
-     * @param replicationFactor the total number of replicas
      * @throws IllegalArgumentException if the replication factor is negative
      */
     public SimpleStrategy {

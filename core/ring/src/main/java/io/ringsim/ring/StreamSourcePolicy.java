@@ -15,7 +15,6 @@ public interface StreamSourcePolicy extends Plugin {
      *
      * @param ring the ring before the operation
      * @param receiver the node that fetches the ranges, which may not be a member yet
-     * @param location the datacenter and rack of the receiver
      * @param candidates an unmodifiable map from each range to its possible sources, nearest first and at least one;
      *     consistent range movement allows only the replica that loses the range
      * @return one of the candidates for each range

@@ -10,11 +10,7 @@ import java.util.random.RandomGenerator;
  * bootstrap, in the order of the scenario. A node that a Java test adds gets its tokens from a new instance.
  */
 public interface TokenAllocator extends Plugin {
-    /**
-     * {@return {@link NewNode#numTokens} distinct tokens of the partitioner that are not taken, in any order}
-     *
-     * @param node the node that needs tokens
-     */
+    /** {@return {@link NewNode#numTokens} distinct tokens of the partitioner that are not taken, in any order} */
     List<Token> allocate(NewNode node);
 
     /** A node that needs tokens, and the ring that it joins. Valid only during {@link #allocate}. */

@@ -23,11 +23,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
         return left.equals(right);
     }
 
-    /**
-     * {@return whether a token is in this range}
-     *
-     * @param token the token
-     */
+    /** {@return whether a token is in this range} */
     public boolean contains(Token token) {
         if (left.compareTo(right) < 0) {
             return left.compareTo(token) < 0 && token.compareTo(right) <= 0;
@@ -35,11 +31,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
         return left.compareTo(token) < 0 || token.compareTo(right) <= 0;
     }
 
-    /**
-     * {@return whether this range contains all of another range}
-     *
-     * @param that the other range
-     */
+    /** {@return whether this range contains all of another range} */
     public boolean contains(TokenRange that) {
         if (isWholeRing()) {
             return true;
@@ -60,19 +52,13 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
         return List.of(new TokenRange(left, right.minimum()), new TokenRange(right.minimum(), right));
     }
 
-    /**
-     * {@return whether this range overlaps another range}
-     *
-     * @param that the other range
-     */
+    /** {@return whether this range overlaps another range} */
     public boolean intersects(TokenRange that) {
         return !intersection(that).isEmpty();
     }
 
     /**
      * {@return the overlap of two ranges, as zero, one or two ranges} There are two if the ranges overlap at both ends.
-     *
-     * @param that the other range
      */
     public List<TokenRange> intersection(TokenRange that) {
         return isWholeRing() && !that.isWholeRing() ? List.of(that) : shared(that);
@@ -81,8 +67,6 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
     /**
      * {@return the parts of this range that are not in another range} Subtracting from the whole ring leaves at most
      * one range.
-     *
-     * @param that the range to subtract
      */
     public List<TokenRange> subtract(TokenRange that) {
         if (isWholeRing() && !that.isWholeRing()) {
@@ -103,11 +87,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
         return rest;
     }
 
-    /**
-     * {@return the parts of this range that are not in any of the given ranges}
-     *
-     * @param others the ranges to subtract
-     */
+    /** {@return the parts of this range that are not in any of the given ranges} */
     public List<TokenRange> subtract(Collection<TokenRange> others) {
         var rest = List.of(this);
         for (var that : others) {
@@ -116,11 +96,7 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
         return rest;
     }
 
-    /**
-     * {@return the ranges that a node with this range must fetch in order to hold another range}
-     *
-     * @param that the range that the node needs
-     */
+    /** {@return the ranges that a node with this range must fetch in order to hold another range} */
     public List<TokenRange> differenceToFetch(TokenRange that) {
         return that.subtract(this);
     }

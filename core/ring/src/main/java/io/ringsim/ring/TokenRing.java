@@ -23,18 +23,10 @@ public final class TokenRing {
     /**
      * A ring member with its location and tokens.
      *
-     * @param node the node
-     * @param location the datacenter and rack of the node
      * @param tokens all tokens of the node
      */
     public record Member(NodeId node, Location location, List<Token> tokens) {
-        /**
-         * Creates the member with an immutable copy of the list.
-         *
-         * @param node the node
-         * @param location the datacenter and rack of the node
-         * @param tokens all tokens of the node
-         */
+        /** Creates the member with an immutable copy of the list. */
         public Member {
             tokens = List.copyOf(tokens);
         }
@@ -58,11 +50,7 @@ public final class TokenRing {
         this.owners = owners;
     }
 
-    /**
-     * {@return a ring without nodes}
-     *
-     * @param partitioner the partitioner of the ring
-     */
+    /** {@return a ring without nodes} */
     public static TokenRing empty(Partitioner partitioner) {
         return of(partitioner, List.of());
     }
@@ -70,7 +58,6 @@ public final class TokenRing {
     /**
      * {@return a ring with the given members}
      *
-     * @param partitioner the partitioner of the ring
      * @param members the members, in any order
      * @throws IllegalArgumentException if a token is claimed twice or belongs to another partitioner, or if a node
      *     appears twice or has no tokens
@@ -132,8 +119,6 @@ public final class TokenRing {
      * {@return a ring in which a node has exactly the given location and tokens}
      *
      * @param node the node to add or update
-     * @param location the datacenter and rack of the node
-     * @param owned the tokens of the node
      * @throws IllegalArgumentException if there are no tokens, or a token belongs to another node or partitioner
      */
     public TokenRing with(NodeId node, Location location, Collection<Token> owned) {
@@ -250,11 +235,7 @@ public final class TokenRing {
         return members;
     }
 
-    /**
-     * {@return whether a node is in the ring}
-     *
-     * @param node the node
-     */
+    /** {@return whether a node is in the ring} */
     public boolean isMember(NodeId node) {
         return indexOf(node) >= 0;
     }
@@ -295,7 +276,6 @@ public final class TokenRing {
     /**
      * {@return the datacenter and rack of a member}
      *
-     * @param node the node
      * @throws IllegalArgumentException if the node is not in the ring
      */
     public Location location(NodeId node) {
@@ -316,11 +296,7 @@ public final class TokenRing {
         return tokens.asList();
     }
 
-    /**
-     * {@return an immutable list of a node's tokens, ascending; empty if the node is not in the ring}
-     *
-     * @param node the node
-     */
+    /** {@return an immutable list of a node's tokens, ascending; empty if the node is not in the ring} */
     public List<Token> tokensOf(NodeId node) {
         return IntStream.of(positionsOf(indexOf(node))).mapToObj(tokens::get).toList();
     }
@@ -358,8 +334,6 @@ public final class TokenRing {
     /**
      * {@return an unmodifiable map of the fraction of the ring, from 0 to 1, that each node replicates} This value is
      * nodetool's "Owns (effective)".
-     *
-     * @param strategy the replication strategy of the keyspace
      */
     public SortedMap<NodeId, Double> ownership(ReplicationStrategy strategy) {
         return shares(Placement.of(strategy, this));
@@ -395,11 +369,7 @@ public final class TokenRing {
         return new TokenRange(tokens.get(position == 0 ? owners.length - 1 : position - 1), tokens.get(position));
     }
 
-    /**
-     * {@return the node that has exactly this token, or null if there is none}
-     *
-     * @param token the token
-     */
+    /** {@return the node that has exactly this token, or null if there is none} */
     @Nullable
     public NodeId holder(Token token) {
         int found = tokens.find(token);

@@ -3,7 +3,6 @@ package io.ringsim.schema;
 /**
  * The definition of a table column. Immutable.
  *
- * @param name the column name
  * @param kind the role of the column in the table
  * @param position the index within the partition key or clustering key; -1 for other columns
  * @param descending whether the clustering order of the column is descending

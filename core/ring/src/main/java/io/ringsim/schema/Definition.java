@@ -7,7 +7,6 @@ public sealed interface Definition permits KeyspaceDefinition, TableDefinition, 
     /**
      * The name of a definition, which is unique within a schema. Ordered by keyspace, then kind, then name.
      *
-     * @param keyspace the keyspace name
      * @param kind {@code keyspace}, {@code table}, or the kind of a {@link Described}
      * @param name the name within the keyspace; empty for the keyspace itself
      */

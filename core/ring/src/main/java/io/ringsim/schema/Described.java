@@ -8,20 +8,12 @@ import java.util.TreeMap;
  * A schema object that only the CQL layer interprets: a user-defined type, function, aggregate or view. Immutable.
  *
  * @param kind the kind of object
- * @param keyspace the keyspace name
  * @param title the name of the object, unique among objects of its kind in the keyspace
  * @param properties the definition as key-value pairs
  */
 public record Described(String kind, String keyspace, String title, SortedMap<String, String> properties)
         implements Definition {
-    /**
-     * Creates the definition with an immutable copy of the map.
-     *
-     * @param kind the kind of object
-     * @param keyspace the keyspace name
-     * @param title the name of the object, unique among objects of its kind in the keyspace
-     * @param properties the definition as key-value pairs
-     */
+    /** Creates the definition with an immutable copy of the map. */
     public Described {
         properties = Collections.unmodifiableSortedMap(new TreeMap<>(properties));
     }

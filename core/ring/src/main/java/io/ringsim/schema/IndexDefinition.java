@@ -7,18 +7,10 @@ import java.util.TreeMap;
 /**
  * The definition of a secondary index. Immutable.
  *
- * @param name the index name
  * @param kind the index kind, as in {@code system_schema.indexes}
- * @param options the index options
  */
 public record IndexDefinition(String name, String kind, SortedMap<String, String> options) {
-    /**
-     * Creates the definition with an immutable copy of the map.
-     *
-     * @param name the index name
-     * @param kind the index kind, as in {@code system_schema.indexes}
-     * @param options the index options
-     */
+    /** Creates the definition with an immutable copy of the map. */
     public IndexDefinition {
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }

@@ -10,20 +10,13 @@ import java.util.TreeMap;
  * The definition of a keyspace. Immutable.
  *
  * @param keyspace the name and replication strategy
- * @param durableWrites the {@code durable_writes} option
  * @param replication the replication options as specified, including {@code class}
  */
 public record KeyspaceDefinition(Keyspace keyspace, boolean durableWrites, SortedMap<String, String> replication)
         implements Definition {
     static final String KIND = "keyspace";
 
-    /**
-     * Creates the definition with an immutable copy of the map.
-     *
-     * @param keyspace the name and replication strategy
-     * @param durableWrites the {@code durable_writes} option
-     * @param replication the replication options as specified, including {@code class}
-     */
+    /** Creates the definition with an immutable copy of the map. */
     public KeyspaceDefinition {
         replication = Collections.unmodifiableSortedMap(new TreeMap<>(replication));
     }
@@ -41,11 +34,7 @@ public record KeyspaceDefinition(Keyspace keyspace, boolean durableWrites, Sorte
         return new KeyspaceDefinition(keyspace, true, replication);
     }
 
-    /**
-     * {@return a copy with a different replication strategy}
-     *
-     * @param other the new strategy
-     */
+    /** {@return a copy with a different replication strategy} */
     public KeyspaceDefinition with(ReplicationStrategy other) {
         var changed = of(new Keyspace(keyspace.name(), other));
         return new KeyspaceDefinition(changed.keyspace(), durableWrites, changed.replication());

@@ -30,12 +30,7 @@ public record Schema(String configured, List<Entry> entries) {
      */
     public record Entry(Definition.Name name, int version, Optional<Definition> definition) {}
 
-    /**
-     * Creates the schema with an immutable copy of the list.
-     *
-     * @param configured the schema version of the initial schema with which every node is configured
-     * @param entries the definitions sorted by name, including dropped ones
-     */
+    /** Creates the schema with an immutable copy of the list. */
     public Schema {
         entries = List.copyOf(entries);
     }
@@ -44,8 +39,6 @@ public record Schema(String configured, List<Entry> entries) {
      * {@return the initial schema for the configured keyspaces and tables}
      *
      * @param name the schema version to use until the first change
-     * @param keyspaces the configured keyspaces
-     * @param tables the configured tables
      */
     public static Schema configured(String name, List<Keyspace> keyspaces, List<TableMetadata> tables) {
         var entries = new ArrayList<Entry>();
@@ -93,11 +86,7 @@ public record Schema(String configured, List<Entry> entries) {
         return new Schema(configured, List.copyOf(merged.values()));
     }
 
-    /**
-     * {@return a schema in which a definition is added, or replaces the definition of the same name}
-     *
-     * @param definition the new definition
-     */
+    /** {@return a schema in which a definition is added, or replaces the definition of the same name} */
     public Schema with(Definition definition) {
         var last = entry(definition.name());
         int version = last.map(Entry::version).orElse(0) + 1;
@@ -109,11 +98,7 @@ public record Schema(String configured, List<Entry> entries) {
         return with(List.of(new Entry(next.name(), version, Optional.of(next))));
     }
 
-    /**
-     * {@return a schema in which a definition is dropped} Dropping a keyspace drops everything in it.
-     *
-     * @param dropped the definition to drop
-     */
+    /** {@return a schema in which a definition is dropped} Dropping a keyspace drops everything in it. */
     public Schema without(Definition dropped) {
         return with(entries.stream()
                 .filter(entry -> entry.name().equals(dropped.name())
@@ -136,20 +121,12 @@ public record Schema(String configured, List<Entry> entries) {
         return with(List.of(new Entry(table.name(), version, Optional.of(table.truncated()))));
     }
 
-    /**
-     * {@return whether an incarnation of a table has been dropped or truncated}
-     *
-     * @param id the id of the incarnation
-     */
+    /** {@return whether an incarnation of a table has been dropped or truncated} */
     public boolean isObsolete(TableId id) {
         return compareWithCurrent(id) < 0;
     }
 
-    /**
-     * {@return whether an incarnation of a table comes from a schema change that this schema lacks}
-     *
-     * @param id the id of the incarnation
-     */
+    /** {@return whether an incarnation of a table comes from a schema change that this schema lacks} */
     public boolean isBehind(TableId id) {
         return compareWithCurrent(id) > 0;
     }
@@ -180,11 +157,7 @@ public record Schema(String configured, List<Entry> entries) {
         return Optional.empty();
     }
 
-    /**
-     * {@return the keyspace with the given name, or empty if it does not exist}
-     *
-     * @param name the keyspace name
-     */
+    /** {@return the keyspace with the given name, or empty if it does not exist} */
     public Optional<KeyspaceDefinition> keyspace(String name) {
         return entry(KeyspaceDefinition.named(name)).flatMap(Entry::definition).map(KeyspaceDefinition.class::cast);
     }
@@ -194,11 +167,7 @@ public record Schema(String configured, List<Entry> entries) {
         return all(KeyspaceDefinition.class);
     }
 
-    /**
-     * {@return the tables of this schema that a later schema has dropped, recreated or truncated}
-     *
-     * @param next the later schema
-     */
+    /** {@return the tables of this schema that a later schema has dropped, recreated or truncated} */
     public List<TableId> droppedIn(Schema next) {
         return tables().stream()
                 .map(table -> table.metadata().id())
@@ -232,11 +201,7 @@ public record Schema(String configured, List<Entry> entries) {
                 .toList();
     }
 
-    /**
-     * {@return an immutable list of the tables of a keyspace, sorted by name}
-     *
-     * @param keyspace the keyspace name
-     */
+    /** {@return an immutable list of the tables of a keyspace, sorted by name} */
     public List<TableDefinition> tables(String keyspace) {
         return tables().stream()
                 .filter(table -> table.name().keyspace().equals(keyspace))
@@ -247,7 +212,6 @@ public record Schema(String configured, List<Entry> entries) {
      * {@return an immutable list of the types, functions, aggregates or views of a keyspace, sorted by name}
      *
      * @param kind the {@link Described#kind()} to select
-     * @param keyspace the keyspace name
      */
     public List<Described> described(String kind, String keyspace) {
         return all(Described.class).stream()

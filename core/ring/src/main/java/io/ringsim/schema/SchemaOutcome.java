@@ -14,12 +14,7 @@ public sealed interface SchemaOutcome {
      * @param late the nodes that did not apply the change before the timeout; they receive it later
      */
     record Changed(Schema now, SortedSet<NodeId> late) implements SchemaOutcome {
-        /**
-         * Creates the outcome with an immutable copy of the set.
-         *
-         * @param now the schema after the change
-         * @param late the nodes that did not apply the change before the timeout; they receive it later
-         */
+        /** Creates the outcome with an immutable copy of the set. */
         public Changed {
             late = Collections.unmodifiableSortedSet(new TreeSet<>(late));
         }
@@ -56,10 +51,6 @@ public sealed interface SchemaOutcome {
      */
     record TimedOut(int required, int received, String reason) implements Failure {}
 
-    /**
-     * The change was rejected, and the schema is unchanged.
-     *
-     * @param reason why the change was rejected
-     */
+    /** The change was rejected, and the schema is unchanged. */
     record Refused(String reason) implements Failure {}
 }

@@ -13,9 +13,6 @@ import java.util.UUID;
  * The definition of a table: its storage metadata and its CQL structure. Immutable.
  *
  * @param id the table id, assigned by the schema; a table that is dropped and recreated gets a new id
- * @param metadata the storage metadata
- * @param columns the columns
- * @param indexes the secondary indexes
  * @param properties further table properties, which are stored for the CQL layer
  */
 public record TableDefinition(
@@ -28,15 +25,7 @@ public record TableDefinition(
     private static final String KIND = "table";
     private static final UUID NONE = new UUID(0, 0);
 
-    /**
-     * Creates the definition with immutable copies of the collections.
-     *
-     * @param id the table id, assigned by the schema; a table that is dropped and recreated gets a new id
-     * @param metadata the storage metadata
-     * @param columns the columns
-     * @param indexes the secondary indexes
-     * @param properties further table properties, which are stored for the CQL layer
-     */
+    /** Creates the definition with immutable copies of the collections. */
     public TableDefinition {
         columns = List.copyOf(columns);
         indexes = List.copyOf(indexes);
@@ -46,9 +35,6 @@ public record TableDefinition(
     /**
      * {@return a definition whose id is assigned when it is added to a schema}
      *
-     * @param metadata the storage metadata
-     * @param columns the columns
-     * @param indexes the secondary indexes
      * @param properties further table properties, which are stored for the CQL layer
      */
     public static TableDefinition of(

@@ -47,7 +47,6 @@ public final class EventQueue {
      * Schedules a task to run once.
      *
      * @param delayNanos the delay in nanoseconds of virtual time; zero or a negative value means the current instant
-     * @param task the task to run
      * @return the event, which can be cancelled
      */
     public Event schedule(long delayNanos, Runnable task) {
@@ -59,7 +58,6 @@ public final class EventQueue {
      *
      * @param delayNanos the delay before the first run, in nanoseconds of virtual time
      * @param intervalNanos the time between runs, in nanoseconds
-     * @param task the task to run
      * @return the event, which can be cancelled
      * @throws IllegalArgumentException if the interval is not positive
      */

@@ -21,12 +21,7 @@ public final class Randomness implements RandomGenerator {
         this.state = origin;
     }
 
-    /**
-     * Creates a generator.
-     *
-     * @param seed any value
-     * @return a new generator at the start of the seed's sequence
-     */
+    /** Creates a generator. */
     public static Randomness of(long seed) {
         return new Randomness(mix(seed));
     }
@@ -39,7 +34,6 @@ public final class Randomness implements RandomGenerator {
      * <p>Call this method once and keep the result: each call restarts the same sequence.
      *
      * @param system a typed or classic actor system
-     * @param name the name of the stream
      * @return a new generator
      */
     public static Randomness of(ClassicActorSystemProvider system, String name) {
@@ -60,7 +54,6 @@ public final class Randomness implements RandomGenerator {
      * Creates an independent stream. It depends only on this generator's seed and on the name, not on the numbers
      * generated so far.
      *
-     * @param name the name of the stream
      * @return a new generator
      */
     public Randomness fork(String name) {
@@ -102,7 +95,6 @@ public final class Randomness implements RandomGenerator {
      * Returns true with the given probability.
      *
      * @param probability from 0 (never) to 1 (always)
-     * @return the random outcome
      */
     public boolean withProbability(double probability) {
         return nextDouble() < probability;
@@ -111,9 +103,6 @@ public final class Randomness implements RandomGenerator {
     /**
      * Picks an element uniformly at random.
      *
-     * @param <T> the element type
-     * @param choices the list to pick from
-     * @return one element of the list
      * @throws IllegalArgumentException if the list is empty
      */
     public <T> T pick(List<T> choices) {

@@ -66,16 +66,7 @@ public final class Recorder implements Consumer<Trace.Event> {
      */
     public record Message(
             Duration sent, Duration received, String from, String to, String content, Mark mark, String remark) {
-        /**
-         * Creates a message without a remark.
-         *
-         * @param sent the virtual time at which the message was sent
-         * @param received the virtual time at which the message was received
-         * @param from the name of the sender
-         * @param to the name of the recipient
-         * @param content the message as one line of text
-         * @param mark the category of the entry
-         */
+        /** Creates a message without a remark. */
         public Message(Duration sent, Duration received, String from, String to, String content, Mark mark) {
             this(sent, received, from, to, content, mark, "");
         }
@@ -139,11 +130,7 @@ public final class Recorder implements Consumer<Trace.Event> {
                 .toList();
     }
 
-    /**
-     * Adds a line of text to the recorded messages, at the current virtual time.
-     *
-     * @param remark the text to show in the failure report
-     */
+    /** Adds a line of text to the recorded messages, at the current virtual time. */
     public void note(String remark) {
         event(ActorNames.TEST, remark, Mark.NOTE);
     }

@@ -16,8 +16,6 @@ public record SeedRange(long first, long last) {
     /**
      * Creates a range of at least one seed.
      *
-     * @param first the lowest seed
-     * @param last the highest seed
      * @throws IllegalArgumentException if {@code last} is less than {@code first}
      */
     public SeedRange {

@@ -42,20 +42,10 @@ public record SimulationSettings(
     public static final ToLongFunction<Object> CLASS_ONLY = message -> 0;
 
     /**
-     * Creates settings.
+     * Creates settings. The faults may be in any order.
      *
-     * @param seed the seed of all random choices
-     * @param policy the scheduling policy
-     * @param delays the random delays
-     * @param strict whether the Java agent is required
-     * @param stepLimit the maximum number of steps per run call; at least 1
-     * @param turnTimeout the real-time limit of one turn; not negative
-     * @param checkpointInterval the number of trace events between checkpoints; at least 1
-     * @param digest the hash function for message content
-     * @param recorder the consumer of trace events
-     * @param injections the filter of delays and faults
-     * @param faults the kinds of random faults, in any order
-     * @throws IllegalArgumentException if a value is out of range
+     * @throws IllegalArgumentException if {@code stepLimit} or {@code checkpointInterval} is less than 1, or if
+     *     {@code turnTimeout} is negative
      */
     public SimulationSettings {
         faults = faults.stream().distinct().sorted().toList();

@@ -109,7 +109,6 @@ public final class SimulationSweep {
      * Runs the test on the calling thread, and blocks until all seeds have run. A failed assumption skips its seed, and
      * is rethrown if it skips every seed.
      *
-     * @param body the test
      * @throws AssertionError if the test fails; the message has a report and a replay command for each kind of failure
      * @throws IllegalStateException if the sweep is strict and the Java agent is not loaded
      * @throws IllegalArgumentException if a property that selects seeds is invalid

@@ -43,7 +43,6 @@ public final class VirtualNetwork {
          *
          * @param from the sending host
          * @param to the receiving host
-         * @return true if all packets from {@code from} to {@code to} are dropped
          */
         boolean isCut(String from, String to);
 
@@ -114,8 +113,6 @@ public final class VirtualNetwork {
     /**
      * Delegates latency and packet loss to a custom model, which replaces {@link #latency} and {@link #loss}. Links
      * that the model reports as cut are down in addition to those cut here.
-     *
-     * @param links the model
      */
     public void follow(Links links) {
         this.links = links;

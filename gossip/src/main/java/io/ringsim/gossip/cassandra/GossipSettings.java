@@ -18,9 +18,7 @@ import org.apiguardian.api.API;
  * @param partitioner the name of the partitioner; since Cassandra 1.2, gossip from nodes with another partitioner is
  *     ignored
  * @param interval the time between gossip rounds; 1 s in all profiles
- * @param timeouts the timeouts
  * @param rules the behavior that differs between Cassandra versions
- * @param failureDetection the settings of the failure detector
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record GossipSettings(
@@ -119,12 +117,6 @@ public record GossipSettings(
         /**
          * Creates failure detector settings.
          *
-         * @param threshold the phi above which a peer is marked down
-         * @param first the initial heartbeat interval
-         * @param longest the longest heartbeat interval that is sampled
-         * @param samples the size of the sample window
-         * @param localPause the local pause that suspends failure detection
-         * @param custom creates the detectors that replace phi accrual; empty by default
          * @throws IllegalArgumentException if the threshold is not between 5 and 16
          */
         public FailureDetection {
@@ -151,16 +143,9 @@ public record GossipSettings(
     }
 
     /**
-     * Creates gossip settings.
+     * Creates gossip settings with a copy of the list of seeds.
      *
-     * @param seeds the seed nodes; the list is copied
-     * @param clusterName the name of the cluster; not empty
-     * @param partitioner the name of the partitioner; not empty
-     * @param interval the time between gossip rounds; at least 1 ms
-     * @param timeouts the timeouts
-     * @param rules the version-specific behavior
-     * @param failureDetection the settings of the failure detector
-     * @throws IllegalArgumentException if a name is empty or the interval is too short
+     * @throws IllegalArgumentException if a name is empty or the interval is shorter than 1 ms
      */
     public GossipSettings {
         seeds = List.copyOf(seeds);
@@ -170,20 +155,12 @@ public record GossipSettings(
         }
     }
 
-    /**
-     * {@return the default settings, which are those of Cassandra 2.1}
-     *
-     * @param seeds the seed nodes
-     */
+    /** {@return the default settings, which are those of Cassandra 2.1} */
     public static GossipSettings defaults(List<NodeId> seeds) {
         return profile21(seeds);
     }
 
-    /**
-     * {@return the settings of Cassandra 0.6}
-     *
-     * @param seeds the seed nodes
-     */
+    /** {@return the settings of Cassandra 0.6} */
     public static GossipSettings profile06(List<NodeId> seeds) {
         return of(
                 seeds,
@@ -201,11 +178,7 @@ public record GossipSettings(
                         8, INTERVAL.dividedBy(2), Duration.ofDays(1), 1_000, Duration.ofDays(1), Optional.empty()));
     }
 
-    /**
-     * {@return the settings of Cassandra 2.1}
-     *
-     * @param seeds the seed nodes
-     */
+    /** {@return the settings of Cassandra 2.1} */
     public static GossipSettings profile21(List<NodeId> seeds) {
         return of(
                 seeds,
@@ -214,11 +187,7 @@ public record GossipSettings(
                 modern());
     }
 
-    /**
-     * {@return the settings of Cassandra 4.1}
-     *
-     * @param seeds the seed nodes
-     */
+    /** {@return the settings of Cassandra 4.1} */
     public static GossipSettings profile41(List<NodeId> seeds) {
         return ofRelease("4.1.0", WireFormat.V4_1, seeds);
     }
@@ -227,8 +196,6 @@ public record GossipSettings(
      * {@return the settings of Cassandra 3.11 to 5.0, which differ only in their version and message format}
      *
      * @param release the RELEASE_VERSION, such as {@code 5.0.0}
-     * @param wire the message format
-     * @param seeds the seed nodes
      */
     public static GossipSettings ofRelease(String release, WireFormat wire, List<NodeId> seeds) {
         return of(
@@ -264,11 +231,7 @@ public record GossipSettings(
                 8, INTERVAL.multipliedBy(2), INTERVAL.multipliedBy(2), 1_000, Duration.ofSeconds(5), Optional.empty());
     }
 
-    /**
-     * {@return a copy with the given seeds}
-     *
-     * @param nodes the seed nodes
-     */
+    /** {@return a copy with the given seeds} */
     public GossipSettings withSeeds(List<NodeId> nodes) {
         return new GossipSettings(nodes, clusterName, partitioner, interval, timeouts, rules, failureDetection);
     }

@@ -26,7 +26,6 @@ import org.apiguardian.api.API;
  * @param failedBootstrapTimeout how long a joining node may be down before it is evicted
  *     ({@code cassandra.failed_bootstrap_timeout_ms}); 60 s by default
  * @param leftExpiry how long the state of a node that has left is kept; 3 days by default, as in Cassandra
- * @param failureDetection the settings of the failure detector
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record ClusterSettings(
@@ -39,19 +38,7 @@ public record ClusterSettings(
         Duration failedBootstrapTimeout,
         Duration leftExpiry,
         FailureDetection failureDetection) {
-    /**
-     * Creates cluster settings.
-     *
-     * @param contactPoints the contact points; the list is copied
-     * @param contactRetry the time between attempts to reach a contact point
-     * @param deltaInterval the time between delta ticks
-     * @param deltaFanout the maximum number of peers per delta tick
-     * @param gossipInterval the time between digest comparisons
-     * @param notifyInterval the time between listener notifications
-     * @param failedBootstrapTimeout the time after which a joining node that is down is evicted
-     * @param leftExpiry how long the state of a node that has left is kept
-     * @param failureDetection the settings of the failure detector
-     */
+    /** Creates cluster settings with a copy of the list of contact points. */
     public ClusterSettings {
         contactPoints = List.copyOf(contactPoints);
     }
@@ -92,11 +79,7 @@ public record ClusterSettings(
         return copy(contactPoints, interval, failureDetection);
     }
 
-    /**
-     * {@return a copy with the given failure detector settings}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given failure detector settings} */
     public ClusterSettings with(FailureDetection other) {
         return copy(contactPoints, gossipInterval, other);
     }

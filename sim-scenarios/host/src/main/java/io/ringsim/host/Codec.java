@@ -16,8 +16,6 @@ import java.util.function.Function;
 /**
  * Converts the keys or the values of a {@link Table} to bytes and back. Equal keys must have equal bytes, on all members
  * and in all versions of the application. Immutable and thread-safe.
- *
- * @param <T> the Java type
  */
 public final class Codec<T> {
     private final BiFunction<ActorSystem<?>, T, byte[]> encoder;
@@ -33,8 +31,6 @@ public final class Codec<T> {
      *
      * @param encoder converts an object to bytes
      * @param decoder converts those bytes back
-     * @param <T> the Java type
-     * @return the codec
      */
     public static <T> Codec<T> of(Function<T, byte[]> encoder, Function<byte[], T> decoder) {
         return new Codec<>((system, value) -> encoder.apply(value), (system, bytes) -> decoder.apply(bytes));
@@ -67,8 +63,6 @@ public final class Codec<T> {
      * request fails as {@code INVALID} if there is no binding.
      *
      * @param type the class, or a supertype of the classes, of the objects
-     * @param <T> the Java type
-     * @return the codec
      */
     public static <T> Codec<T> serialized(Class<T> type) {
         return new Codec<>(Codec::serialize, (system, bytes) -> type.cast(deserialize(system, bytes)));

@@ -22,11 +22,6 @@ public interface CqlHooks {
         return Optional.empty();
     }
 
-    /**
-     * Receives each server before it binds its address.
-     *
-     * @param node the server's node
-     * @param server the server's actor
-     */
+    /** Receives each server before it binds its address. */
     default void serverStarted(NodeId node, ActorRef<CqlServer.Command> server) {}
 }

@@ -40,7 +40,6 @@ public final class CqlRow {
      *
      * @param column one of the {@link #columns}, such as {@code price}, or {@code [applied]} after a conditional write
      * @param type the class of the value, such as {@code Integer.class}
-     * @param <T> the type of the value
      * @return the value, or null if the row has none
      * @throws IllegalArgumentException if there is no such column, or its value has another class
      */

@@ -58,20 +58,12 @@ public record HostSettings(
      * The settings that must be the same on all hosts of a ring. Immutable.
      *
      * @param cluster the name of the ring
-     * @param partitioner the partitioner
      * @param keyspaces the keyspaces that exist from the start
      * @param schema the tables that exist from the start
      */
     public record RingSettings(
             String cluster, Partitioner partitioner, List<Keyspace> keyspaces, List<TableMetadata> schema) {
-        /**
-         * Copies the lists into unmodifiable ones.
-         *
-         * @param cluster the name of the ring
-         * @param partitioner the partitioner
-         * @param keyspaces the keyspaces that exist from the start
-         * @param schema the tables that exist from the start
-         */
+        /** Copies the lists into unmodifiable ones. */
         public RingSettings {
             keyspaces = List.copyOf(keyspaces);
             schema = List.copyOf(schema);
@@ -107,16 +99,6 @@ public record HostSettings(
         /**
          * Copies the map into an unmodifiable one.
          *
-         * @param bootstrap whether the nodes stream their data from other nodes ({@code auto_bootstrap})
-         * @param seed whether this host is a seed, and so one of the founders of a new ring, even if no seed list names it
-         * @param tokens the number of tokens of each node, at least 1 ({@code num_tokens})
-         * @param allocateFor the number of replicas per datacenter for which tokens are allocated, or 0 for random tokens
-         *     ({@code allocate_tokens_for_local_replication_factor}, default 3)
-         * @param retry the delay before a failed bootstrap is retried
-         * @param replaced for each replacing node of this host, the dead node that it replaces, which is the node itself if
-         *     its directory was lost. Ignored once the node is a member ({@code cassandra.replace_address_first_boot})
-         * @param initialHosts how many hosts without a ring must meet to found one, or 0 if only {@link RingHost.Init} founds
-         *     it. If empty (the default), all seeds must meet
          * @throws IllegalArgumentException if {@code tokens} is less than 1, or {@code allocateFor} or {@code initialHosts} is negative
          */
         public Joining {
@@ -153,7 +135,6 @@ public record HostSettings(
          * Returns a copy with the number of hosts that found the ring. Use the same number on all hosts.
          *
          * @param hosts more than half of the hosts that start without data, or 0 if only {@link RingHost.Init} founds the ring
-         * @return the copy
          * @throws IllegalArgumentException if {@code hosts} is negative
          */
         public Joining withInitialHosts(int hosts) {
@@ -164,7 +145,6 @@ public record HostSettings(
          * Returns a copy in which nodes of this host replace dead nodes.
          *
          * @param dead the dead node for each replacing node
-         * @return the copy
          */
         public Joining replacing(SortedMap<NodeId, NodeId> dead) {
             return new Joining(bootstrap, seed, tokens, allocateFor, retry, dead, initialHosts);
@@ -233,7 +213,6 @@ public record HostSettings(
         /**
          * Creates ports without authentication or TLS.
          *
-         * @param bindAddress the address to listen on
          * @param first the port of the host's first node, or 0 for any free ports
          */
         public ClientPorts(String bindAddress, int first) {
@@ -241,23 +220,7 @@ public record HostSettings(
         }
     }
 
-    /**
-     * Copies the maps into unmodifiable ones.
-     *
-     * @param ring the settings that must be the same on all hosts of the ring
-     * @param location the datacenter and rack of the nodes that {@code locations} does not list
-     * @param locations the datacenters and racks of individual nodes; empty by default
-     * @param directory the data directory, with a subdirectory for each node
-     * @param nodes the nodes of this host in name order, each with its initial tokens; an empty list lets the node choose
-     * @param joining how new nodes join the ring
-     * @param tuning the settings of each node's subsystems
-     * @param channels the TCP channels for streamed files. If empty (the default), files are sent as messages, which is
-     *     slower. Either all hosts of a ring have channels, or none does
-     * @param warnings the thresholds for disk warnings
-     * @param clients the CQL ports. If empty (the default), only actors in this process can write and read
-     * @param role the Akka Cluster role of the members that store data. If empty (the default), every member may. Without a
-     *     cluster, the host stores data whatever the role is
-     */
+    /** Copies the maps into unmodifiable ones. */
     public HostSettings {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
         locations = Collections.unmodifiableSortedMap(new TreeMap<>(locations));
@@ -269,9 +232,6 @@ public record HostSettings(
      *
      * @param ring the settings that all hosts share
      * @param host the name of the host; its nodes are named {@code host-1}, {@code host-2} and so on
-     * @param location the datacenter and rack of the nodes
-     * @param nodes the number of nodes
-     * @param directory the data directory
      * @return the settings, without CQL ports and without channels for streamed files
      */
     public static HostSettings of(RingSettings ring, String host, Location location, int nodes, Path directory) {
@@ -293,8 +253,6 @@ public record HostSettings(
      * Reads {@code ringsim.host} from the configuration of an actor system. Blocks while it reads the password and TLS files
      * that the configuration names.
      *
-     * @param system the application's actor system
-     * @return the settings
      * @throws IllegalArgumentException with the file and line of every key that is invalid, unknown, or only has an effect
      *     in {@code ringsim node}
      */
@@ -312,7 +270,6 @@ public record HostSettings(
      *
      * @param host the name of the host, unique in the ring; its nodes are named {@code host-1}, {@code host-2} and so on
      * @param count the number of nodes, at least 1
-     * @return the copy
      * @throws IllegalArgumentException if the count is too small, or the name has other characters than letters, digits,
      *     '.', '_' and '-'
      */
@@ -384,77 +341,45 @@ public record HostSettings(
         return nodes;
     }
 
-    /**
-     * {@return a copy with other ring settings}
-     *
-     * @param changed the new ring settings
-     */
+    /** {@return a copy with other ring settings} */
     public HostSettings with(RingSettings changed) {
         return new HostSettings(
                 changed, location, locations, directory, nodes, joining, tuning, channels, warnings, clients, role);
     }
 
-    /**
-     * {@return a copy with other settings for joining nodes}
-     *
-     * @param changed the new settings
-     */
+    /** {@return a copy with other settings for joining nodes} */
     public HostSettings with(Joining changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, changed, tuning, channels, warnings, clients, role);
     }
 
-    /**
-     * {@return a copy with other settings for all subsystems}
-     *
-     * @param changed the new settings
-     */
+    /** {@return a copy with other settings for all subsystems} */
     public HostSettings with(Tuning changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, joining, changed, channels, warnings, clients, role);
     }
 
-    /**
-     * {@return a copy with other storage engine settings}
-     *
-     * @param changed the new settings
-     */
+    /** {@return a copy with other storage engine settings} */
     public HostSettings with(EngineSettings changed) {
         return with(new Tuning(changed, tuning.streaming, tuning.operations, tuning.requests));
     }
 
-    /**
-     * {@return a copy with other streaming settings}
-     *
-     * @param changed the new settings
-     */
+    /** {@return a copy with other streaming settings} */
     public HostSettings with(StreamingSettings changed) {
         return with(new Tuning(tuning.engine, changed, tuning.operations, tuning.requests));
     }
 
-    /**
-     * {@return a copy with other settings for topology operations}
-     *
-     * @param changed the new settings
-     */
+    /** {@return a copy with other settings for topology operations} */
     public HostSettings with(OperationSettings changed) {
         return with(new Tuning(tuning.engine, tuning.streaming, changed, tuning.requests));
     }
 
-    /**
-     * {@return a copy with other settings for client requests}
-     *
-     * @param changed the new settings
-     */
+    /** {@return a copy with other settings for client requests} */
     public HostSettings with(CoordinatorSettings changed) {
         return with(new Tuning(tuning.engine, tuning.streaming, tuning.operations, changed));
     }
 
-    /**
-     * {@return a copy with other thresholds for disk warnings}
-     *
-     * @param changed the new thresholds
-     */
+    /** {@return a copy with other thresholds for disk warnings} */
     public HostSettings with(DiskWarnings changed) {
         return new HostSettings(
                 ring, location, locations, directory, nodes, joining, tuning, channels, changed, clients, role);
@@ -491,11 +416,7 @@ public record HostSettings(
                 ring, location, locations, directory, nodes, joining, tuning, changed, warnings, clients, role);
     }
 
-    /**
-     * {@return a copy whose nodes accept CQL clients}
-     *
-     * @param ports the ports to listen on
-     */
+    /** {@return a copy whose nodes accept CQL clients} */
     public HostSettings with(ClientPorts ports) {
         return new HostSettings(
                 ring,

@@ -64,11 +64,7 @@ public enum Profile {
         return Arrays.stream(values()).map(Profile::toString).collect(Collectors.joining(", "));
     }
 
-    /**
-     * {@return whether this profile models the given version or a later one} {@link #RINGSIM} counts as 4.1.
-     *
-     * @param version the version to compare with
-     */
+    /** {@return whether this profile models the given version or a later one} {@link #RINGSIM} counts as 4.1. */
     public boolean isAtLeast(Profile version) {
         return release().compareTo(version.release()) >= 0;
     }

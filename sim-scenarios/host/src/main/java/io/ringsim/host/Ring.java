@@ -73,7 +73,6 @@ public final class Ring implements Extension {
     /**
      * {@return the extension of an actor system}
      *
-     * @param system the application's actor system
      * @throws IllegalStateException if the system has remoting, but is no Akka cluster on Artery
      */
     public static Ring get(ActorSystem<?> system) {
@@ -83,7 +82,6 @@ public final class Ring implements Extension {
     /**
      * Calls {@link #init(HostSettings)} with the settings in {@code ringsim.host}.
      *
-     * @return the host
      * @throws IllegalArgumentException if the configuration is invalid: see {@link HostSettings#create}
      */
     public RingHost init() {
@@ -130,10 +128,6 @@ public final class Ring implements Extension {
      * key column and one value column. Requests to any other table fail as {@code INVALID}.
      *
      * @param name the case-sensitive name, as {@code keyspace.table}
-     * @param keys the codec of the keys
-     * @param values the codec of the values
-     * @param <K> the type of the keys
-     * @param <V> the type of the values
      * @return the table, which remains usable when hosts restart
      * @throws IllegalArgumentException if the name has another form
      */
@@ -180,7 +174,6 @@ public final class Ring implements Extension {
      *
      * @param cql one statement with qualified table names, and {@code ?} for each value
      * @param level the consistency level of each page
-     * @param values the bound values
      * @return the rows. Each materialization executes the statement again
      */
     public Source<CqlRow, NotUsed> select(String cql, ConsistencyLevel level, @Nullable Object... values) {

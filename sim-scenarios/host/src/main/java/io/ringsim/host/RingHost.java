@@ -61,17 +61,12 @@ public final class RingHost {
                     Drain,
                     HostActor.Internal {}
 
-    /**
-     * Requests a snapshot of the host and its nodes.
-     *
-     * @param replyTo receives the snapshot
-     */
+    /** Requests a snapshot of the host and its nodes. */
     public record GetState(ActorRef<? super State> replyTo) implements Command {}
 
     /**
      * Requests the actor and the CQL address of a node of this host.
      *
-     * @param node the name of the node
      * @param replyTo receives the reply, which is empty if the node is unknown or not running
      */
     public record FindNode(NodeId node, ActorRef<? super Found> replyTo) implements Command {}
@@ -99,15 +94,7 @@ public final class RingHost {
     public record AddNode(
             NodeId node, Location location, List<Token> tokens, ActorRef<? super Operation.Outcome> replyTo)
             implements Command {
-        /**
-         * Copies the tokens into an unmodifiable list.
-         *
-         * @param node a name that is new to the ring and ends in a number, such as {@code host1-4}. The number selects the
-         *     CQL port
-         * @param location the node's datacenter and rack
-         * @param tokens the node's tokens; if empty, it chooses {@link HostSettings.Joining#tokens()} tokens
-         * @param replyTo receives the outcome of the bootstrap
-         */
+        /** Copies the tokens into an unmodifiable list. */
         public AddNode {
             tokens = List.copyOf(tokens);
         }
@@ -163,7 +150,6 @@ public final class RingHost {
      * Runs an operation on the node that the request names. An operation on a dead node, such as a removal, runs on the
      * first other member of this host.
      *
-     * @param request the operation
      * @param replyTo receives exactly one outcome, when the operation ends or its node stops
      */
     public record Operate(Request request, ActorRef<? super Operation.Outcome> replyTo) implements Command {}
@@ -197,8 +183,6 @@ public final class RingHost {
      * Flushes or compacts the store of a node.
      *
      * @param node a running node of this host
-     * @param task the task to run
-     * @param replyTo receives the result
      */
     @API(status = API.Status.INTERNAL)
     public record Maintain(NodeId node, MaintenanceTask task, ActorRef<? super Maintenance.Result> replyTo)
@@ -235,12 +219,7 @@ public final class RingHost {
      *     success
      */
     public record Drained(List<String> problems) {
-        /**
-         * Copies the problems into an unmodifiable list.
-         *
-         * @param problems one message for each node that could not flush, whose writes remain in its commit log; empty on
-         *     success
-         */
+        /** Copies the problems into an unmodifiable list. */
         public Drained {
             problems = List.copyOf(problems);
         }
@@ -269,7 +248,6 @@ public final class RingHost {
     /**
      * A snapshot of the host: the reply to {@link GetState}.
      *
-     * @param phase the host's lifecycle phase
      * @param nodes the host's nodes, in name order
      * @param endpoints the state of all nodes of the ring, as far as this host knows it
      * @param netstats the running streams of its nodes, as lines in the format of {@code nodetool netstats}
@@ -281,15 +259,7 @@ public final class RingHost {
             List<Endpoint> endpoints,
             List<String> netstats,
             @API(status = API.Status.INTERNAL) HostMetrics metrics) {
-        /**
-         * Copies the lists into unmodifiable ones.
-         *
-         * @param phase the host's lifecycle phase
-         * @param nodes the host's nodes, in name order
-         * @param endpoints the state of all nodes of the ring, as far as this host knows it
-         * @param netstats the running streams of its nodes, as lines in the format of {@code nodetool netstats}
-         * @param metrics internal metrics, which are not API
-         */
+        /** Copies the lists into unmodifiable ones. */
         public State {
             nodes = List.copyOf(nodes);
             endpoints = List.copyOf(endpoints);
@@ -338,7 +308,6 @@ public final class RingHost {
      * lacks the role. It opens files, so spawn it on a dispatcher such as {@code ringsim.blocking-io-dispatcher}.
      *
      * @param settings the nodes, their data directory and the ring's settings
-     * @return the behavior to spawn
      */
     public static Behavior<Command> create(HostSettings settings) {
         return Behaviors.setup(context -> {
@@ -399,7 +368,6 @@ public final class RingHost {
      * Runs any operation, such as a {@code Rebuild} or a {@code Repair} with options.
      *
      * @param request the operation, which names a node of this host or a dead node
-     * @return the running operation
      */
     public RingOperation operate(Request request) {
         return run(request::equals, replyTo -> new Operate(request, replyTo));

@@ -23,8 +23,6 @@ public final class RingNode {
     /**
      * Streams the node's data to its new replicas, and takes the node out of the ring ({@code nodetool decommission}).
      * Refused if fewer nodes than a keyspace's replication factor would remain.
-     *
-     * @return the running operation
      */
     public RingOperation decommission() {
         return host.operate(new Decommission(node, false));
@@ -33,8 +31,6 @@ public final class RingNode {
     /**
      * Takes a dead node of any host out of the ring, and restores its replicas from the other nodes ({@code nodetool
      * removenode}). Refused if the node is up.
-     *
-     * @return the running operation
      */
     public RingOperation remove() {
         return host.operate(new RemoveNode(node));
@@ -42,45 +38,29 @@ public final class RingNode {
 
     /**
      * Compares all of the node's ranges with their other replicas, and streams the differences ({@code nodetool repair}).
-     *
-     * @return the running operation
      */
     public RingOperation repair() {
         return host.operate(new Repair(node, RepairOptions.ALL));
     }
 
-    /**
-     * Deletes the data of the ranges that the node no longer replicates ({@code nodetool cleanup}).
-     *
-     * @return the running operation
-     */
+    /** Deletes the data of the ranges that the node no longer replicates ({@code nodetool cleanup}). */
     public RingOperation cleanup() {
         return host.operate(new Cleanup(node));
     }
 
     /**
      * Cancels the node's running or failed bootstrap, which would block other joins, and deletes the data that it has received.
-     *
-     * @return the running operation
      */
     public RingOperation cancelJoin() {
         return host.run(request -> false, replyTo -> new RingHost.CancelJoin(node, replyTo));
     }
 
-    /**
-     * Flushes and stops the node, which remains a member of the ring.
-     *
-     * @return the running operation
-     */
+    /** Flushes and stops the node, which remains a member of the ring. */
     public RingOperation stop() {
         return host.run(request -> false, replyTo -> new RingHost.StopNode(node, replyTo));
     }
 
-    /**
-     * Starts a node that was stopped or has failed, with its data.
-     *
-     * @return the running operation
-     */
+    /** Starts a node that was stopped or has failed, with its data. */
     public RingOperation restart() {
         return host.run(request -> false, replyTo -> new RingHost.RestartNode(node, replyTo));
     }

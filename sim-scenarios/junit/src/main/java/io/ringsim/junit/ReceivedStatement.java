@@ -48,7 +48,6 @@ public record ReceivedStatement(
      * Returns the value of the first bind marker with a name.
      *
      * @param name one of {@link #names}
-     * @return the element of {@link #values}
      * @throws IllegalArgumentException if the statement has no such marker
      */
     public @Nullable Object value(String name) {

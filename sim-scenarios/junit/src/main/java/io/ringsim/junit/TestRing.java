@@ -45,7 +45,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     /**
      * {@return a ring with one datacenter, {@code datacenter1}} The ring is not started yet.
      *
-     * @param nodes the number of nodes
      * @throws IllegalArgumentException if {@code nodes} is less than 1
      */
     public static TestRing ofNodes(int nodes) {
@@ -55,8 +54,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     /**
      * {@return a ring with one named datacenter} The ring is not started yet.
      *
-     * @param name the name of the datacenter
-     * @param nodes the number of nodes
      * @throws IllegalArgumentException if the name is blank, or {@code nodes} is less than 1
      */
     public static TestRing ofDatacenter(String name, int nodes) {
@@ -91,8 +88,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     /**
      * {@return a copy with one more datacenter} Its nodes are numbered after the existing ones.
      *
-     * @param name the name of the datacenter
-     * @param nodes the number of its nodes
      * @throws IllegalArgumentException if the name is blank or taken, or {@code nodes} is less than 1
      */
     public TestRing datacenter(String name, int nodes) {
@@ -137,7 +132,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     /**
      * {@return a copy in which the nodes of each datacenter are assigned to racks round-robin}
      *
-     * @param names the racks
      * @throws IllegalArgumentException if the names are not distinct, or there are none
      */
     public TestRing racks(String... names) {
@@ -183,12 +177,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         return with(copy -> copy.scripts.addAll(List.of(scripts)));
     }
 
-    /**
-     * {@return a copy that requires authentication, with one more superuser} Sessions log in as the first user.
-     *
-     * @param user the user name
-     * @param password the password
-     */
+    /** {@return a copy that requires authentication, with one more superuser} Sessions log in as the first user. */
     public TestRing login(String user, String password) {
         return with(copy -> copy.users.put(user, password));
     }
@@ -197,7 +186,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * Starts the nodes and runs the scripts, unless the ring is running. Blocks until all nodes serve clients. The ring then runs until
      * {@link #close} or the end of the JVM, which it does not delay. After {@code close}, starts an empty ring on a new port.
      *
-     * @return this ring
      * @throws IllegalArgumentException if a script is missing or fails; the message has its name and line
      * @throws java.io.UncheckedIOException if a node cannot listen
      */
@@ -260,7 +248,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     /**
      * {@return the CQL addresses of a datacenter's nodes, in the order of their numbers} The list is unmodifiable.
      *
-     * @param datacenter the name of the datacenter
      * @throws IllegalArgumentException if the ring has no such datacenter
      */
     public List<InetSocketAddress> contactPoints(String datacenter) {
@@ -335,7 +322,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     /**
      * {@return the nodes of a datacenter, in the order of their numbers} The list is unmodifiable.
      *
-     * @param datacenter the name of the datacenter
      * @throws IllegalArgumentException if the ring has no such datacenter
      */
     public List<TestNode> nodes(String datacenter) {
@@ -348,7 +334,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * Bootstraps another node. The first added node joins the datacenter of node 1, the second that of node 2, and so on. Blocks until
      * it has streamed its data and serves clients.
      *
-     * @return the new node
      * @throws IllegalStateException if the bootstrap is rejected or fails, for example because a replica is down
      */
     public TestNode add() {
@@ -390,7 +375,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      *
      * @param selector an operation, a table or both, such as {@code INSERT INTO orders}, {@code SELECT FROM shop.orders},
      *     {@code UPDATE}, {@code BATCH}, {@code orders}, {@code shop.*} or {@code *}
-     * @return the selection
      * @throws IllegalArgumentException if the selector contains anything else, such as a WHERE clause
      */
     public TestStatements statements(String selector) {
@@ -407,7 +391,6 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * Moves the clock of all nodes forward, for TTLs, {@code gc_grace_seconds} and {@code now()}. Timeouts and the application's clock
      * are not affected. The clock keeps running, and never moves back.
      *
-     * @param time the amount of time
      * @throws IllegalArgumentException if the time is negative, or the clock would reach the year 2038
      */
     public void advanceClock(Duration time) {

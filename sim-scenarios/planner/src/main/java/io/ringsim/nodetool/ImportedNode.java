@@ -11,7 +11,6 @@ import java.util.OptionalLong;
  * A node as reported by nodetool.
  *
  * @param tokens the node's tokens, or empty if only their number is known
- * @param tokenCount the number of tokens
  * @param load the reported load in bytes, or empty if nodetool printed a question mark
  * @param owns the reported ownership from 0 to 1, or empty if it is unknown
  * @param hostId the host ID, or an empty string if it is unknown

@@ -41,17 +41,11 @@ public interface Invariant extends Plugin {
     /**
      * Checks the invariant against the current state of a ring.
      *
-     * @param ring the ring to check
      * @return one message per violation; empty if the invariant holds
      */
     List<String> violations(SimulatedRing ring);
 
-    /**
-     * Checks the invariant like {@link #violations}, and also reports what was examined, skipped and tolerated.
-     *
-     * @param ring the ring to check
-     * @return the result
-     */
+    /** Checks the invariant like {@link #violations}, and also reports what was examined, skipped and tolerated. */
     @API(status = API.Status.INTERNAL)
     default CheckResult check(SimulatedRing ring) {
         return CheckResult.of(1, violations(ring));
@@ -84,7 +78,6 @@ public interface Invariant extends Plugin {
      * Returns the invariant that the given members have no data outside the ranges that they replicate.
      *
      * @param cleaned the members that have been cleaned up since the last range movement
-     * @return the invariant
      */
     static Invariant onlyReplicasHoldData(Collection<NodeId> cleaned) {
         var members = List.copyOf(cleaned);
@@ -161,9 +154,6 @@ public interface Invariant extends Plugin {
     /**
      * Returns the invariant that client reads are consistent with writes: no read misses an acknowledged write that its
      * consistency level guarantees, and no read returns a value that was never written.
-     *
-     * @param clients the clients whose history is checked
-     * @return the invariant
      */
     static Invariant clientsReadWhatTheyWrote(RingClients clients) {
         return of(
@@ -183,10 +173,8 @@ public interface Invariant extends Plugin {
      * clients have stopped and hints have had time to arrive. A replica is exempt from a write that it rejected with a
      * full disk, that it or the coordinator lost in a crash, or that its stream source may have missed.
      *
-     * @param clients the clients whose writes are checked
      * @param firstFault the virtual time of the first fault other than a permanent crash; empty if there was none
      * @param hasOnlyCrashes whether crashes were the only faults; hints must then also survive a decommission
-     * @return the invariant
      */
     static Invariant replicasGetEveryWrite(RingClients clients, Optional<Duration> firstFault, boolean hasOnlyCrashes) {
         return of(
@@ -199,9 +187,6 @@ public interface Invariant extends Plugin {
     /**
      * Returns the invariant that a replica still has every write that it acknowledged, regardless of the other
      * replicas. With periodic commit log sync, the writes just before a crash are exempt.
-     *
-     * @param clients the clients whose writes are checked
-     * @return the invariant
      */
     static Invariant acknowledgedWritesAreDurable(RingClients clients) {
         return of(
@@ -214,9 +199,6 @@ public interface Invariant extends Plugin {
     /**
      * Returns the invariant that a logged batch is applied completely or not at all. It applies after the clients have
      * stopped, and exempts batches whose batchlog replica may be down permanently.
-     *
-     * @param clients the clients whose batches are checked
-     * @return the invariant
      */
     static Invariant batchesAreAtomic(RingClients clients) {
         return of(
@@ -231,9 +213,6 @@ public interface Invariant extends Plugin {
     /**
      * Returns the invariant that, after a repair of one replica of a key, all replicas have the writes that were
      * acknowledged before the repair.
-     *
-     * @param clients the clients whose writes are checked
-     * @return the invariant
      */
     static Invariant repairsReachReplicas(RingClients clients) {
         return of(
@@ -247,9 +226,6 @@ public interface Invariant extends Plugin {
     /**
      * Returns the invariant that, after the final reads at consistency level ALL, read repair has given every replica
      * the value that was read.
-     *
-     * @param clients the clients whose final reads are checked
-     * @return the invariant
      */
     static Invariant readsRepairReplicas(RingClients clients) {
         return of(
@@ -263,7 +239,6 @@ public interface Invariant extends Plugin {
      * only if no fault delays gossip for longer than the ring delay.
      *
      * @param mover the node that is about to join, leave or move
-     * @return the invariant
      */
     static Invariant pendingRangesAreKnown(NodeId mover) {
         return of(Check.PENDING_RANGES_ARE_KNOWN, ring -> unknownPendingRanges(members(ring), mover));

@@ -26,11 +26,7 @@ public interface NodeDisk {
     @API(status = API.Status.INTERNAL)
     Behavior<LocalStore.Command> store(StartupLog log);
 
-    /**
-     * Writes the node's identity and ring state before its first start.
-     *
-     * @param record the state to write
-     */
+    /** Writes the node's identity and ring state before its first start. */
     @API(status = API.Status.INTERNAL)
     void writeRecord(NodeRecord record);
 
@@ -56,8 +52,6 @@ public interface NodeDisk {
     /**
      * Reads a partition from this disk only, without using virtual time.
      *
-     * @param table the table to read
-     * @param key the partition key
      * @return the local data of the partition, or empty if the table is size-only or corrupt, or is still being opened
      */
     Optional<Partition> read(TableId table, Key key);
@@ -65,7 +59,6 @@ public interface NodeDisk {
     /**
      * Checks that the disk has all initial data of the given ranges. A table that is known to be corrupt passes.
      *
-     * @param table the table to check
      * @param owned the ranges that the node replicates
      * @return a description of the missing data, or empty if none is missing
      */
@@ -75,7 +68,6 @@ public interface NodeDisk {
     /**
      * Checks that the disk has no data outside the given ranges.
      *
-     * @param table the table to check
      * @param owned the ranges that the node replicates
      * @return a description of the extra data, or empty if there is none
      */

@@ -42,23 +42,13 @@ public final class RingBuilder {
         this.nodes = nodes;
     }
 
-    /**
-     * Sets the replication factor of the keyspace, which uses SimpleStrategy. The default is 3.
-     *
-     * @param factor the number of replicas
-     * @return this builder
-     */
+    /** Sets the replication factor of the keyspace, which uses SimpleStrategy. The default is 3. */
     public RingBuilder replicating(int factor) {
         replicationFactor = factor;
         return this;
     }
 
-    /**
-     * Sets the number of tokens per node ({@code num_tokens}). The default is 16.
-     *
-     * @param perNode the number of tokens
-     * @return this builder
-     */
+    /** Sets the number of tokens per node ({@code num_tokens}). The default is 16. */
     public RingBuilder tokens(int perNode) {
         tokens = perNode;
         return this;
@@ -67,20 +57,13 @@ public final class RingBuilder {
     /**
      * Generates all tokens from the seed. By default, profile {@code ringsim} and profiles 4.0 and later use Cassandra's
      * token allocator.
-     *
-     * @return this builder
      */
     public RingBuilder randomTokens() {
         hasRandomTokens = true;
         return this;
     }
 
-    /**
-     * Sets the partitioner. The default is Murmur3.
-     *
-     * @param other the partitioner
-     * @return this builder
-     */
+    /** Sets the partitioner. The default is Murmur3. */
     public RingBuilder partitioner(Partitioner other) {
         partitioner = other;
         return this;
@@ -92,7 +75,6 @@ public final class RingBuilder {
      *
      * @param bytes the bytes per node
      * @param inSSTables the number of SSTables per node
-     * @return this builder
      */
     public RingBuilder data(long bytes, int inSSTables) {
         bytesPerNode = bytes;
@@ -105,7 +87,6 @@ public final class RingBuilder {
      *
      * @param count the number of rows in the whole table
      * @param bytesEach the size of each row's value, in bytes
-     * @return this builder
      */
     public RingBuilder rows(int count, int bytesEach) {
         rows = count;
@@ -116,9 +97,6 @@ public final class RingBuilder {
     /**
      * Sets the random seed, which determines the whole run. The default is the seed of the running
      * {@code @SimulationTest}, or else 42.
-     *
-     * @param other the seed
-     * @return this builder
      */
     public RingBuilder seed(long other) {
         seed = other;
@@ -130,7 +108,6 @@ public final class RingBuilder {
      * remain unchanged.
      *
      * @param name the name in scenario files, such as {@code 4.1}; the default is {@code ringsim}
-     * @return this builder
      * @throws IllegalArgumentException if the profile is unknown
      */
     public RingBuilder profile(String name) {
@@ -140,12 +117,7 @@ public final class RingBuilder {
         return settings(RingSettings.of(profile));
     }
 
-    /**
-     * Sets the subsystem settings. The default is {@link RingSettings#defaults}.
-     *
-     * @param other the settings
-     * @return this builder
-     */
+    /** Sets the subsystem settings. The default is {@link RingSettings#defaults}. */
     public RingBuilder settings(RingSettings other) {
         settings = other;
         return this;

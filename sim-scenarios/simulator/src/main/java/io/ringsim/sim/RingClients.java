@@ -210,21 +210,13 @@ public final class RingClients {
         return ringChangeSeen.getOrDefault(node, Duration.ZERO);
     }
 
-    /**
-     * Sets the listener for the clients' events, replacing any previous one.
-     *
-     * @param other the listener
-     */
+    /** Sets the listener for the clients' events, replacing any previous one. */
     @API(status = API.Status.INTERNAL)
     public void listen(Consumer<Clients.Event> other) {
         listener = other;
     }
 
-    /**
-     * Sets the observer of the clients' requests, replacing any previous one.
-     *
-     * @param other the observer
-     */
+    /** Sets the observer of the clients' requests, replacing any previous one. */
     @API(status = API.Status.INTERNAL)
     public void observe(RequestObserver other) {
         observer = other;

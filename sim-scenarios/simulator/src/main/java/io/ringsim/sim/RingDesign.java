@@ -31,9 +31,7 @@ import org.apiguardian.api.API;
  * The initial state of a simulated ring: its members and their tokens, its keyspaces, and its tables. Each table is
  * size-only or stores real rows. Immutable and thread-safe.
  *
- * @param partitioner the ring's partitioner
  * @param members the initial members; the first three are the seed nodes
- * @param keyspaces the keyspaces and their replication
  * @param tables the size-only tables; must be empty if there are row tables
  * @param rowTables the tables with real rows
  */
@@ -53,21 +51,9 @@ public record RingDesign(
     private static final int SEEDS = 3;
     private static final int ROW_SSTABLES = 3;
 
-    /**
-     * An initial member of the ring. Immutable.
-     *
-     * @param node the member's name
-     * @param location its datacenter and rack
-     * @param tokens its tokens
-     */
+    /** An initial member of the ring. Immutable. */
     public record Member(NodeId node, Location location, List<Token> tokens) {
-        /**
-         * Creates a member with an immutable copy of the tokens.
-         *
-         * @param node the member's name
-         * @param location its datacenter and rack
-         * @param tokens its tokens
-         */
+        /** Creates a member with an immutable copy of the tokens. */
         public Member {
             tokens = List.copyOf(tokens);
         }
@@ -76,7 +62,6 @@ public record RingDesign(
     /**
      * A size-only table, which is modelled by its bytes and SSTable count and stores no rows. Immutable.
      *
-     * @param id the keyspace and table name
      * @param bytes the bytes on each member; a member that is not listed has none
      * @param sstables the number of SSTables into which each member's bytes are split
      * @param traffic the background traffic
@@ -87,7 +72,6 @@ public record RingDesign(
         /**
          * Creates a size-tiered table without background traffic.
          *
-         * @param id the table's name
          * @param bytes the bytes on each initial member
          * @param sstables the number of SSTables on each member
          */
@@ -95,15 +79,7 @@ public record RingDesign(
             this(id, bytes, sstables, TableTraffic.NONE, Compaction.SIZE_TIERED);
         }
 
-        /**
-         * Creates a table with an immutable copy of the sizes.
-         *
-         * @param id the keyspace and table name
-         * @param bytes the bytes on each member; a member that is not listed has none
-         * @param sstables the number of SSTables into which each member's bytes are split
-         * @param traffic the background traffic
-         * @param compaction the compaction strategy; LCS and UCS determine the number of SSTables themselves
-         */
+        /** Creates a table with an immutable copy of the sizes. */
         public Table {
             bytes = Collections.unmodifiableSortedMap(new TreeMap<>(bytes));
         }
@@ -112,7 +88,6 @@ public record RingDesign(
     /**
      * A table with real rows, one per partition. Each member starts with the rows that it replicates. Immutable.
      *
-     * @param id the keyspace and table name
      * @param rows the number of rows in the whole table; at least 1
      * @param rowBytes the size of each row's value, in bytes; at least 1
      * @param gcGrace the minimum time for which tombstones are kept: {@code gc_grace_seconds}
@@ -121,7 +96,6 @@ public record RingDesign(
         /**
          * Creates a table with the default {@code gc_grace_seconds}.
          *
-         * @param id the keyspace and table name
          * @param rows the number of rows in the whole table; at least 1
          * @param rowBytes the size of each row's value, in bytes; at least 1
          */
@@ -137,10 +111,6 @@ public record RingDesign(
         /**
          * Validates the components.
          *
-         * @param id the keyspace and table name
-         * @param rows the number of rows in the whole table; at least 1
-         * @param rowBytes the size of each row's value, in bytes; at least 1
-         * @param gcGrace the minimum time for which tombstones are kept: {@code gc_grace_seconds}
          * @throws IllegalArgumentException if {@code rows} or {@code rowBytes} is less than 1
          */
         public RowTable {
@@ -151,15 +121,7 @@ public record RingDesign(
         }
     }
 
-    /**
-     * Creates a design with immutable copies of the lists.
-     *
-     * @param partitioner the ring's partitioner
-     * @param members the initial members; the first three are the seed nodes
-     * @param keyspaces the keyspaces and their replication
-     * @param tables the size-only tables; must be empty if there are row tables
-     * @param rowTables the tables with real rows
-     */
+    /** Creates a design with immutable copies of the lists. */
     public RingDesign {
         members = List.copyOf(members);
         keyspaces = List.copyOf(keyspaces);
@@ -167,14 +129,7 @@ public record RingDesign(
         rowTables = List.copyOf(rowTables);
     }
 
-    /**
-     * Creates a design with size-only tables.
-     *
-     * @param partitioner the ring's partitioner
-     * @param members the initial members
-     * @param keyspaces the keyspaces and their replication
-     * @param tables the size-only tables
-     */
+    /** Creates a design with size-only tables. */
     public RingDesign(Partitioner partitioner, List<Member> members, List<Keyspace> keyspaces, List<Table> tables) {
         this(partitioner, members, keyspaces, tables, List.of());
     }
@@ -184,11 +139,7 @@ public record RingDesign(
         return !rowTables.isEmpty();
     }
 
-    /**
-     * {@return whether a table stores real rows}
-     *
-     * @param table the table's name
-     */
+    /** {@return whether a table stores real rows} */
     public boolean hasRows(TableId table) {
         return rowTables.stream().anyMatch(any -> any.id().equals(table));
     }
@@ -202,7 +153,6 @@ public record RingDesign(
     /**
      * Returns the tables of a keyspace.
      *
-     * @param keyspace the keyspace name
      * @return an immutable list in declaration order; empty if the keyspace is unknown
      */
     public List<TableId> tablesOf(String keyspace) {
@@ -252,7 +202,6 @@ public record RingDesign(
     /**
      * Returns whether a table starts without data on every member.
      *
-     * @param table the table to test
      * @return true if the ring is size-only and no member has any bytes of the table
      */
     public boolean isEmpty(TableId table) {
@@ -289,10 +238,7 @@ public record RingDesign(
     /**
      * Generates random tokens for a node.
      *
-     * @param partitioner the ring's partitioner
      * @param randomness the simulation's random source; only its seed and the node's name affect the random sequence
-     * @param node the node that gets the tokens
-     * @param count the number of tokens
      * @param taken the tokens already in use, which are skipped; the new tokens are added to this set
      * @return the new tokens, in ascending order
      */

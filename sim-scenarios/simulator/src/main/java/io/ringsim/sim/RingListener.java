@@ -17,7 +17,6 @@ public interface RingListener {
      * Called when a node emits an event.
      *
      * @param now the ring's virtual time
-     * @param event the event
      */
     void onEvent(Duration now, Node.Event event);
 
@@ -26,7 +25,6 @@ public interface RingListener {
      *
      * @param now the ring's virtual time
      * @param node the node that received the event
-     * @param event the event
      */
     @API(status = API.Status.INTERNAL)
     default void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {}
@@ -35,7 +33,6 @@ public interface RingListener {
      * Called after a node's process has started, ended, been paused or resumed. Does nothing by default.
      *
      * @param now the ring's virtual time
-     * @param node the node
      */
     @API(status = API.Status.INTERNAL)
     default void onProcessChanged(Duration now, SimulatedNode node) {}
@@ -48,10 +45,10 @@ public interface RingListener {
     @API(status = API.Status.INTERNAL)
     default void onStartupStep(StartupLog.Entry step) {}
 
-    /** Called when an orderly restart reaches its next {@linkplain RunningOperation#step step}.
+    /**
+     * Called when an orderly restart reaches its next {@linkplain RunningOperation#step step}.
      *
      * @param now the virtual time
-     * @param restart the operation
      */
     @API(status = API.Status.INTERNAL)
     default void onRestartStep(Duration now, RunningOperation restart) {}

@@ -24,7 +24,6 @@ import java.util.List;
  * @param membership the membership protocol
  * @param cluster the settings of the Akka Cluster model; used only with {@link MembershipKind#CLUSTER}
  * @param gossip the gossip settings; used only with {@link MembershipKind#GOSSIP}
- * @param streaming the streaming settings
  * @param storage the speed and capacity of the disks, and the size model of size-only tables
  * @param engine the storage engine settings for row tables; a crash can lose acknowledged writes unless the commit log
  *     is fsynced before the acknowledgement
@@ -53,7 +52,6 @@ public record RingSettings(
      *
      * @param profile the profile; the Cassandra versions use their gossip, and {@link Profile#RINGSIM} uses the model of
      *     the cluster layer
-     * @return the profile's settings
      */
     public static RingSettings of(Profile profile) {
         var gossip = switch (profile) {
@@ -79,120 +77,72 @@ public record RingSettings(
                 ServiceCosts.DEFAULTS);
     }
 
-    /**
-     * {@return a copy with the given scheduling policy}
-     *
-     * @param other the new policy
-     */
+    /** {@return a copy with the given scheduling policy} */
     public RingSettings with(SchedulingPolicy other) {
         return new RingSettings(
                 other, operations, requests, membership, cluster, gossip, streaming, storage, engine, network, costs);
     }
 
-    /**
-     * {@return a copy with the given operation settings}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given operation settings} */
     public RingSettings with(OperationSettings other) {
         return new RingSettings(
                 policy, other, requests, membership, cluster, gossip, streaming, storage, engine, network, costs);
     }
 
-    /**
-     * {@return a copy with the given coordinator settings}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given coordinator settings} */
     public RingSettings with(CoordinatorSettings other) {
         return new RingSettings(
                 policy, operations, other, membership, cluster, gossip, streaming, storage, engine, network, costs);
     }
 
-    /**
-     * {@return a copy with the given settings of the Akka Cluster model}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given settings of the Akka Cluster model} */
     public RingSettings with(ClusterSettings other) {
         return new RingSettings(
                 policy, operations, requests, membership, other, gossip, streaming, storage, engine, network, costs);
     }
 
-    /**
-     * {@return a copy with the given membership protocol}
-     *
-     * @param other the new protocol
-     */
+    /** {@return a copy with the given membership protocol} */
     public RingSettings with(MembershipKind other) {
         return new RingSettings(
                 policy, operations, requests, other, cluster, gossip, streaming, storage, engine, network, costs);
     }
 
-    /**
-     * {@return a copy with the given gossip settings}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given gossip settings} */
     public RingSettings with(GossipSettings other) {
         return new RingSettings(
                 policy, operations, requests, membership, cluster, other, streaming, storage, engine, network, costs);
     }
 
-    /**
-     * {@return a copy with the given streaming settings}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given streaming settings} */
     public RingSettings with(StreamingSettings other) {
         return new RingSettings(
                 policy, operations, requests, membership, cluster, gossip, other, storage, engine, network, costs);
     }
 
-    /**
-     * {@return a copy with the given disk settings}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given disk settings} */
     public RingSettings with(StorageSettings other) {
         return new RingSettings(
                 policy, operations, requests, membership, cluster, gossip, streaming, other, engine, network, costs);
     }
 
-    /**
-     * {@return a copy whose storage engine uses the given commit log sync mode}
-     *
-     * @param other the new sync mode
-     */
+    /** {@return a copy whose storage engine uses the given commit log sync mode} */
     public RingSettings with(SyncMode other) {
         return with(engine.with(other));
     }
 
-    /**
-     * {@return a copy with the given storage engine settings}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given storage engine settings} */
     public RingSettings with(EngineSettings other) {
         return new RingSettings(
                 policy, operations, requests, membership, cluster, gossip, streaming, storage, other, network, costs);
     }
 
-    /**
-     * {@return a copy with the given network settings}
-     *
-     * @param other the new settings
-     */
+    /** {@return a copy with the given network settings} */
     public RingSettings with(NetworkSettings other) {
         return new RingSettings(
                 policy, operations, requests, membership, cluster, gossip, streaming, storage, engine, other, costs);
     }
 
-    /**
-     * {@return a copy with the given CPU and service costs}
-     *
-     * @param other the new costs
-     */
+    /** {@return a copy with the given CPU and service costs} */
     public RingSettings with(ServiceCosts other) {
         return new RingSettings(
                 policy, operations, requests, membership, cluster, gossip, streaming, storage, engine, network, other);

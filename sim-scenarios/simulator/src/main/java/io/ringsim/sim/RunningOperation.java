@@ -62,10 +62,6 @@ public final class RunningOperation {
     /**
      * Creates an operation that was rejected before it reached a node.
      *
-     * @param name the operation's name
-     * @param node the node that the operation applies to
-     * @param ring the ring of the node
-     * @param reason the reason for the rejection
      * @return an operation that is already done
      */
     @API(status = API.Status.INTERNAL)
@@ -190,11 +186,7 @@ public final class RunningOperation {
         return name;
     }
 
-    /**
-     * {@return whether the operation's request is of the given type}
-     *
-     * @param kind the request type
-     */
+    /** {@return whether the operation's request is of the given type} */
     public boolean is(Class<? extends Request> kind) {
         return request.filter(kind::isInstance).isPresent();
     }
@@ -209,11 +201,7 @@ public final class RunningOperation {
         return hasCompleted() && isFor(new Repair(node, RepairOptions.ALL));
     }
 
-    /**
-     * {@return whether the operation's node has the given status once the operation has completed}
-     *
-     * @param status the gossip status to test for
-     */
+    /** {@return whether the operation's node has the given status once the operation has completed} */
     public boolean leadsTo(Status status) {
         return request.map(Request::statuses)
                 .filter(statuses -> !statuses.isEmpty() && statuses.get(statuses.size() - 1) == status)

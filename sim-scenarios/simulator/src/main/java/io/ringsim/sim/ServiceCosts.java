@@ -23,11 +23,6 @@ public record ServiceCosts(int cores, Latency request, Duration perMebibyte, lon
     /**
      * Validates the components.
      *
-     * @param cores the number of cores
-     * @param request the CPU time of a read or write on each replica
-     * @param perMebibyte the CPU time to send, receive or compact one MiB
-     * @param iops the random reads per second that the disk can start
-     * @param readBytes the minimum bytes that a partition read fetches from disk
      * @throws IllegalArgumentException if {@code cores} or {@code iops} is not positive, or another value is negative
      */
     public ServiceCosts {

@@ -127,7 +127,6 @@ public final class SimulatedNode {
      * Starts a bootstrap, which streams the node's data and joins the ring. A failed bootstrap resumes where it
      * stopped.
      *
-     * @return the running operation
      * @throws IllegalStateException if the node is not running
      */
     public RunningOperation bootstrap() {
@@ -140,7 +139,6 @@ public final class SimulatedNode {
      * resumes where it stopped. A node that lost its disk can replace itself.
      *
      * @param dead the name of the dead member
-     * @return the running operation
      * @throws IllegalArgumentException if the ring has no node with that name
      * @throws IllegalStateException if this node is not running
      */
@@ -153,7 +151,6 @@ public final class SimulatedNode {
     /**
      * Resumes the last bootstrap, replacement or decommission where it stopped.
      *
-     * @return the running operation
      * @throws IllegalStateException if the node is not running
      */
     public RunningOperation resumeOperation() {
@@ -166,7 +163,6 @@ public final class SimulatedNode {
     /**
      * Starts a decommission, as {@code nodetool decommission} does. A failed decommission resumes where it stopped.
      *
-     * @return the running operation
      * @throws IllegalStateException if the node is not running
      */
     public RunningOperation decommission() {
@@ -177,7 +173,6 @@ public final class SimulatedNode {
      * Starts a decommission, optionally forced.
      *
      * @param force whether to leave even if fewer nodes than the replication factor remain
-     * @return the running operation
      * @throws IllegalStateException if the node is not running
      */
     public RunningOperation decommission(boolean force) {
@@ -188,8 +183,6 @@ public final class SimulatedNode {
      * Starts removing a dead member, as {@code nodetool removenode} does. The operation completes when the member's
      * ranges have been re-replicated.
      *
-     * @param dead the member to remove
-     * @return the running operation
      * @throws IllegalStateException if this node is not running
      */
     public RunningOperation remove(NodeId dead) {
@@ -200,7 +193,6 @@ public final class SimulatedNode {
      * Starts removing a dead member, as {@link #remove(NodeId)} does.
      *
      * @param dead the name of the member to remove
-     * @return the running operation
      * @throws IllegalArgumentException if the ring has no node with that name
      * @throws IllegalStateException if this node is not running
      */
@@ -211,7 +203,6 @@ public final class SimulatedNode {
     /**
      * Starts a full repair of all ranges of the node, as {@code nodetool repair -full} does.
      *
-     * @return the running operation
      * @throws IllegalStateException if the node is not running
      */
     public RunningOperation repair() {
@@ -221,8 +212,6 @@ public final class SimulatedNode {
     /**
      * Starts any operation on this node.
      *
-     * @param request the operation to run
-     * @return the running operation
      * @throws IllegalStateException if the node is not running
      */
     public RunningOperation operate(Request request) {
@@ -246,9 +235,6 @@ public final class SimulatedNode {
     /**
      * Sends a write with this node as the coordinator. Only rings with real rows store the data.
      *
-     * @param mutation the mutation to write
-     * @param level the consistency level
-     * @return the pending request
      * @throws IllegalStateException if the node is not running
      */
     public ClientRequest<WriteOutcome> write(Mutation mutation, ConsistencyLevel level) {
@@ -259,8 +245,6 @@ public final class SimulatedNode {
      * Sends a read with this node as the coordinator.
      *
      * @param query the partition to read
-     * @param level the consistency level
-     * @return the pending request
      * @throws IllegalStateException if the node is not running
      */
     public ClientRequest<ReadOutcome> read(PartitionQuery query, ConsistencyLevel level) {
@@ -270,10 +254,7 @@ public final class SimulatedNode {
     /**
      * Sends the node any command that has exactly one reply.
      *
-     * @param <T> the type of the reply
-     * @param outcome the class of the reply
      * @param request creates the command from the reply address
-     * @return the pending request
      * @throws IllegalStateException if the node is not running
      */
     public <T> ClientRequest<T> ask(Class<T> outcome, Function<ActorRef<? super T>, Node.Command> request) {
@@ -452,8 +433,6 @@ public final class SimulatedNode {
     /**
      * {@return the cumulative service time that was asked of a resource, in nanoseconds} It grows faster than the clock
      * under overload.
-     *
-     * @param resource the resource
      */
     public long demandNanos(NodeResource resource) {
         long now = ring.simulation().clock().nanos();
@@ -594,11 +573,7 @@ public final class SimulatedNode {
         return hasJoined && isPresent();
     }
 
-    /**
-     * Records the tokens that the node owns or will bootstrap with.
-     *
-     * @param own the tokens
-     */
+    /** Records the tokens that the node owns or will bootstrap with. */
     @API(status = API.Status.INTERNAL)
     public void setTokens(List<Token> own) {
         tokens = List.copyOf(own);

@@ -163,7 +163,6 @@ public final class SimulatedRing implements AutoCloseable {
      * Returns a builder for a ring of nodes n1, n2, ... in up to three racks of one datacenter.
      *
      * @param nodes the number of initial members; at least 1
-     * @return a new builder
      * @throws IllegalArgumentException if {@code nodes} is less than 1
      */
     public static RingBuilder of(int nodes) {
@@ -174,7 +173,6 @@ public final class SimulatedRing implements AutoCloseable {
      * Starts a ring from a design, and runs the simulation until all members are NORMAL.
      *
      * @param design the initial members, keyspaces and data
-     * @param settings the subsystem settings
      * @param simulationSettings the simulation settings, including the seed; the scheduling policy is taken from {@code settings}
      * @return the running ring, which the caller must close
      * @throws IllegalStateException if the members do not come up
@@ -187,8 +185,6 @@ public final class SimulatedRing implements AutoCloseable {
      * Starts a ring whose nodes use modified subsystems.
      *
      * @param design the initial members, keyspaces and data
-     * @param settings the subsystem settings
-     * @param simulationSettings the simulation settings, including the seed
      * @param subsystems maps the default subsystems to the ones to use
      * @return the running ring, which the caller must close
      */
@@ -205,7 +201,6 @@ public final class SimulatedRing implements AutoCloseable {
      * Starts a ring whose first start can be observed.
      *
      * @param design the members and their data
-     * @param settings the subsystem settings
      * @param simulationSettings the seed and the limits
      * @param subsystems decorates the subsystems of all nodes
      * @param beforeStart receives the ring before it has nodes
@@ -276,8 +271,6 @@ public final class SimulatedRing implements AutoCloseable {
      * Adds and starts a node with an empty disk and the ring's number of tokens. The racks are filled evenly. The node is
      * not a member until it {@linkplain SimulatedNode#bootstrap bootstraps}.
      *
-     * @param name the name of the new node
-     * @return the new node
      * @throws IllegalArgumentException if the name is already in use, or the scenario has several datacenters
      */
     public SimulatedNode add(String name) {
@@ -287,10 +280,6 @@ public final class SimulatedRing implements AutoCloseable {
     /**
      * Adds and starts a node in the given rack, as {@link #add(String)} does.
      *
-     * @param name the name of the new node
-     * @param datacenter its datacenter
-     * @param rack its rack
-     * @return the new node
      * @throws IllegalArgumentException if the name is already in use, or the scenario has no such datacenter or rack
      */
     public SimulatedNode add(String name, String datacenter, String rack) {
@@ -318,9 +307,6 @@ public final class SimulatedRing implements AutoCloseable {
      * {@return unused tokens for a new node} Nodes that have yet to join count as members.
      *
      * @param allocator chooses the tokens
-     * @param id the name of the node
-     * @param location the datacenter and rack of the node
-     * @param count the number of tokens
      * @param reserved the tokens of nodes that will be added later
      * @param isIgnored selects the nodes whose tokens are free again
      */
@@ -344,10 +330,7 @@ public final class SimulatedRing implements AutoCloseable {
      * Adds and starts a node with an empty disk. It is not a member until it {@linkplain SimulatedNode#bootstrap
      * bootstraps}.
      *
-     * @param id the name of the new node
-     * @param location its datacenter and rack
      * @param tokens the tokens that it will bootstrap with
-     * @return the new node
      * @throws IllegalArgumentException if the name is already in use
      */
     public SimulatedNode add(NodeId id, Location location, List<Token> tokens) {
@@ -373,11 +356,7 @@ public final class SimulatedRing implements AutoCloseable {
         return node;
     }
 
-    /**
-     * {@return the node that an actor belongs to, or empty for an actor outside the nodes, such as a client}
-     *
-     * @param actor the path of the actor
-     */
+    /** {@return the node that an actor belongs to, or empty for an actor outside the nodes, such as a client} */
     @API(status = API.Status.INTERNAL)
     public Optional<NodeId> nodeOf(ActorPath actor) {
         var process = actor;
@@ -539,7 +518,6 @@ public final class SimulatedRing implements AutoCloseable {
      * Starts the {@linkplain Workload#on default workload} on the first table with rows. Returns immediately.
      *
      * @param level the consistency level of all writes and reads
-     * @return a handle to the clients
      * @throws IllegalArgumentException if the level is ANY or serial
      * @throws IllegalStateException if the ring has no rows, or its scenario already has clients
      */
@@ -567,7 +545,6 @@ public final class SimulatedRing implements AutoCloseable {
      * Starts workload clients, which write and read while the simulation runs.
      *
      * @param workload the table, request mix and rate
-     * @return a handle to the clients
      * @throws IllegalArgumentException if the workload's table is not a row table of this ring
      */
     public RingClients run(Workload workload) {
@@ -579,7 +556,6 @@ public final class SimulatedRing implements AutoCloseable {
      *
      * @param workload the table, request mix and rate
      * @param joining the tokens of the nodes that will join
-     * @return a handle to the clients
      * @throws IllegalArgumentException if the workload's table is not a row table of this ring
      */
     public RingClients run(Workload workload, List<Token> joining) {
@@ -704,7 +680,6 @@ public final class SimulatedRing implements AutoCloseable {
      * Records the source of a node's tokens, for its start-up log. By default they count as configured.
      *
      * @param node the node, which need not exist yet
-     * @param origin the source
      */
     @API(status = API.Status.INTERNAL)
     public void setTokenOrigin(NodeId node, Launch.TokenOrigin origin) {
@@ -735,21 +710,13 @@ public final class SimulatedRing implements AutoCloseable {
         due.ifPresent(inspector -> inspector.accept(at));
     }
 
-    /**
-     * {@return a node's state, read without a message} Empty if the node is down, or is still opening its storage.
-     *
-     * @param node the node
-     */
+    /** {@return a node's state, read without a message} Empty if the node is down, or is still opening its storage. */
     @API(status = API.Status.INTERNAL)
     public Optional<Node.State> peek(SimulatedNode node) {
         return wiring.stateOf(node.id()).filter(any -> node.isRunning());
     }
 
-    /**
-     * {@return the states that a node's gossiper knows, in name order} Empty if the node runs no Cassandra gossip.
-     *
-     * @param node the node
-     */
+    /** {@return the states that a node's gossiper knows, in name order} Empty if the node runs no Cassandra gossip. */
     @API(status = API.Status.INTERNAL)
     public List<GossipState> gossipStates(SimulatedNode node) {
         return wiring.gossipStates(node.id());
@@ -943,11 +910,7 @@ public final class SimulatedRing implements AutoCloseable {
         }
     }
 
-    /**
-     * Registers a listener for all future node events.
-     *
-     * @param listener the listener
-     */
+    /** Registers a listener for all future node events. */
     public void listen(RingListener listener) {
         listeners.add(listener);
     }
@@ -1128,7 +1091,6 @@ public final class SimulatedRing implements AutoCloseable {
     /**
      * {@return the node with the given ID}
      *
-     * @param id the node's ID
      * @throws IllegalArgumentException if the node does not exist
      */
     public SimulatedNode node(NodeId id) {
@@ -1172,11 +1134,7 @@ public final class SimulatedRing implements AutoCloseable {
         return keysOf(table -> true);
     }
 
-    /**
-     * {@return the {@link #keys} of one table}
-     *
-     * @param table the table
-     */
+    /** {@return the {@link #keys} of one table} */
     @API(status = API.Status.INTERNAL)
     public List<Key> keys(TableId table) {
         return keysOf(table::equals);
@@ -1193,11 +1151,7 @@ public final class SimulatedRing implements AutoCloseable {
         return List.copyOf(keys);
     }
 
-    /**
-     * {@return a record with the content of a message} It is the message itself, unless the membership encodes it.
-     *
-     * @param message a message of this ring
-     */
+    /** {@return a record with the content of a message} It is the message itself, unless the membership encodes it. */
     @API(status = API.Status.INTERNAL)
     public Object decode(WireMessage message) {
         return wiring.decode(message);

@@ -18,10 +18,6 @@ public record TableTraffic(double reads, double writes, int rowBytes, Consistenc
     /**
      * Validates the components.
      *
-     * @param reads the client reads per second
-     * @param writes the client writes per second
-     * @param rowBytes the bytes that a request reads or writes
-     * @param level the consistency level
      * @throws IllegalArgumentException if a rate is negative or not finite, the row is empty, or the level is serial or ANY
      */
     public TableTraffic {

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
  * The ring on which the {@link RingTest} methods of a class run. Declare it in a static field with
- * {@code @RegisterExtension}; a {@code @Nested} class inherits it or declares another. Immutable and thread-safe.
+ * {@code @RegisterExtension}; a {@code @Nested} class inherits it or declares another. Immutable and thread-safe: each
+ * method that changes a setting returns a modified copy.
  *
  * <pre>{@code
  * static final RingScenario RING =
@@ -61,7 +62,6 @@ public final class RingScenario implements Extension {
      * Returns a ring of the nodes n1, n2, ... in rack r1 of datacenter dc1, with one table, {@code ks.t}.
      *
      * @param count the number of initial members; at least 1
-     * @return the scenario
      */
     public static RingScenario ofNodes(int count) {
         return new RingScenario(
@@ -82,9 +82,7 @@ public final class RingScenario implements Extension {
     /**
      * Adds a datacenter, whose node names continue the numbering.
      *
-     * @param name the name of the datacenter
      * @param nodes the number of its initial members
-     * @return a modified copy
      * @throws IllegalArgumentException if the datacenter already exists
      */
     public RingScenario datacenter(String name, int nodes) {
@@ -99,7 +97,6 @@ public final class RingScenario implements Extension {
      * Spreads the nodes of each datacenter over the racks r1, r2, ... The default is one rack.
      *
      * @param count the number of racks per datacenter
-     * @return a modified copy
      * @throws IllegalArgumentException if the count is less than 1
      */
     public RingScenario racks(int count) {
@@ -109,12 +106,7 @@ public final class RingScenario implements Extension {
         return new RingScenario(datacenters, names, tokens, replicas, settings, seeds);
     }
 
-    /**
-     * Sets the number of vnodes, {@code num_tokens}. The default is the profile's.
-     *
-     * @param perNode the number of tokens of each node
-     * @return a modified copy
-     */
+    /** Sets the number of vnodes, {@code num_tokens}. The default is the profile's. */
     public RingScenario tokens(int perNode) {
         return new RingScenario(datacenters, racks, OptionalInt.of(perNode), replicas, settings, seeds);
     }
@@ -124,7 +116,6 @@ public final class RingScenario implements Extension {
      * NetworkTopologyStrategy, and any other ring SimpleStrategy.
      *
      * @param factor the number of replicas in each datacenter
-     * @return a modified copy
      */
     public RingScenario replicating(int factor) {
         return new RingScenario(datacenters, racks, tokens, factor, settings, seeds);
@@ -134,7 +125,6 @@ public final class RingScenario implements Extension {
      * Sets the profile. The default is {@code ringsim}.
      *
      * @param name the name in scenario files, such as {@code 4.1}
-     * @return a modified copy
      */
     public RingScenario profile(String name) {
         return set("profile", YamlText.quoted(name));
@@ -144,7 +134,6 @@ public final class RingScenario implements Extension {
      * Models the table by its size only, in place of {@link #rows}. The default is 1 GiB per node.
      *
      * @param perNode the size on each node, with a unit, such as {@code 20GiB}
-     * @return a modified copy
      */
     public RingScenario data(String perNode) {
         return set(TABLE, "{ data_per_node: " + YamlText.quoted(perNode) + " }");
@@ -154,7 +143,6 @@ public final class RingScenario implements Extension {
      * Fills the table with real rows of 100 bytes, in place of {@link #data}. Clients need rows.
      *
      * @param count the number of rows in the whole table
-     * @return a modified copy
      */
     public RingScenario rows(int count) {
         return rows(count, 100);
@@ -165,7 +153,6 @@ public final class RingScenario implements Extension {
      *
      * @param count the number of rows in the whole table
      * @param bytesEach the size of each row's value, in bytes
-     * @return a modified copy
      */
     public RingScenario rows(int count, int bytesEach) {
         return set(TABLE, "{ rows: " + count + ", row: " + bytesEach + "B }");
@@ -178,7 +165,6 @@ public final class RingScenario implements Extension {
      *
      * @param key the path of the key, such as {@code model.ring_delay}, {@code keyspaces.shop} or {@code faults}
      * @param value the value in YAML flow style, such as {@code 10s}
-     * @return a modified copy
      * @throws IllegalArgumentException if the key is {@code seed}
      */
     public RingScenario set(String key, String value) {
@@ -194,8 +180,6 @@ public final class RingScenario implements Extension {
     /**
      * Runs each test with the seeds from 1 to {@code count}. The default is 10.
      *
-     * @param count the number of seeds
-     * @return a modified copy
      * @throws IllegalArgumentException if the count is less than 1
      */
     public RingScenario seeds(int count) {

@@ -45,10 +45,9 @@ public final class ScenarioFolder {
     }
 
     /**
-     * Runs each file with the seeds from 1 to {@code count}. By default, a file runs with its {@code seed} or {@code seeds}.
+     * Returns a copy that runs each file with the seeds from 1 to {@code count}. By default, a file runs with its
+     * {@code seed} or {@code seeds}.
      *
-     * @param count the number of seeds
-     * @return a modified copy
      * @throws IllegalArgumentException if the count is less than 1
      */
     public ScenarioFolder seeds(int count) {

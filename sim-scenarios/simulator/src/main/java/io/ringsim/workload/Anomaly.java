@@ -6,7 +6,6 @@ import org.apiguardian.api.API;
 /**
  * A response that contradicts earlier responses or the requested consistency level. Immutable.
  *
- * @param kind the kind of contradiction
  * @param at the virtual time of the response
  * @param key the key's name, as in {@link History#keys}
  * @param message a description of the requests involved: clients, values, times, coordinators and responding replicas

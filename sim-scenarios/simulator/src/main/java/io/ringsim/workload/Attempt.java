@@ -9,8 +9,6 @@ import org.apiguardian.api.API;
  * One attempt of a client request on one coordinator, and its result. Each retry is a separate attempt. Immutable.
  *
  * @param client the client's number, starting at 1
- * @param request the request
- * @param coordinator the coordinator
  * @param datacenter the coordinator's datacenter
  * @param known the key's replicas according to the coordinator's ring view
  * @param began the virtual time at which the attempt was sent
@@ -59,11 +57,7 @@ public record Attempt(
      * @param replicas the replicas that acknowledged the write
      */
     public record Acknowledged(List<NodeId> replicas) implements Success {
-        /**
-         * Creates the result with an immutable copy of the replicas.
-         *
-         * @param replicas the replicas that acknowledged the write
-         */
+        /** Creates the result with an immutable copy of the replicas. */
         public Acknowledged {
             replicas = List.copyOf(replicas);
         }
@@ -82,12 +76,7 @@ public record Attempt(
         /** The value of a read that found data that no client writes. */
         public static final long UNKNOWN = -1;
 
-        /**
-         * Creates the result with an immutable copy of the replicas.
-         *
-         * @param value the number of the write whose value was read, or {@link #NOTHING} or {@link #UNKNOWN}
-         * @param replicas the replicas that responded
-         */
+        /** Creates the result with an immutable copy of the replicas. */
         public Found {
             replicas = List.copyOf(replicas);
         }
@@ -127,11 +116,7 @@ public record Attempt(
         return result instanceof Success success ? success.replicas() : List.of();
     }
 
-    /**
-     * {@return whether the coordinator considered the node a replica of the key or, for a write, a pending replica}
-     *
-     * @param replica the node to test
-     */
+    /** {@return whether the coordinator considered the node a replica of the key or, for a write, a pending replica} */
     public boolean wasKnownReplica(NodeId replica) {
         return known.nodes().contains(replica);
     }

@@ -6,7 +6,6 @@ import org.apiguardian.api.API;
 /**
  * All requests and responses of a workload's clients. Immutable and thread-safe.
  *
- * @param workload the workload
  * @param requests the requests that have a final outcome, without the final reads
  * @param keys the names of the keys; a request refers to its key by the index in this list
  * @param attempts the attempts in order of completion, followed by those that are still open
@@ -22,16 +21,7 @@ public record History(
         List<Anomaly> anomalies,
         List<String> unread) {
 
-    /**
-     * Creates a history with immutable copies of the lists.
-     *
-     * @param workload the workload
-     * @param requests the requests that have a final outcome, without the final reads
-     * @param keys the names of the keys; a request refers to its key by the index in this list
-     * @param attempts the attempts in order of completion, followed by those that are still open
-     * @param anomalies the consistency anomalies, in order of detection
-     * @param unread the keys whose final read failed
-     */
+    /** Creates a history with immutable copies of the lists. */
     public History {
         requests = List.copyOf(requests);
         keys = List.copyOf(keys);

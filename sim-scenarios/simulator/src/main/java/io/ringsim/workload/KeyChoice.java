@@ -14,7 +14,6 @@ import org.apiguardian.api.API;
  * The number of keys that a workload uses, and the distribution of requests over them. Immutable.
  *
  * @param count the number of keys; at least 1
- * @param spread the distribution
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record KeyChoice(int count, Spread spread) {
@@ -42,8 +41,6 @@ public record KeyChoice(int count, Spread spread) {
     /**
      * Validates the components.
      *
-     * @param count the number of keys; at least 1
-     * @param spread the distribution
      * @throws IllegalArgumentException if {@code count} is less than 1
      */
     public KeyChoice {

@@ -11,8 +11,6 @@ import org.apiguardian.api.API;
  * computed from these. Immutable.
  *
  * @param workload the name of the workload
- * @param type the request type
- * @param level the consistency level
  * @param datacenter the workload's home datacenter, or else that of the last coordinator, or else {@code none}
  * @param arrival the virtual time at which the request was due, which may be before it was sent
  * @param ended the virtual time of the final outcome

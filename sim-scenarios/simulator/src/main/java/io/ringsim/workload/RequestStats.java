@@ -15,12 +15,6 @@ import org.apiguardian.api.API;
  * @param count the number of requests; a request with its retries counts once
  * @param failed the number of requests whose last attempt failed
  * @param retries the number of attempts after the first, over all requests
- * @param mean the mean latency
- * @param p50 the median latency
- * @param p95 the 95th percentile latency
- * @param p99 the 99th percentile latency
- * @param p999 the 99.9th percentile latency
- * @param max the maximum latency
  */
 @API(status = API.Status.EXPERIMENTAL)
 @JsonPropertyOrder({
@@ -52,7 +46,6 @@ public record RequestStats(
      * {@return the statistics of the requests that a filter accepts}
      *
      * @param requests the requests, in any order
-     * @param filter selects the requests that count
      */
     public static RequestStats of(List<MeasuredRequest> requests, Predicate<MeasuredRequest> filter) {
         var selected = requests.stream().filter(filter).toList();

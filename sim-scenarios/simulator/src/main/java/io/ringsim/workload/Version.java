@@ -7,7 +7,6 @@ import org.apiguardian.api.API;
  * and at equal timestamps a deletion wins, then the greater value. Immutable.
  *
  * @param timestamp the write timestamp, in microseconds since the epoch
- * @param isDeletion whether the write is a deletion
  * @param number the write's number, unique within a workload; the written value starts with it
  */
 @API(status = API.Status.EXPERIMENTAL)

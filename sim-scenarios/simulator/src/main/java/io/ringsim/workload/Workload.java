@@ -98,14 +98,6 @@ public record Workload(
         /**
          * Validates the components.
          *
-         * @param writes the fraction of requests that are writes
-         * @param deletes the fraction of requests that are deletes
-         * @param batches the fraction of writes that are logged batches of two keys
-         * @param scans the fraction of reads that are range reads
-         * @param adds the rate of additional counter and compare-and-set requests, as a fraction of the workload's
-         *     rate
-         * @param queues the rate of additional queue requests (inserts, deletes and paged reads), as a fraction of the
-         *     workload's rate
          * @throws IllegalArgumentException if a value is outside 0 to 1, or {@code writes + deletes} exceeds 1
          */
         public Mix {
@@ -130,24 +122,6 @@ public record Workload(
     /**
      * Validates the components, and makes immutable copies of the lists.
      *
-     * @param table the table to use, which must store real rows
-     * @param clients the number of clients, at least 1
-     * @param rate the total requests per second of all clients; 0 for a closed loop without pauses
-     * @param mix the proportions of the request kinds
-     * @param keys the number and distribution of the keys
-     * @param writeLevels the consistency levels from which each write picks one at random; not empty
-     * @param readLevels the consistency levels from which each read picks one at random; not empty, and without ANY
-     * @param timeout the time after which a client stops waiting for a response
-     * @param retries the number of retries of a failed request, each on a newly chosen random coordinator
-     * @param equalTimestamps the probability that a write reuses the key and timestamp of the client's previous write,
-     *     from 0 to 1
-     * @param valueBytes the size of each value, in bytes; at least {@link #VALUE_BYTES_MIN}
-     * @param duration the minimum virtual time for which a scenario runs the clients
-     * @param requests the maximum total number of requests, after which the clients stop; at least 1
-     * @param generator creates a custom request generator for each client; if empty, the clients follow the mix
-     * @param name the name in metrics and expectations; workloads with different names use different keys
-     * @param datacenter the datacenter whose nodes the clients use as coordinators; if empty, they use all nodes
-     * @param arrivals the arrival process; a rate of 0 always means a closed loop
      * @throws IllegalArgumentException if the name or a number is invalid, a list of levels is empty, or a read level is ANY
      */
     public Workload {
@@ -171,9 +145,6 @@ public record Workload(
      * Returns the default workload: 5 clients that send a total of 20 requests per second at QUORUM, with
      * {@link Mix#DEFAULTS} and {@link KeyChoice#DEFAULTS}. It uses a 12 s timeout, 1 retry, 1% equal timestamps and
      * 100-byte values, lasts at least 30 s, and sends requests at a fixed rate through all nodes.
-     *
-     * @param table the table to use
-     * @return the workload
      */
     public static Workload on(TableId table) {
         return new Workload(
@@ -293,19 +264,13 @@ public record Workload(
         return copy(name, Optional.of(home), arrivals);
     }
 
-    /**
-     * {@return a copy with the given arrival process}
-     *
-     * @param other the process
-     */
+    /** {@return a copy with the given arrival process} */
     public Workload arriving(Arrivals other) {
         return copy(name, datacenter, other);
     }
 
     /**
      * {@return the consistency levels of the requests of a type, as an immutable list; empty if the workload sends none}
-     *
-     * @param type the request type
      */
     public List<ConsistencyLevel> levelsOf(RequestType type) {
         boolean writes = generator.isPresent() || mix.writes() + mix.deletes() > 0;
@@ -328,11 +293,7 @@ public record Workload(
         return List.copyOf(levels);
     }
 
-    /**
-     * {@return why this workload cannot run in one scenario with another, or empty if it can}
-     *
-     * @param other the other workload
-     */
+    /** {@return why this workload cannot run in one scenario with another, or empty if it can} */
     @API(status = API.Status.INTERNAL)
     public Optional<String> conflictWith(Workload other) {
         if (name.equals(other.name)) {

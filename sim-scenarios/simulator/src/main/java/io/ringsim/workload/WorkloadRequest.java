@@ -22,21 +22,11 @@ public sealed interface WorkloadRequest {
      *
      * @param number the request's number, unique within a workload
      * @param key the index of the key
-     * @param level the consistency level
-     * @param version the version to write
      * @param together the writes to other keys in the same logged batch; empty if this is not a batch
      */
     record Write(long number, int key, ConsistencyLevel level, Version version, List<Write> together)
             implements WorkloadRequest {
-        /**
-         * Creates a write with an immutable copy of the batch.
-         *
-         * @param number the request's number, unique within a workload
-         * @param key the index of the key
-         * @param level the consistency level
-         * @param version the version to write
-         * @param together the writes to other keys in the same logged batch; empty if this is not a batch
-         */
+        /** Creates a write with an immutable copy of the batch. */
         public Write {
             together = List.copyOf(together);
         }
@@ -46,8 +36,6 @@ public sealed interface WorkloadRequest {
          *
          * @param number the request's number, unique within a workload
          * @param key the index of the key
-         * @param level the consistency level
-         * @param version the version to write
          */
         public Write(long number, int key, ConsistencyLevel level, Version version) {
             this(number, key, level, version, List.of());
@@ -59,7 +47,6 @@ public sealed interface WorkloadRequest {
      *
      * @param number the request's number, unique within a workload
      * @param key the index of the key
-     * @param level the consistency level
      * @param from for a range read, the index of the key after whose token the range starts; the range ends at
      *     {@code key}
      */
@@ -69,7 +56,6 @@ public sealed interface WorkloadRequest {
          *
          * @param number the request's number, unique within a workload
          * @param key the index of the key
-         * @param level the consistency level
          */
         public Read(long number, int key, ConsistencyLevel level) {
             this(number, key, level, OptionalInt.empty());

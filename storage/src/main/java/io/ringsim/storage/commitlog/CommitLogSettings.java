@@ -35,15 +35,6 @@ public record CommitLogSettings(
     /**
      * Validates the settings.
      *
-     * @param segmentSize the size of a segment file, in bytes
-     * @param totalSpace the total size of all segments, in bytes, above which tables are flushed to free segments
-     * @param maxMutationSize the size of the largest accepted mutation, in bytes
-     * @param bufferSize the size of each of the two write buffers, in bytes, at least 80
-     * @param onCorruption how replay handles corrupt entries that had been fsynced
-     * @param growAhead the number of zero bytes to preallocate when little was written between two fsyncs, so that
-     *     most fsyncs need not update the file size
-     * @param spareSegments the maximum number of obsolete segment files kept for reuse
-     * @param appendDelay the time that a write waits between its append and the memtable
      * @throws IllegalArgumentException if {@code maxMutationSize} or {@code bufferSize} is out of range, or
      *     {@code growAhead}, {@code spareSegments} or {@code appendDelay} is negative
      */
@@ -80,11 +71,7 @@ public record CommitLogSettings(
         return new CommitLogSettings(MIB, 64 * MIB, MIB / 2, 16 * KIB, ReplayPolicy.STOP, 0, 0, Duration.ZERO);
     }
 
-    /**
-     * {@return a copy with the given replay policy}
-     *
-     * @param policy how replay handles corrupt entries that had been fsynced
-     */
+    /** {@return a copy with the given replay policy} */
     public CommitLogSettings onCorruption(ReplayPolicy policy) {
         return new CommitLogSettings(
                 segmentSize, totalSpace, maxMutationSize, bufferSize, policy, growAhead, spareSegments, appendDelay);
@@ -114,7 +101,6 @@ public record CommitLogSettings(
     /**
      * {@return a copy with the given append delay}
      *
-     * @param delay the time that a write waits between its append and the memtable
      * @throws IllegalArgumentException if the delay is negative
      */
     public CommitLogSettings withAppendDelay(Duration delay) {

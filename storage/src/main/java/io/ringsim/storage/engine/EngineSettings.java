@@ -15,7 +15,6 @@ import org.apiguardian.api.API;
  * @param memory the total size of all memtables, in bytes, at which writes wait for a flush; positive
  * @param cleanupThreshold the fraction of {@code memory} at which the largest memtable is flushed, greater than 0 and
  *     at most 1; Cassandra's {@code memtable_cleanup_threshold}
- * @param compaction the compaction settings
  * @param streamEntireSSTables whether an SSTable that lies entirely within the requested ranges is streamed component
  *     by component; Cassandra's {@code stream_entire_sstables}
  * @param limits the concurrency limits and buffer sizes
@@ -33,16 +32,6 @@ public record EngineSettings(
     /**
      * Validates the settings.
      *
-     * @param sync when the commit log is fsynced, and when a write is acknowledged
-     * @param commitLog the disk and memory settings of the commit log
-     * @param memtables the limits at which the memtable of one table is flushed
-     * @param memory the total size of all memtables, in bytes, at which writes wait for a flush
-     * @param cleanupThreshold the fraction of {@code memory} at which the largest memtable is flushed, greater than 0
-     *     and at most 1
-     * @param compaction the compaction settings
-     * @param streamEntireSSTables whether an SSTable that lies entirely within the requested ranges is streamed
-     *     component by component
-     * @param limits the concurrency limits and buffer sizes
      * @throws IllegalArgumentException if {@code memory} is not positive, or {@code cleanupThreshold} is not in (0, 1]
      */
     public EngineSettings {
@@ -85,41 +74,25 @@ public record EngineSettings(
                 ResourceLimits.defaults());
     }
 
-    /**
-     * {@return a copy with the given commit log sync mode}
-     *
-     * @param changed the new sync mode
-     */
+    /** {@return a copy with the given commit log sync mode} */
     public EngineSettings with(SyncMode changed) {
         return new EngineSettings(
                 changed, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
-    /**
-     * {@return a copy with the given commit log settings}
-     *
-     * @param changed the new commit log settings
-     */
+    /** {@return a copy with the given commit log settings} */
     public EngineSettings with(CommitLogSettings changed) {
         return new EngineSettings(
                 sync, changed, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
-    /**
-     * {@return a copy with the given per-table memtable limits}
-     *
-     * @param changed the new limits
-     */
+    /** {@return a copy with the given per-table memtable limits} */
     public EngineSettings with(MemtableLimits changed) {
         return new EngineSettings(
                 sync, commitLog, changed, memory, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
-    /**
-     * {@return a copy with the given compaction settings}
-     *
-     * @param changed the new compaction settings
-     */
+    /** {@return a copy with the given compaction settings} */
     public EngineSettings with(CompactionSettings changed) {
         return new EngineSettings(
                 sync, commitLog, memtables, memory, cleanupThreshold, changed, streamEntireSSTables, limits);
@@ -128,7 +101,6 @@ public record EngineSettings(
     /**
      * {@return a copy with the given memtable cleanup threshold}
      *
-     * @param share the fraction of memtable memory at which the largest memtable is flushed
      * @throws IllegalArgumentException if the fraction is not in (0, 1]
      */
     public EngineSettings withCleanupThreshold(double share) {
@@ -146,21 +118,12 @@ public record EngineSettings(
                 sync, commitLog, memtables, bytes, cleanupThreshold, compaction, streamEntireSSTables, limits);
     }
 
-    /**
-     * {@return a copy with streaming of entire SSTables enabled or disabled}
-     *
-     * @param entire whether an SSTable that lies entirely within the requested ranges is streamed component by
-     *     component
-     */
+    /** {@return a copy with streaming of entire SSTables enabled or disabled} */
     public EngineSettings withEntireSSTables(boolean entire) {
         return new EngineSettings(sync, commitLog, memtables, memory, cleanupThreshold, compaction, entire, limits);
     }
 
-    /**
-     * {@return a copy with the given concurrency limits and buffer sizes}
-     *
-     * @param changed the new limits
-     */
+    /** {@return a copy with the given concurrency limits and buffer sizes} */
     public EngineSettings with(ResourceLimits changed) {
         return new EngineSettings(
                 sync, commitLog, memtables, memory, cleanupThreshold, compaction, streamEntireSSTables, changed);

@@ -21,7 +21,6 @@ public sealed interface SyncMode {
         /**
          * Validates the period.
          *
-         * @param period the delay between the end of one fsync and the start of the next
          * @throws IllegalArgumentException if the period is zero or negative
          */
         public Periodic {
@@ -44,7 +43,6 @@ public sealed interface SyncMode {
         /**
          * Validates the window.
          *
-         * @param window the delay before each fsync
          * @throws IllegalArgumentException if the window is zero or negative
          */
         public Group {

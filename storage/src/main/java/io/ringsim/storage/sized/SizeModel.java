@@ -25,12 +25,6 @@ public record SizeModel(int dataPerMille, int chunkBytes, boolean entireSSTables
     /**
      * Validates the parameters.
      *
-     * @param dataPerMille the share of an SSTable's size that is in its Data component, in thousandths, from 1 to
-     *     1000
-     * @param chunkBytes the size of a compressed chunk on disk, in bytes
-     * @param entireSSTables whether an SSTable that lies entirely within the requested ranges is sent with all its
-     *     components (Cassandra 4.0 and later) instead of as sections
-     * @param components the number of component files per SSTable
      * @throws IllegalArgumentException if {@code dataPerMille} is not from 1 to 1000, or {@code chunkBytes} or
      *     {@code components} is not positive
      */
@@ -48,11 +42,7 @@ public record SizeModel(int dataPerMille, int chunkBytes, boolean entireSSTables
         return new SizeModel(981, 16 * 1024, false, 7);
     }
 
-    /**
-     * {@return a copy with streaming of entire SSTables enabled or disabled}
-     *
-     * @param entire whether an SSTable that lies entirely within the requested ranges is sent with all its components
-     */
+    /** {@return a copy with streaming of entire SSTables enabled or disabled} */
     public SizeModel withEntireSSTables(boolean entire) {
         return new SizeModel(dataPerMille, chunkBytes, entire, components);
     }

@@ -36,14 +36,6 @@ public record StorageSettings(
     /**
      * Validates the settings.
      *
-     * @param model the parameters that estimate the bytes streamed for SSTable sections
-     * @param readBytesPerSecond the read throughput
-     * @param writeBytesPerSecond the write throughput
-     * @param syncTime the duration of an fsync
-     * @param capacity the disk capacity in bytes
-     * @param capacities the capacities in bytes of the nodes whose disks differ
-     * @param cleanupBytesPerSecond the throttle of a cleanup ({@code compaction_throughput}); 0 for no limit
-     * @param checksStreamSpace whether a stream that does not fit is rejected at its start, as in Cassandra 5.0
      * @throws IllegalArgumentException if a throughput, the sync time or the capacity is negative
      */
     public StorageSettings {
@@ -73,11 +65,7 @@ public record StorageSettings(
                 false);
     }
 
-    /**
-     * {@return a copy with the given size model}
-     *
-     * @param other the new size model
-     */
+    /** {@return a copy with the given size model} */
     public StorageSettings with(SizeModel other) {
         return new StorageSettings(
                 other,
@@ -171,11 +159,7 @@ public record StorageSettings(
                 checks);
     }
 
-    /**
-     * {@return a node's disk capacity in bytes; {@link Long#MAX_VALUE} for no limit}
-     *
-     * @param node the node
-     */
+    /** {@return a node's disk capacity in bytes; {@link Long#MAX_VALUE} for no limit} */
     public long capacityOf(NodeId node) {
         return capacities.getOrDefault(node, capacity);
     }

@@ -15,9 +15,6 @@ public record CompactionSettings(SizeTiered strategy, boolean automatic, long th
     /**
      * Validates the settings.
      *
-     * @param strategy the parameters of size-tiered compaction
-     * @param automatic whether a compaction starts automatically when enough SSTables of similar size exist
-     * @param throughput the limit on the bytes per second that a compaction reads, or 0 for no limit
      * @throws IllegalArgumentException if the throughput is negative
      */
     public CompactionSettings {

@@ -18,9 +18,6 @@ public record MemtableLimits(long bytes, long operations, Duration age) {
     /**
      * Validates the limits.
      *
-     * @param bytes the maximum size in bytes
-     * @param operations the maximum number of updates
-     * @param age the maximum time since the memtable was created
      * @throws IllegalArgumentException if a limit is zero or negative
      */
     public MemtableLimits {

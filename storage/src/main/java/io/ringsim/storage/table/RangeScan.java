@@ -8,7 +8,6 @@ import java.util.Optional;
 /**
  * A query for one page of the partitions in a token range.
  *
- * @param range the token range
  * @param after the last key of the previous page; empty for the first page
  * @param slice the rows to return from each partition
  * @param partitions the maximum number of non-empty partitions per page

@@ -47,13 +47,6 @@ public record ResourceLimits(
     /**
      * Validates the limits, and copies the map.
      *
-     * @param concurrentReads the number of reads in progress, or 0 for no limit
-     * @param concurrentWrites the number of unacknowledged writes, or 0 for no limit
-     * @param sliceBuffer the bytes that a slice reads at a time, or 0 for one chunk
-     * @param flushDataBuffer the buffer size for data files, in bytes
-     * @param flushIndexBuffer the buffer size for index files, in bytes
-     * @param rowWarningThreshold the partition size in bytes above which a compaction logs a warning
-     * @param cacheFractions the tables whose cache capacities follow their size
      * @throws IllegalArgumentException if a value is negative, or a flush buffer or the threshold is 0
      */
     public ResourceLimits {

@@ -22,11 +22,6 @@ public record SizeTiered(int minThreshold, int maxThreshold, double bucketLow, d
     /**
      * Validates the parameters.
      *
-     * @param minThreshold the number of SSTables in a bucket that triggers a compaction
-     * @param maxThreshold the maximum number of SSTables per compaction
-     * @param bucketLow the lower bound on an SSTable's size, as a multiple of its bucket's average size
-     * @param bucketHigh the upper bound on an SSTable's size, as a multiple of its bucket's average size
-     * @param minSSTableSize the size in bytes below which all SSTables share one bucket
      * @throws IllegalArgumentException if a threshold or a bucket bound is out of range
      */
     public SizeTiered {

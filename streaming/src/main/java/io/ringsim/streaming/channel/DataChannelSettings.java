@@ -35,13 +35,6 @@ public record DataChannelSettings(
     /**
      * Validates the settings.
      *
-     * @param bind the local address to listen on
-     * @param port the port to listen on, or 0 for an ephemeral port
-     * @param advertised the host name or address that peers connect to
-     * @param advertisedPort the port that peers connect to
-     * @param tls the context for mutual TLS, or empty for no encryption
-     * @param handshakeTimeout the timeout for connecting and for the handshake
-     * @param maxHandshakes the maximum number of concurrent inbound handshakes
      * @throws IllegalArgumentException if a port is outside 0 to 65535, the timeout is less than 1 ms, or the handshake
      *     limit is less than 1
      */
@@ -109,7 +102,6 @@ public record DataChannelSettings(
     /**
      * {@return a copy with the given connect and handshake timeout}
      *
-     * @param changed the new timeout
      * @throws IllegalArgumentException if the timeout is less than 1 ms
      */
     public DataChannelSettings withHandshakeTimeout(Duration changed) {

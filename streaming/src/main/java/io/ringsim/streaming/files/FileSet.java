@@ -21,9 +21,11 @@ public interface FileSet {
     /**
      * One file of a set. Immutable.
      *
-     * @param name the relative path, with {@code /} as the separator; a name that ends in {@code /} is an empty directory
-     * @param size the size in bytes
-     * @param version any text that changes when the content changes, such as a modification time or an ETag
+     * @param name the relative path, with {@code /} as the separator; at most 4096 characters. A name that ends in
+     *     {@code /} is an empty directory
+     * @param size the size in bytes; at least 0, and 0 for a directory
+     * @param version any text that changes when the content changes, such as a modification time or an ETag; at most
+     *     4096 characters
      */
     record Entry(String name, long size, String version) {
         private static final int LENGTH_MAX = 4096;
@@ -31,9 +33,6 @@ public interface FileSet {
         /**
          * Validates the entry.
          *
-         * @param name the relative path; at most 4096 characters
-         * @param size the size in bytes; at least 0, and 0 for a directory
-         * @param version the version of the content; at most 4096 characters
          * @throws IllegalArgumentException if a value is out of range, if the name contains a backslash or NUL, or if a
          *     part of the name is empty, {@code .} or {@code ..}
          */

@@ -97,7 +97,6 @@ public final class FileStreaming implements Extension {
      * Overrides the configured settings, and starts the extension if it is stopped. Idempotent.
      *
      * @param changed the settings, usually derived from {@link FileStreamingSettings#create}
-     * @return this extension
      * @throws IllegalStateException if sets are offered or being fetched with other settings, or the system is shutting
      *     down
      */
@@ -119,7 +118,6 @@ public final class FileStreaming implements Extension {
      * the same name, and starts the extension if it is stopped.
      *
      * @param name the name of the set; not blank
-     * @param source the files
      * @throws IllegalArgumentException if the name is blank
      * @throws IllegalStateException if the system is shutting down
      */
@@ -131,7 +129,6 @@ public final class FileStreaming implements Extension {
     /**
      * Ends an offer. Transfers that are already receiving content continue, but cannot resume.
      *
-     * @param name the name of the set
      * @return whether the set was offered
      */
     public synchronized boolean withdraw(String name) {
@@ -145,7 +142,6 @@ public final class FileStreaming implements Extension {
      * @param name the name under which the member offers the set
      * @param member the address of the member, which may be this system's
      * @param target the store for the files; the transfer fails if another transfer is writing to it
-     * @return the running transfer
      * @throws IllegalArgumentException if the name is blank, or the address has no host and port
      * @throws IllegalStateException if the system is shutting down
      */

@@ -33,11 +33,6 @@ public record FileStreamingSettings(
     /**
      * Validates the settings.
      *
-     * @param throughput the bytes per second that this member sends over all transfers, or 0 for no limit
-     * @param window the bytes in flight to this member per transfer, from 1 MiB to 64 MiB
-     * @param maxRetries how many times one stream session may request corrupt content again; at least 0
-     * @param resumeTimeout how long an interrupted transfer keeps trying to resume; not negative
-     * @param idleTimeout how long a session or a write may make no progress; at least 1 second
      * @throws IllegalArgumentException if a value is out of range, or the throughput is so low that sessions time out
      */
     public FileStreamingSettings {
@@ -61,7 +56,6 @@ public record FileStreamingSettings(
     /**
      * {@return the settings in the configuration of an actor system}
      *
-     * @param system the actor system
      * @throws ConfigException if a key is unknown or a value has the wrong type
      * @throws IllegalArgumentException if a value is out of range
      */

@@ -42,7 +42,6 @@ public interface Interceptor {
     /**
      * Intercepts a request. Implementations must not block.
      *
-     * @param request the client's request
      * @param node executes the request on the node when called
      * @return the response to send to the client
      */

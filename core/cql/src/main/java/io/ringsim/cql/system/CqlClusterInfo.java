@@ -8,7 +8,6 @@ import java.util.function.Function;
 /**
  * The cluster information that clients need in addition to the node's state.
  *
- * @param clusterName the name of the cluster
  * @param addresses returns the CQL address of a node, or empty while the node's host is unknown
  */
 public record CqlClusterInfo(String clusterName, Function<NodeId, Optional<InetSocketAddress>> addresses) {}

@@ -21,7 +21,6 @@ public sealed interface Latency {
         /**
          * Validates the latency.
          *
-         * @param value the latency; not negative
          * @throws IllegalArgumentException if the value is negative
          */
         public Constant {
@@ -49,8 +48,6 @@ public sealed interface Latency {
         /**
          * Validates the bounds.
          *
-         * @param min the lower bound; not negative
-         * @param max the upper bound; at least {@code min}
          * @throws IllegalArgumentException if {@code min} is negative or greater than {@code max}
          */
         public Uniform {
@@ -79,8 +76,6 @@ public sealed interface Latency {
         /**
          * Validates the percentiles.
          *
-         * @param p50 the median; positive
-         * @param p99 the 99th percentile; at least {@code p50}
          * @throws IllegalArgumentException if {@code p50} is not positive or is greater than {@code p99}
          */
         public LogNormal {
@@ -108,7 +103,6 @@ public sealed interface Latency {
         /**
          * Validates the mean.
          *
-         * @param mean the mean
          * @throws IllegalArgumentException if the mean is negative
          */
         public Exponential {

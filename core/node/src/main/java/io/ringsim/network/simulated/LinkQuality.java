@@ -16,10 +16,6 @@ public record LinkQuality(Latency latency, double loss, double duplication, doub
     /**
      * Validates the probabilities.
      *
-     * @param latency the latency distribution
-     * @param loss the probability that a message is lost; on a reliable channel, a loss causes a retransmission
-     * @param duplication the probability that a datagram is delivered twice
-     * @param reordering the probability that a message is delayed, so that later datagrams can overtake it
      * @throws IllegalArgumentException if a probability is not between 0 and 1
      */
     public LinkQuality {
@@ -28,11 +24,7 @@ public record LinkQuality(Latency latency, double loss, double duplication, doub
         requireProbability("reordering", reordering);
     }
 
-    /**
-     * {@return a link quality without loss, duplication or reordering}
-     *
-     * @param latency the latency distribution
-     */
+    /** {@return a link quality without loss, duplication or reordering} */
     public static LinkQuality of(Latency latency) {
         return new LinkQuality(latency, 0, 0, 0);
     }

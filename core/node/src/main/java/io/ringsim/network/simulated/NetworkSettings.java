@@ -32,12 +32,6 @@ public record NetworkSettings(
     /**
      * Validates the bandwidths.
      *
-     * @param sameRack the quality of links within a rack
-     * @param sameDatacenter the quality of links between racks of one datacenter
-     * @param betweenDatacenters the quality of links between datacenters
-     * @param egress the outbound bandwidth of each node, in bytes per second; positive
-     * @param ingress the inbound bandwidth of each node, in bytes per second; positive
-     * @param tcp the TCP timeouts of reliable channels
      * @throws IllegalArgumentException if a bandwidth is not positive
      */
     public NetworkSettings {
@@ -57,29 +51,17 @@ public record NetworkSettings(
         return new NetworkSettings(near, near, far, 1_250_000_000, 1_250_000_000, Tcp.defaults());
     }
 
-    /**
-     * {@return a copy with the given quality for all links within a datacenter, including those within a rack}
-     *
-     * @param quality the new link quality
-     */
+    /** {@return a copy with the given quality for all links within a datacenter, including those within a rack} */
     public NetworkSettings withinDatacenters(LinkQuality quality) {
         return new NetworkSettings(quality, quality, betweenDatacenters, egress, ingress, tcp);
     }
 
-    /**
-     * {@return a copy with the given quality for links within a rack}
-     *
-     * @param quality the new link quality
-     */
+    /** {@return a copy with the given quality for links within a rack} */
     public NetworkSettings withinRacks(LinkQuality quality) {
         return new NetworkSettings(quality, sameDatacenter, betweenDatacenters, egress, ingress, tcp);
     }
 
-    /**
-     * {@return a copy with the given quality for links between datacenters}
-     *
-     * @param quality the new link quality
-     */
+    /** {@return a copy with the given quality for links between datacenters} */
     public NetworkSettings betweenDatacenters(LinkQuality quality) {
         return new NetworkSettings(sameRack, sameDatacenter, quality, egress, ingress, tcp);
     }
@@ -93,11 +75,7 @@ public record NetworkSettings(
         return new NetworkSettings(sameRack, sameDatacenter, betweenDatacenters, bytesPerSecond, bytesPerSecond, tcp);
     }
 
-    /**
-     * {@return a copy with the given TCP settings}
-     *
-     * @param other the new TCP settings
-     */
+    /** {@return a copy with the given TCP settings} */
     public NetworkSettings with(Tcp other) {
         return new NetworkSettings(sameRack, sameDatacenter, betweenDatacenters, egress, ingress, other);
     }
@@ -124,15 +102,6 @@ public record NetworkSettings(
         /**
          * Validates the settings and copies the map.
          *
-         * @param retransmissionTimeout how long beyond the round-trip time the sender waits for an acknowledgement
-         *     before it retransmits; doubles with each retry; at least 1 ms (Linux: 200 ms)
-         * @param retransmissionTimeoutMax the upper limit of the exponential backoff (Linux: 120 s)
-         * @param userTimeout how long data may remain unacknowledged before the sender closes the connection
-         *     (cassandra.yaml's {@code internode_tcp_user_timeout}: 30 s)
-         * @param userTimeouts overrides of {@code userTimeout} by channel name (cassandra.yaml's
-         *     {@code internode_streaming_tcp_user_timeout}: 5 minutes for {@code streaming})
-         * @param keepAlive how long an idle connection takes to detect an unresponsive peer (Cassandra's recommended
-         *     kernel settings: 60 s idle, then 3 probes 10 s apart)
          * @throws IllegalArgumentException if the retransmission timeout is less than 1 ms
          */
         public Tcp {

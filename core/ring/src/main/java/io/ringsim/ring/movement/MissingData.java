@@ -12,32 +12,18 @@ import org.apiguardian.api.API;
  * Ranges of a keyspace for which a node becomes a replica in a topology change without receiving the data. Immutable.
  *
  * @param replica the node that lacks the data
- * @param keyspace the keyspace name
- * @param ranges the affected ranges
  * @param reason why the data was not streamed
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record MissingData(NodeId replica, String keyspace, List<TokenRange> ranges, String reason) {
     private static final int RANGES_NAMED = 3;
 
-    /**
-     * Creates the value with an immutable copy of the list.
-     *
-     * @param replica the node that lacks the data
-     * @param keyspace the keyspace name
-     * @param ranges the affected ranges
-     * @param reason why the data was not streamed
-     */
+    /** Creates the value with an immutable copy of the list. */
     public MissingData {
         ranges = List.copyOf(ranges);
     }
 
-    /**
-     * {@return the data that is missing if the given transfers do not happen, grouped by receiver and keyspace}
-     *
-     * @param transfers the transfers that do not happen
-     * @param reason why they do not happen
-     */
+    /** {@return the data that is missing if the given transfers do not happen, grouped by receiver and keyspace} */
     public static List<MissingData> of(List<Transfer> transfers, String reason) {
         var places = new TreeMap<NodeId, TreeMap<String, List<TokenRange>>>();
         transfers.forEach(transfer -> places.computeIfAbsent(transfer.to(), any -> new TreeMap<>())

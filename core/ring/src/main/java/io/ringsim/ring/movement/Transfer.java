@@ -4,14 +4,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.TokenRange;
 import org.apiguardian.api.API;
 
-/**
- * One token range of one keyspace to be streamed from one node to another. Immutable.
- *
- * @param keyspace the keyspace name
- * @param range the token range
- * @param from the source node
- * @param to the target node
- */
+/** One token range of one keyspace to be streamed from one node to another. Immutable. */
 @API(status = API.Status.EXPERIMENTAL)
 public record Transfer(String keyspace, TokenRange range, NodeId from, NodeId to) {
     @Override
