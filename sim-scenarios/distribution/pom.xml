@@ -161,6 +161,13 @@
                     <replacestring from="sim-scenarios/target/" to="lib/"/>
                   </filterchain>
                 </copy>
+                <!-- The archive has no modules, so a link to their sources becomes plain text. -->
+                <copy todir="${ringsim.generated}" encoding="UTF-8" overwrite="true">
+                  <fileset dir="${ringsim.root}" includes="README.md docs/**/*.md"/>
+                  <filterchain>
+                    <replaceregex pattern="\[([^]]+)]\((\.\./)*(core|gossip|storage|streaming|sim-scenarios)/[^)]+\)" replace="\1" flags="g"/>
+                  </filterchain>
+                </copy>
               </target>
             </configuration>
           </execution>

@@ -22,7 +22,6 @@
       <directory>${ringsim.root}</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
-        <include>README.md</include>
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>.github/*.md</include>
@@ -30,6 +29,7 @@
         <include>examples/**</include>
       </includes>
       <excludes>
+        <exclude>docs/**/*.md</exclude>
         <exclude>examples/deployment/ringsim</exclude>
         <exclude>examples/deployment/*.sh</exclude>
         <exclude>examples/deployment/Dockerfile*</exclude>
@@ -63,7 +63,9 @@
       <directory>${ringsim.generated}</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
+        <include>README.md</include>
         <include>completion/*</include>
+        <include>docs/**</include>
         <include>examples/**</include>
         <include>licenses/*.txt</include>
         <include>licenses/*/*</include>

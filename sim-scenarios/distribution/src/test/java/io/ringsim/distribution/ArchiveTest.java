@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the archive from a path with spaces, without Maven, the sources or the JDK's development modules. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the tests are shell scripts")
@@ -137,6 +140,17 @@ class ArchiveTest {
         assertThat(run("PATH=$PWD:$PATH; cd examples; ringsim run join.yaml --seeds 1..2 --until 20s || :"))
                 .contains("ringsim run out/join/1/")
                 .doesNotContain("/ringsim run");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/README.md", "docs/zh/README.md"})
+    void aReadmeLinksOnlyToFilesOfTheArchive(String name) throws IOException {
+        var page = home.resolve(name);
+        var links = Pattern.compile("]\\(([^):#]+)[)#]").matcher(Files.readString(page));
+
+        assertThat(links.results().map(link -> page.resolveSibling(link.group(1))))
+                .isNotEmpty()
+                .allSatisfy(target -> assertThat(target).exists());
     }
 
     @Test
