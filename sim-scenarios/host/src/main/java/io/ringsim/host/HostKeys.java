@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.data.TableId;
@@ -315,6 +316,7 @@ public final class HostKeys {
                 .with(engine())
                 .with(streaming())
                 .with(operations())
+                .with(requests(settings.tuning().requests()))
                 .with(warnings())
                 .withRole(text("role"));
         // An application has not secured or opened a port that it did not ask for.
@@ -546,6 +548,30 @@ public final class HostKeys {
                         settings.replaceDelay(),
                         config -> config.getDuration("replace-delay"),
                         "use a duration such as 60s"));
+    }
+
+    private CoordinatorSettings requests(CoordinatorSettings defaults) {
+        return new CoordinatorSettings(
+                timeout("write-request-timeout"),
+                timeout("read-request-timeout"),
+                timeout("range-request-timeout"),
+                defaults.hints(),
+                defaults.readRepair(),
+                defaults.acknowledgements());
+    }
+
+    private Duration timeout(String key) {
+        return read(
+                key,
+                KNOWN.getDuration(key),
+                config -> {
+                    var timeout = config.getDuration(key);
+                    if (timeout.isNegative() || timeout.isZero()) {
+                        throw new IllegalArgumentException("is not positive");
+                    }
+                    return timeout;
+                },
+                "use a positive duration such as 5s");
     }
 
     private DataChannelSettings channels() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.host.HostDirectory;
+import io.ringsim.host.HostSettings;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problem;
 import io.ringsim.ring.Endpoint;
@@ -152,6 +153,21 @@ class HostConfigTest {
                 .isThrownBy(() -> read(text.formatted("h3-1")))
                 .withMessageContaining("replace: this host has no node h3-1")
                 .withMessageContaining("use one of [h4-1]");
+    }
+
+    @Test
+    void theTimeoutsOfACoordinatorAreConfigurable() throws IOException {
+        var text = "ringsim.host { name = h1, seeds = [\"127.0.0.1:1\"], %s }";
+
+        var changed = read(
+                text.formatted("write-request-timeout = 1m, read-request-timeout = 1m, range-request-timeout = 1m"));
+
+        var defaults = HostSettings.Tuning.defaults().requests();
+        assertThat(read(text.formatted("")).settings().tuning().requests()).isEqualTo(defaults);
+        assertThat(changed.settings().tuning().requests()).isEqualTo(defaults.withTimeout(Duration.ofMinutes(1)));
+        assertThatExceptionOfType(BadInput.class)
+                .isThrownBy(() -> read(text.formatted("read-request-timeout = 0s")))
+                .withMessageContaining("read-request-timeout: is not positive");
     }
 
     @Test
