@@ -122,11 +122,12 @@ class TestRingTest {
         assertThatThrownBy(() -> session.execute(order("erin", 1))).isInstanceOf(OverloadedException.class);
         inserts.times(2).beUnavailable();
         assertThatThrownBy(() -> session.execute(order("erin", 1))).isInstanceOf(UnavailableException.class);
-        inserts.once().answerLate(Duration.ofMillis(300));
-        assertThatThrownBy(() -> session.execute(order("erin", 1).setTimeout(Duration.ofMillis(100))))
+        inserts.once().answerLate(Duration.ofMinutes(1));
+        var first = node(session, 1); // one connection, so that the next request cannot overtake this one
+        assertThatThrownBy(() -> session.execute(order("erin", 1).setNode(first).setTimeout(Duration.ofMillis(100))))
                 .isInstanceOf(DriverTimeoutException.class);
 
-        session.execute(order("erin", 2));
+        session.execute(order("erin", 2).setNode(first));
         assertThat(ordersOf(session, "erin")).isEqualTo(2);
         assertThat(inserts.asked())
                 .hasSize(6)

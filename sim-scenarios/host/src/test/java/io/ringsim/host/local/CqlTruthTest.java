@@ -34,7 +34,7 @@ class CqlTruthTest {
                 JsonNode area = new ObjectMapper().readTree(Files.readString(file, StandardCharsets.UTF_8));
                 for (var each : area.get("cases")) {
                     try (var client = new FrameClient(ring.contactPoints().get(0))) {
-                        var wrong = new TruthCase(client, each).run();
+                        var wrong = new TruthCase(ring, client, each).run();
                         wrong.ifPresent(text -> failures.put(each.get("id").asText(), each.get("tier") + " " + text));
                     }
                 }

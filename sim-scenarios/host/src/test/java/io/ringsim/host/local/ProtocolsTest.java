@@ -10,7 +10,6 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.TraceEvent;
 import io.ringsim.cql.server.Passwords;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -19,18 +18,11 @@ import org.junit.jupiter.api.Test;
 
 /** Versions 3 to 5 of the native protocol, compressed and not, for clients that log in. */
 class ProtocolsTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
     static CqlSession open(EmbeddedRing ring, String user, String password, String version, String compression) {
         var config = DriverConfigLoader.programmaticBuilder()
                 .withString(DefaultDriverOption.PROTOCOL_VERSION, version)
                 .withString(DefaultDriverOption.PROTOCOL_COMPRESSION, compression)
                 .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
-                .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
-                .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
-                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)
-                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, TIMEOUT)
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, TIMEOUT)
                 .build();
         return CqlSession.builder()
                 .addContactPoints(ring.contactPoints())

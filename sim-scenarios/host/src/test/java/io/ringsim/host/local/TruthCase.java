@@ -25,6 +25,7 @@ import io.ringsim.cql.server.FrameClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,16 +51,18 @@ final class TruthCase {
             "LOCAL_SERIAL",
             "LOCAL_ONE");
 
+    private final EmbeddedRing ring;
     private final FrameClient client;
     private final JsonNode steps;
     private @Nullable Prepared prepared;
 
-    TruthCase(FrameClient client, JsonNode given) {
+    TruthCase(EmbeddedRing ring, FrameClient client, JsonNode given) {
+        this.ring = ring;
         this.client = client;
         this.steps = given.get("steps");
     }
 
-    Optional<String> run() throws IOException, InterruptedException {
+    Optional<String> run() throws IOException {
         var keyspaces = (Rows) client.ask(new Query("SELECT keyspace_name FROM system_schema.keyspaces")).message;
         for (var row : keyspaces.getData()) {
             var name = StandardCharsets.UTF_8.decode(row.get(0)).toString();
@@ -85,10 +88,10 @@ final class TruthCase {
         return Optional.empty();
     }
 
-    private Optional<String> differs(JsonNode step) throws IOException, InterruptedException {
+    private Optional<String> differs(JsonNode step) throws IOException {
         var options = step.path("options");
         if (options.has("sleep")) {
-            Thread.sleep(options.get("sleep").asLong());
+            ring.advanceClock(Duration.ofMillis(options.get("sleep").asLong()));
         }
         var expected = step.get("result");
         if (step.has("prepare")) {
