@@ -32,6 +32,11 @@
       <artifactId>ringsim-cli</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-cli</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <!-- Relocated into the agent. -->
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>

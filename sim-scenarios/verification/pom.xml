@@ -105,6 +105,9 @@
             </goals>
             <configuration>
               <groups>packaged</groups>
+              <systemPropertyVariables>
+                <ringsim.launcher>${ringsim.root}/ringsim</ringsim.launcher>
+              </systemPropertyVariables>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true

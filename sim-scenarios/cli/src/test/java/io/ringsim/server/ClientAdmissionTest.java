@@ -3,10 +3,8 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.DispatcherSelector;
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
-import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.ringsim.cql.server.CqlAccessSettings;
@@ -17,18 +15,16 @@ import io.ringsim.input.Problems;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clients of a host that requires authentication. */
+@ExtendWith(HostLogs.class)
 class ClientAdmissionTest {
     private static final String PASSWORD = "only-for-this-test";
 
@@ -36,22 +32,19 @@ class ClientAdmissionTest {
     private Path folder;
 
     private CqlSessionBuilder client(int port, String user, String password) {
-        return CqlSession.builder()
-                .addContactPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .withLocalDatacenter("dc1")
-                .withAuthCredentials(user, password);
+        return TestHosts.driver("127.0.0.1", port).withAuthCredentials(user, password);
     }
 
     @Test
-    void usersAreLimitedToTheirPermissionsOverTls() throws IOException, InterruptedException {
-        int port = freePort();
-        var store = keyStore();
+    void usersAreLimitedToTheirPermissionsOverTls() throws IOException {
+        int port = TestPorts.reserve();
+        var store = TestHosts.createKeyStore(folder, PASSWORD);
         var host = settings(port, store);
         var ports = new HostSettings.ClientPorts("127.0.0.1", port, admission(host));
-        var kit = ActorTestKit.create("shop");
+        var kit = TestHosts.kit("shop");
         try {
             var ring = kit.spawn(RingHost.create(host.with(ports).withoutChannels()), DispatcherSelector.blocking());
-            TestHost.await("clients are served", () -> isOpen(port));
+            Wait.until("clients are served", () -> isOpen(port));
             var tls = Tls.ofKeyStores(store, PASSWORD.toCharArray(), store, PASSWORD.toCharArray());
 
             assertThatThrownBy(() -> client(port, "alice", "tea").build().close())
@@ -85,7 +78,7 @@ class ClientAdmissionTest {
                 }
                 assertThatThrownBy(() -> bob.prepare(insert)).isInstanceOf(UnauthorizedException.class);
             }
-            kit.stop(ring);
+            kit.stop(ring, Wait.LIMIT);
         } finally {
             kit.shutdownTestKit();
         }
@@ -113,16 +106,11 @@ class ClientAdmissionTest {
                 folder.resolve("host.conf"), """
                     ringsim.host {
                       name = n, seeds = ["127.0.0.1:25520"], data-directory = "%s", cql-port = %d
+                      write-request-timeout = 25s, read-request-timeout = 25s, range-request-timeout = 25s
                       cql-tls { key-store = "%s", key-store-password = "%s" }
                     }
                     """.formatted(folder.resolve("data"), port, store, PASSWORD));
         return HostConfig.read(file).settings();
-    }
-
-    private static int freePort() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     private static boolean isOpen(int port) {
@@ -131,18 +119,5 @@ class ClientAdmissionTest {
         } catch (IOException closed) {
             return false;
         }
-    }
-
-    private Path keyStore() throws IOException, InterruptedException {
-        var store = folder.resolve("host.p12");
-        var keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        var command = "-genkeypair -alias host -keyalg EC -groupname secp256r1 -dname CN=127.0.0.1 -validity 2"
-                + " -storetype PKCS12 -storepass " + PASSWORD + " -keystore";
-        var arguments = new ArrayList<String>();
-        arguments.add(keytool);
-        arguments.addAll(List.of(command.split(" ")));
-        arguments.add(store.toString());
-        assertThat(new ProcessBuilder(arguments).inheritIO().start().waitFor()).isZero();
-        return store;
     }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts hosts as the Compose file, the systemd unit and the guide describe them, without Docker or systemd. Both use
  * the same {@code host.conf}, so two services and one machine can form one ring.
  */
+@ExtendWith(HostLogs.class)
 class ComposeAndSystemdTest {
     private static final String COMPOSE = "Docker Compose";
     private static final String SYSTEMD = "systemd";
@@ -75,40 +77,39 @@ class ComposeAndSystemdTest {
     @Tag("processes")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address")
     void theHostsFormARingThatADriverUsesAndTheAlertRulesMonitor() throws Exception {
-        try (var network = new StandInNetwork(folder)) {
-            network.createSecrets(COMPOSE);
-            create(network, "secrets", "127.0.0.1").run(compose.texts("services", "secrets", "entrypoint"));
-            var first = startService(network, "host1");
-            var second = startService(network, "host2");
-            network.createSecrets(SYSTEMD); // a second certificate, from the same authority
-            var third = startUnit(network);
-            var hosts = List.of(first, second, third);
-            hosts.forEach(host -> host.await("ready", () -> host.status("https", 7180, "/ready") == 200));
+        var network = new StandInNetwork(folder);
+        network.createSecrets(COMPOSE);
+        create(network, "secrets", "127.0.0.1").run(compose.texts("services", "secrets", "entrypoint"));
+        var first = startService(network, "host1");
+        var second = startService(network, "host2");
+        network.createSecrets(SYSTEMD); // a second certificate, from the same authority
+        var third = startUnit(network);
+        var hosts = List.of(first, second, third);
+        StandInMachine.awaitUp(hosts);
 
-            try (var session = network.connect(first.address(), CQL_PORT)) {
-                StandInNetwork.assertUses(
-                        session, hosts.stream().map(StandInMachine::address).toList());
-            }
-            assertThatThrownBy(network.anonymousDriver(third.address(), CQL_PORT)::build)
-                    .hasMessageContaining("requires authentication");
-            for (var port : instruction("EXPOSE")) {
-                second.assertServesTls(port);
-            }
-            var healthCheck = compose.texts("services", "host1", "healthcheck", "test");
-            assertThat(first.run(healthCheck.subList(1, healthCheck.size()))).contains("ready");
-            var exec = String.join("\n", commands(COMPOSE, "export ")) + "\n"
-                    + String.join("\n", commands(COMPOSE, "docker compose exec "));
-            assertThat(first.shell(exec.replaceAll("docker compose exec (-e \\w+ )?host1 ", "")))
-                    .containsPattern("(?s)(UN .*){3}")
-                    .contains(third.address());
-            assertThat(third.shell(commands(SYSTEMD, "ringsim status").get(0))).containsPattern("(?s)(UN .*){3}");
-            var scheme = DeploymentFiles.yaml("prometheus.yaml")
-                    .elements("scrape_configs")
-                    .get(0)
-                    .text("scheme");
-            assertAlertsUseOnly(Scraped.of(first.page(scheme, 7180, "/metrics")));
-            assertThat(first.log()).doesNotContain("unknown key", "Authentication is off");
+        try (var session = network.connect(first.address(), CQL_PORT)) {
+            StandInNetwork.assertUses(
+                    session, hosts.stream().map(StandInMachine::address).toList());
         }
+        assertThatThrownBy(network.anonymousDriver(third.address(), CQL_PORT)::build)
+                .hasMessageContaining("requires authentication");
+        for (var port : instruction("EXPOSE")) {
+            second.assertServesTls(port);
+        }
+        var healthCheck = compose.texts("services", "host1", "healthcheck", "test");
+        assertThat(first.run(healthCheck.subList(1, healthCheck.size()))).contains("ready");
+        var exec = String.join("\n", commands(COMPOSE, "export ")) + "\n"
+                + String.join("\n", commands(COMPOSE, "docker compose exec "));
+        assertThat(first.shell(exec.replaceAll("docker compose exec (-e \\w+ )?host1 ", "")))
+                .containsPattern("(?s)(UN .*){3}")
+                .contains(third.address());
+        assertThat(third.shell(commands(SYSTEMD, "ringsim status").get(0))).containsPattern("(?s)(UN .*){3}");
+        var scheme = DeploymentFiles.yaml("prometheus.yaml")
+                .elements("scrape_configs")
+                .get(0)
+                .text("scheme");
+        assertAlertsUseOnly(Scraped.of(first.page(scheme, 7180, "/metrics")));
+        assertThat(first.log()).doesNotContain("unknown key", "Authentication is off");
     }
 
     /** Asserts that each metric, label and label value in the alert rules is exported. */

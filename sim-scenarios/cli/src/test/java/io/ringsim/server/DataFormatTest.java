@@ -3,23 +3,15 @@ package io.ringsim.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
-import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
-import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.host.DataFormat;
-import io.ringsim.host.Readiness;
 import io.ringsim.host.RingHost;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.Maintenance;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
@@ -29,6 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * of the current version if it is missing. Never replace the fixture of a released version: raise
  * {@link DataFormat#VERSION} instead.
  */
+@ExtendWith(HostLogs.class)
 class DataFormatTest {
     private static final Path FIXTURES =
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/cli/src/test/resources/data-formats");
@@ -47,11 +41,7 @@ class DataFormatTest {
     @TempDir
     private Path folder;
 
-    private final int cqlPort;
-
-    DataFormatTest() throws IOException {
-        cqlPort = TestLan.freePort();
-    }
+    private final int cqlPort = TestPorts.reserve();
 
     static IntStream versions() {
         return IntStream.rangeClosed(1, DataFormat.VERSION);
@@ -69,20 +59,15 @@ class DataFormatTest {
         unzip(fixture, folder.resolve("data"));
         assertThat(folder.resolve("data").resolve(DataFormat.FILE)).content().isEqualTo(version + "\n");
 
-        try (var host = start("data")) {
-            var session = connect(host, "keeper");
-            try {
-                assertThat(session.execute(statement("SELECT id, text, tags FROM app.notes")))
-                        .extracting(row -> row.getInt(0) + " " + row.getString(1) + " " + row.getSet(2, String.class))
-                        .containsExactlyInAnyOrder("1 flushed [a, b]", "3 overwritten []", "4 in the commit log [c]");
-                assertThat(session.execute(statement("SELECT hits FROM app.visits")))
-                        .extracting(row -> row.getLong(0))
-                        .containsExactly(5L);
-                assertThat(session.execute(statement("SELECT key FROM shop.orders")))
-                        .hasSize(1);
-            } finally {
-                var unused = session.forceCloseAsync();
-            }
+        try (var host = start("data");
+                var session = connect(host, "keeper")) {
+            assertThat(session.execute("SELECT id, text, tags FROM app.notes"))
+                    .extracting(row -> row.getInt(0) + " " + row.getString(1) + " " + row.getSet(2, String.class))
+                    .containsExactlyInAnyOrder("1 flushed [a, b]", "3 overwritten []", "4 in the commit log [c]");
+            assertThat(session.execute("SELECT hits FROM app.visits"))
+                    .extracting(row -> row.getLong(0))
+                    .containsExactly(5L);
+            assertThat(session.execute("SELECT key FROM shop.orders")).hasSize(1);
         }
     }
 
@@ -162,11 +147,7 @@ class DataFormatTest {
     }
 
     private static void execute(CqlSession session, String... statements) {
-        Arrays.stream(statements).map(DataFormatTest::statement).forEach(session::execute);
-    }
-
-    private static SimpleStatement statement(String text) {
-        return SimpleStatement.newInstance(text).setTimeout(Duration.ofMinutes(1));
+        Arrays.stream(statements).forEach(session::execute);
     }
 
     private Path config(String data) throws IOException {
@@ -175,34 +156,21 @@ class DataFormatTest {
         users.toFile().setReadable(true, true);
         return Files.writeString(
                 folder.resolve("h.conf"), """
-            akka.cluster.seed-node-timeout = 200ms
             ringsim.host {
               name = h, port = %1$d, seeds = ["127.0.0.1:%1$d"], data-directory = "%2$s", admin.port = 0
               cql-port = %3$d, cql-users = "%4$s", nodes = 1, num-tokens = 2, commitlog-sync = batch
               keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
             }
-            akka.cluster.seed-node-timeout = 100ms
-            """.formatted(TestLan.freePort(), folder.resolve(data), cqlPort, users));
+            """.formatted(TestPorts.reserve(), folder.resolve(data), cqlPort, users));
     }
 
     private HostProcess start(String data) throws IOException {
-        return HostProcess.start(HostConfig.read(config(data)));
+        return TestHosts.start(config(data));
     }
 
     private CqlSession connect(HostProcess host, String user) {
-        var facade = new RingHostFacade(host.system());
-        TestHost.await(
-                "the host is ready",
-                () -> Readiness.notReadyReason(facade.ring(Partitioner.MURMUR3)).isEmpty());
-        var config = DriverConfigLoader.programmaticBuilder()
-                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofMinutes(1))
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofMinutes(1))
-                .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
-                .build();
-        return CqlSession.builder()
-                .withConfigLoader(config)
-                .addContactPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), cqlPort))
-                .withLocalDatacenter("dc1")
+        TestHosts.awaitReady(host, Partitioner.MURMUR3);
+        return TestHosts.driver("127.0.0.1", cqlPort)
                 .withAuthCredentials(user, PASSWORD)
                 .build();
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * covers the other operations.
  */
 @Tag("processes")
+@ExtendWith(HostLogs.class)
 class DeployedOperationsTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -28,7 +30,6 @@ class DeployedOperationsTest {
 
     @AfterEach
     void end() {
-        hosts.forEach(TestHost::end);
         lan.close();
     }
 
@@ -37,9 +38,10 @@ class DeployedOperationsTest {
         startFourHostsOfOneToken();
         var first = hosts.get(0);
         var second = hosts.get(1);
-        assertThat(first.tell("write")).isEqualTo("writing");
+        first.startWriting();
 
         second.operate("move?node=h2-1&token=42");
+        awaitUp(4);
         second.operate("drain?node=h2-1");
         second.kill();
         second.start();
@@ -48,11 +50,13 @@ class DeployedOperationsTest {
         hosts.get(3).kill();
         awaitUp(3);
         first.operate("remove?node=h4-1");
+        awaitForgotten("h4-1", 3);
         first.operate("repair?node=h1-1");
 
         hosts.get(2).kill();
         awaitUp(2);
         first.operate("assassinate?node=h3-1");
+        awaitForgotten("h3-1", 2);
 
         assertThat(first.tell("pause")).startsWith("paused");
         int written = Files.readAllLines(first.acknowledged()).size();
@@ -73,6 +77,14 @@ class DeployedOperationsTest {
             host.start();
         }
         awaitUp(4);
+    }
+
+    private void awaitForgotten(String node, int count) {
+        for (var host : hosts.subList(0, count)) {
+            Wait.until(
+                    host.name() + " has removed " + node,
+                    () -> !host.page("/ring").contains(node));
+        }
     }
 
     private void awaitUp(int count) {

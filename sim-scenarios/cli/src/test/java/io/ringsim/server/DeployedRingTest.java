@@ -9,8 +9,6 @@ import io.ringsim.storage.sstable.SSTableVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -19,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,11 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
  * on, a host is also frozen, and a host is partitioned until both sides have downed it.
  */
 @Tag("processes")
+@ExtendWith(HostLogs.class)
 class DeployedRingTest {
     private static final int NODES = 2;
-
-    /** The maximum time until every host has received the writes that it missed. */
-    private static final Duration HINTS = Duration.ofMinutes(4);
 
     /** The actors of an idle node. */
     private static final List<String> PARTS =
@@ -52,8 +49,6 @@ class DeployedRingTest {
 
     @AfterEach
     void end() {
-        hosts.forEach(TestHost::end);
-        departed.forEach(TestHost::end);
         lan.close();
     }
 
@@ -69,7 +64,7 @@ class DeployedRingTest {
         hosts.add(fourth);
         fourth.start();
         awaitUp(hosts, 4 * NODES);
-        write(fourth);
+        fourth.startWriting();
 
         leave(hosts.get(0));
 
@@ -103,7 +98,7 @@ class DeployedRingTest {
         }
         awaitUp(hosts, 3 * NODES);
         for (var host : hosts) {
-            write(host);
+            host.startWriting();
         }
     }
 
@@ -113,8 +108,7 @@ class DeployedRingTest {
 
     /** Decommissions all nodes of a host, which then leaves the cluster and exits. */
     private void leave(TestHost host) throws Exception {
-        var output = host.post("/admin/leave");
-        assertThat(output.lines().reduce("", (before, last) -> last)).contains("\"completed\"");
+        var output = host.operate("leave");
         assertThat(output.lines().filter(line -> line.contains("\"DECOMMISSIONED\"")))
                 .hasSize(NODES);
         assertThat(host.awaitEnd()).isEqualTo(new TestHost.End("stopped", 0));
@@ -131,14 +125,14 @@ class DeployedRingTest {
         assertThat(generation(host)).isGreaterThan(before);
     }
 
-    private static int generation(TestHost host) throws Exception {
+    private static int generation(TestHost host) {
         return Integer.parseInt(host.page("/info").replaceAll("(?s).*?\"generation\": (\\d+).*", "$1"));
     }
 
     private void startAgain(TestHost host) throws IOException {
         host.start();
         awaitUp(hosts, 3 * NODES);
-        write(host);
+        host.startWriting();
     }
 
     /** Partitions a host briefly, so that it is reconnected before any host is downed. */
@@ -180,10 +174,6 @@ class DeployedRingTest {
         return hosts.stream().filter(each -> each != host).toList();
     }
 
-    private static void write(TestHost host) throws IOException {
-        assertThat(host.tell("write")).isEqualTo("writing");
-    }
-
     private void verify() throws IOException {
         for (var host : hosts) {
             assertThat(host.tell("pause")).startsWith("paused");
@@ -200,25 +190,24 @@ class DeployedRingTest {
                     .as("%s reads what %s wrote", reader.name(), writer.name())
                     .isEqualTo("verified " + written + " of " + written);
         }
-        var rings = hosts.stream().map(host -> host.page("/ring")).distinct().toList();
-        assertThat(rings).as("the ring as each host sees it").hasSize(1);
-        assertThat(rings.get(0)).doesNotContain("\"h1-");
+        Wait.untilAsserted(
+                "all hosts see the same ring, without h1",
+                () -> assertThat(hosts.stream().map(host -> host.page("/ring")).distinct())
+                        .singleElement()
+                        .asString()
+                        .doesNotContain("\"h1-"));
     }
 
-    /** Checks that an idle node has only its permanent actors, and that no deleted file is still open. */
-    private void account() throws Exception {
+    /** Waits until each node has only its permanent actors, and no deleted file is still open. Hints are sent first. */
+    private void account() {
         for (var host : hosts) {
-            assertThat(host.page("/netstats")).contains("\"streams\": []");
-            var end = Instant.now().plus(HINTS);
-            var actors = actors(host);
-            while (!actors.equals(actorsAtRest(host)) && Instant.now().isBefore(end)) {
-                Thread.sleep(100);
-                actors = actors(host);
-            }
-            assertThat(actors).as("actors of %s", host.name()).isEqualTo(actorsAtRest(host));
-            assertThat(host.deletedAndOpen())
-                    .as("files that %s still has open", host.name())
-                    .isEmpty();
+            Wait.untilAsserted(host.name() + " is idle", () -> {
+                assertThat(host.page("/netstats")).contains("\"streams\": []");
+                assertThat(actors(host)).isEqualTo(actorsAtRest(host));
+                assertThat(host.deletedAndOpen())
+                        .as("files that are still open")
+                        .isEmpty();
+            });
         }
     }
 

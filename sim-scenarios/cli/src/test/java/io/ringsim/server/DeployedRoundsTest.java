@@ -10,7 +10,6 @@ import io.ringsim.server.ClientHistory.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,10 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("processes")
 @EnabledIfSystemProperty(named = "ringsim.rounds", matches = "\\d+")
+@ExtendWith(HostLogs.class)
 class DeployedRoundsTest {
     private static final int NODES = 2;
     private static final int ROWS = 20;
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final List<Integer> PAUSES = List.of(3, 8, 30);
 
     /** Kept after a failure. It contains the history, all data directories and the log of each host. */
@@ -59,7 +59,6 @@ class DeployedRoundsTest {
 
     @AfterEach
     void end() throws IOException {
-        hosts.forEach(TestHost::end);
         clients.forEach(RoundsClient::close);
         lan.close();
         Files.write(
@@ -129,7 +128,7 @@ class DeployedRoundsTest {
         var minorityChanges = CompletableFuture.supplyAsync(
                 () -> alterAtOnce(List.of(clients.get(minority), clients.get(minority)), table),
                 task -> new Thread(task).start());
-        TestHost.await(
+        Wait.until(
                 "the majority marks " + name + " down",
                 () -> hosts.get((minority + 1) % 3).nodesUp() <= 2 * NODES);
         ensure(majority, table, false);
@@ -161,12 +160,12 @@ class DeployedRoundsTest {
     }
 
     private static void acknowledged(Supplier<Outcome> statement) {
-        TestHost.await("a statement is acknowledged", () -> statement.get() == Outcome.ACKNOWLEDGED);
+        Wait.until("a statement is acknowledged", () -> statement.get() == Outcome.ACKNOWLEDGED);
     }
 
     /** Repeats CREATE or DROP until it is acknowledged, or an attempt with an unknown outcome has taken effect. */
     private static void ensure(RoundsClient client, String table, boolean exists) {
-        TestHost.await(table + (exists ? " is created" : " is dropped"), () -> {
+        Wait.until(table + (exists ? " is created" : " is dropped"), () -> {
             var outcome = exists ? client.create(table) : client.drop(table);
             return outcome == Outcome.ACKNOWLEDGED || read(() -> client.hasTable(table)) == exists;
         });
@@ -242,20 +241,19 @@ class DeployedRoundsTest {
     }
 
     private void awaitOneRing() {
-        TestHost.await("the hosts are one ring", TIMEOUT, () -> {
-            assertThat(hosts).as("no host exits on its own").allMatch(TestHost::isAlive);
-            return hosts.stream().allMatch(host -> host.isReady() && host.nodesUp() == 3L * NODES)
-                    && clients.stream().allMatch(client -> client.nodes().size() == NODES);
-        });
+        TestHost.awaitUp(hosts, 3 * NODES);
+        Wait.until(
+                "the drivers are connected",
+                () -> clients.stream().allMatch(client -> client.nodes().size() == NODES));
         report("one ring");
     }
 
     private void check(int round) {
         awaitOneRing();
-        assertThat(hosts.stream().map(host -> read(() -> ring(host))).distinct())
+        assertThat(hosts.stream().map(host -> host.page("/ring")).distinct())
                 .as("the ring as each host sees it")
                 .hasSize(1);
-        TestHost.await(
+        Wait.until(
                 "all nodes have one schema",
                 () -> read(() -> clients.stream()
                                 .flatMap(client -> client.schemas().stream())
@@ -271,12 +269,6 @@ class DeployedRoundsTest {
             assertThat(verdict.removed()).anyMatch(item -> item.startsWith("truncated" + round + "/row/"));
             report("present as required: " + count(verdict.present()) + "; absent: " + count(verdict.removed()));
         }
-    }
-
-    private static String ring(TestHost host) {
-        var ring = host.page("/ring");
-        assertThat(ring).isNotEmpty();
-        return ring;
     }
 
     /** Repeats a read until it succeeds, because a read that fails is inconclusive. */

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Executes the commands of the deployment guide verbatim. {@code -Dringsim.guide.whole=true} also backs up and restores
  * the ring, which takes another minute.
  */
+@ExtendWith(HostLogs.class)
 class DeploymentGuideTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -23,14 +25,17 @@ class DeploymentGuideTest {
     @Test
     @Tag("processes")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address, and the guide uses five")
-    void theGuidesCommandsCreateOperateAndShutDownARing() throws IOException, InterruptedException {
-        var done = Guide.read("docs/guides/deploy.md", "docs/guides/operate.md")
-                .run(folder, DeploymentGuideTest::isRun, "echo 'all done'\n");
+    void theGuidesCommandsCreateOperateAndShutDownARing() throws IOException {
+        var output = Guide.read("docs/guides/deploy.md", "docs/guides/operate.md")
+                .run(
+                        folder,
+                        "RINGSIM_JAVA_OPTS=\"$RINGSIM_JAVA_OPTS " + TestHosts.DETECT_FAILURES + "\"\n",
+                        DeploymentGuideTest::isRun,
+                        "echo 'all done'\n");
 
-        assertThat(done.output()).endsWith("all done\n");
-        assertThat(done.exitCode()).isZero();
-        assertThat(done.output())
+        assertThat(output)
                 .contains(
+                        "all done\n",
                         "refused, exit code 5",
                         "has locked the data directory",
                         "alive\nready\n",

@@ -2,7 +2,6 @@ package io.ringsim.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -10,7 +9,6 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.stream.javadsl.Sink;
-import com.datastax.oss.driver.api.core.CqlSession;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.WriteOutcome;
@@ -43,7 +41,6 @@ import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Maintenance;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,11 +49,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a ring embedded in an application's ActorSystem, without Akka Cluster. */
+@ExtendWith(HostLogs.class)
 class EmbeddingTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Wait.LIMIT;
     private static final TableId ORDERS = new TableId("shop", "orders");
     private static final TableId RETURNS = new TableId("shop", "returns");
 
@@ -70,7 +69,7 @@ class EmbeddingTest {
 
     @Test
     void anEmbeddedRingKeepsRowsAcrossRestartsAndStopsWithItsParent(@TempDir Path directory) {
-        var kit = ActorTestKit.create("shop");
+        var kit = TestHosts.kit("shop");
         try {
             var first = new CompletableFuture<ActorRef<RingHost.Command>>();
             var parent = kit.spawn(shop(settings(directory), first), "first");
@@ -125,23 +124,22 @@ class EmbeddingTest {
 
     @Test
     void driversConnectToAHostWithCqlPorts(@TempDir Path directory) throws IOException {
-        var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress());
         int port = taken.getLocalPort();
         var alone = HostSettings.of(settings(directory).ring(), "n", new Location("dc1", "r1"), 1, directory);
-        var settings = alone.with(alone.joining().asSeed()).with(new HostSettings.ClientPorts("127.0.0.1", port));
-        var kit = ActorTestKit.create("shop");
+        var settings = alone.with(alone.joining().asSeed())
+                .with(alone.tuning().requests().withTimeout(TIMEOUT))
+                .with(new HostSettings.ClientPorts("127.0.0.1", port));
+        var kit = TestHosts.kit("shop");
         try {
             var host = kit.spawn(RingHost.create(settings), DispatcherSelector.blocking());
-            TestHost.await(
+            Wait.until(
                     "the node says that its port is taken",
                     () -> problem(kit.system(), host).contains("clients cannot reach it at /127.0.0.1:" + port));
             taken.close();
-            TestHost.await(
+            Wait.until(
                     "the port is tried again", () -> problem(kit.system(), host).isEmpty());
-            try (var session = CqlSession.builder()
-                    .addContactPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                    .withLocalDatacenter("dc1")
-                    .build()) {
+            try (var session = TestHosts.driver("127.0.0.1", port).build()) {
                 session.execute(
                         "CREATE KEYSPACE app WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
                 session.execute("CREATE TABLE app.teas (name text PRIMARY KEY, price int)");
@@ -213,11 +211,12 @@ class EmbeddingTest {
                 List.of(new Keyspace("shop", ReplicationStrategy.of("SimpleStrategy", replication))),
                 List.of(TableMetadata.standard(ORDERS)));
         var settings = HostSettings.of(ring, "n", new Location("dc1", "r1"), 3, directory);
-        return settings.with(settings.joining().asSeed());
+        return settings.with(settings.joining().asSeed())
+                .with(settings.tuning().requests().withTimeout(TIMEOUT));
     }
 
     private static void awaitSettled(ActorSystem<?> system, ActorRef<RingHost.Command> host) {
-        TestHost.await("all nodes are members", () -> {
+        Wait.until("all nodes are members", () -> {
             var state = AskPattern.<RingHost.Command, RingHost.State>ask(
                             host, RingHost.GetState::new, TIMEOUT, system.scheduler())
                     .toCompletableFuture()
@@ -225,7 +224,7 @@ class EmbeddingTest {
             return state.nodes().stream().allMatch(HostedNode::isSettled)
                     && state.endpoints().size() == 3;
         });
-        TestHost.await(
+        Wait.until(
                 "the first node has marked the others up",
                 () -> ask(system, host, Node.State.class, Node.GetState::new)
                                 .knowledge()

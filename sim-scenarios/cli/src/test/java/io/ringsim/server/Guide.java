@@ -1,15 +1,10 @@
 package io.ringsim.server;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -21,18 +16,8 @@ import java.util.regex.Pattern;
 public final class Guide {
     private static final Path ROOT = Path.of(System.getProperty("ringsim.root", ".."));
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)(?: (\\S+))?\n(.*?)```\n", Pattern.DOTALL);
-    private static final long TIMEOUT_MINUTES = 6;
 
-    /**
-     * The lock held by the process that uses the guide's addresses, if each process cannot have its own loopback
-     * interface.
-     */
-    private static final Path LOCK = Path.of(System.getProperty("java.io.tmpdir"), "ringsim-guide.lock");
-
-    /**
-     * Shortens the ring delay, whose default is meant for rings with many hosts, and keeps the JVMs small.
-     */
-    private static final String OPTIONS = "-Dringsim.host.ring-delay=1s -XX:TieredStopAtLevel=1 -Xmx256m -Xmn32m";
+    private static final String OPTIONS = "-XX:TieredStopAtLevel=1 -Xmx256m -Xmn32m";
 
     /**
      * A fenced code block.
@@ -41,13 +26,15 @@ public final class Guide {
      * @param file the file name, or an empty string if the block is not a file
      */
     public record Block(String section, String kind, String file, String text) {
+        /** Returns true for the block that defines the shell function with which the deployment guides wait. */
+        boolean definesAwaitNodes() {
+            return text.startsWith("await_nodes() {");
+        }
+
         public boolean isCommands() {
             return kind.equals("sh");
         }
     }
-
-    /** The exit code and the complete output of the shell. */
-    record Done(int exitCode, String output) {}
 
     private final String page;
 
@@ -83,83 +70,24 @@ public final class Guide {
     }
 
     /**
-     * Runs the page's commands in a directory, and then stops any process that is still running.
+     * Runs the page's commands in a directory, and then kills the hosts that still run. Returns the standard output,
+     * followed by the standard error.
      *
-     * @param more additional commands to run afterwards
+     * @param before additional commands to run first
+     * @param after additional commands to run last
      */
-    Done run(Path folder, Predicate<Block> which, String more) throws IOException, InterruptedException {
-        var script = new StringBuilder("set -eu\ntrap 'kill -9 $(cat *.pid) 2> /dev/null || true' EXIT\n");
-        int number = 0;
-        var done = blocks().stream()
-                .filter(block -> block.isCommands() || !block.file().isEmpty())
-                .filter(which)
-                .toList();
-        for (var block : done) {
-            var text = block.file().isEmpty()
-                    ? block.text()
-                    : "cat > " + block.file() + " << 'END OF FILE'\n" + block.text() + "END OF FILE\n";
-            script.append("echo '== ")
-                    .append(++number)
-                    .append(": ")
-                    .append(block.section())
-                    .append("'\n")
-                    .append(text);
+    String run(Path folder, String before, Predicate<Block> which, String after) throws IOException {
+        var script =
+                new StringBuilder("trap 'jobs -p > jobs.txt; kill -9 $(cat jobs.txt) 2> /dev/null || :; wait' EXIT\n");
+        script.append(before);
+        for (var block : blocks().stream().filter(which).toList()) {
+            if (block.isCommands()) {
+                script.append("echo '== " + block.section() + "'\n" + block.text());
+            } else if (!block.file().isEmpty()) {
+                script.append("cat > " + block.file() + " << 'END OF FILE'\n" + block.text() + "END OF FILE\n");
+            }
         }
-        var file = Files.writeString(folder.resolve("script"), script.append(more));
-        command(folder.resolve("bin"));
-        if (hasOwnLoopback()) {
-            return run(folder, shell(file));
-        }
-        try (var channel = FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            channel.lock(); // the lock is held until the channel is closed
-            return run(folder, shell(file));
-        }
-    }
-
-    private static Done run(Path folder, List<String> command) throws IOException, InterruptedException {
-        var output = folder.resolve("said");
-        var process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectInput(new File("/dev/null")) // commands that read standard input would otherwise block
-                .redirectOutput(output.toFile());
-        process.environment().merge("PATH", folder.resolve("bin") + ":", (path, bin) -> bin + path);
-        process.environment().put("RINGSIM_JAVA_OPTS", OPTIONS);
-        var started = process.start();
-        boolean ended = started.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
-        started.descendants().forEach(ProcessHandle::destroyForcibly);
-        started.destroyForcibly();
-        return new Done(ended ? started.exitValue() : -1, Files.readString(output));
-    }
-
-    private static void command(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        var java = ProcessHandle.current().info().command().orElse("java");
-        var launcher = System.getProperty("ringsim.launcher");
-        var command = launcher != null
-                ? "'" + launcher + "'"
-                : java + " -XX:+UseSerialGC $RINGSIM_JAVA_OPTS -cp '" + System.getProperty("java.class.path")
-                        + "' io.ringsim.cli.Main";
-        Files.writeString(folder.resolve("ringsim"), "#!/bin/sh\nexec " + command + " \"$@\"\n");
-        Files.setPosixFilePermissions(folder.resolve("ringsim"), PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    /**
-     * Returns the command line that runs a script. Where permitted, the script gets its own loopback interface, so that
-     * the guide's ports are free.
-     */
-    public static List<String> shell(Path script) throws IOException, InterruptedException {
-        return hasOwnLoopback()
-                ? List.of("unshare", "--net", "sh", "-c", "ip link set lo up && exec sh " + script)
-                : List.of("sh", script.toString());
-    }
-
-    /** Returns true if a process can have its own loopback interface, on which the guide's ports are free. */
-    private static boolean hasOwnLoopback() throws IOException, InterruptedException {
-        var alone = new ProcessBuilder("sh", "-c", "unshare --net ip link set lo up")
-                .redirectErrorStream(true)
-                .start();
-        alone.getInputStream().readAllBytes();
-        return alone.waitFor() == 0;
+        var output = ShellScript.run(folder, OPTIONS, script + after);
+        return output.out() + output.err();
     }
 }

@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(HostLogs.class)
 class HostProcessTest {
     @TempDir
     private Path folder;
@@ -28,13 +30,12 @@ class HostProcessTest {
     void aHostTerminatesAfterItsNodesEvenIfTheActorSystemHangs() throws Exception {
         var file = Files.writeString(
                 folder.resolve("alone.conf"), """
-                akka.cluster.seed-node-timeout = 200ms
                 ringsim.host {
                   name = alone, port = %1$d, seeds = ["127.0.0.1:%1$d"], data-directory = "%2$s", admin.port = 0
                 }
-                """.formatted(TestLan.freePort(), folder.resolve("alone")));
+                """.formatted(TestPorts.reserve(), folder.resolve("alone")));
         var release = new CompletableFuture<Void>();
-        var host = HostProcess.start(HostConfig.read(file));
+        var host = TestHosts.start(file);
         host.system().systemActorOf(stopsOnlyAfter(release), "connections", Props.empty());
 
         host.stop();
@@ -44,7 +45,7 @@ class HostProcessTest {
         takeDirectory(HostConfig.read(file)).close();
 
         release.complete(null);
-        host.system().getWhenTerminated().toCompletableFuture().get(1, TimeUnit.MINUTES);
+        host.system().getWhenTerminated().toCompletableFuture().get(Wait.LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static Behavior<Void> stopsOnlyAfter(CompletableFuture<Void> release) {

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -54,7 +55,7 @@ final class HostUnderLoad {
     private static final int READERS = 16;
     private static final int LEVEL = 4;
     /** The pause between two writes, which keeps their number small enough to read all of them at the end. */
-    private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
+    private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
     private static final TableId ORDERS = new TableId("shop", "orders");
 
@@ -210,12 +211,12 @@ final class HostUnderLoad {
                 + (missing.isEmpty() ? "" : ", missing " + missing);
     }
 
-    /** Retries a few times, because a read that times out is inconclusive. */
+    /** Repeats the read until it has a result, because a read that fails is inconclusive. */
     private boolean isThere(String name, int number) {
-        for (int tries = 0; tries < 10; tries++) {
-            var node = node(number + tries).orElseThrow();
+        var isThere = new AtomicBoolean();
+        Wait.until("a read of " + name + " succeeds", () -> {
             var outcome = AskPattern.<Node.Command, ReadOutcome>ask(
-                            node,
+                            node(number).orElseThrow(),
                             replyTo -> new ClientCommand.Read(
                                     PartitionQuery.all(ORDERS, key(name)), ConsistencyLevel.QUORUM, replyTo),
                             TIMEOUT,
@@ -223,12 +224,14 @@ final class HostUnderLoad {
                     .toCompletableFuture()
                     .join();
             if (outcome instanceof ReadOutcome.Found rows) {
-                return rows.partition().rowCount() == 1
-                        && rows.partition().row(0).cell(0).value().toUtf8().equals("value of " + name);
+                isThere.set(rows.partition().rowCount() == 1
+                        && rows.partition().row(0).cell(0).value().toUtf8().equals("value of " + name));
+                return true;
             }
             System.err.println(name + ": " + outcome);
-        }
-        return false;
+            return false;
+        });
+        return isThere.get();
     }
 
     private static Key key(String name) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts pods as the Kubernetes manifests and the guide describe them, without Kubernetes. With
  * {@code -Dringsim.guide.whole=true}, a pod also comes back at another address, and a fourth pod joins and leaves.
  */
+@ExtendWith(HostLogs.class)
 class KubernetesManifestsTest {
     private static final String SECTION = "Kubernetes";
     private static final String NAMESPACE = "shop";
@@ -146,36 +148,37 @@ class KubernetesManifestsTest {
     @Tag("processes")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address")
     void thePodsFormARingThatADriverUsesAlsoWhileAPodIsDeleted() throws Exception {
-        try (var network = new StandInNetwork(folder)) {
-            network.createSecrets(SECTION);
-            var pods = new ArrayList<StandInMachine>();
-            for (int i = 0; i < Integer.parseInt(statefulSet.text("spec", "replicas")); i++) {
-                pods.add(startPod(network, i, network.address(20 + i)));
+        var network = new StandInNetwork(folder);
+        network.createSecrets(SECTION);
+        var pods = new ArrayList<StandInMachine>();
+        for (int i = 0; i < Integer.parseInt(statefulSet.text("spec", "replicas")); i++) {
+            pods.add(startPod(network, i, network.address(20 + i)));
+        }
+        for (var each : pods) {
+            awaitReady(each);
+        }
+        StandInMachine.awaitUp(pods);
+
+        var first = pods.get(0);
+        try (var session = network.connect(first.address(), cqlPort)) {
+            StandInNetwork.assertUses(session, addresses(pods));
+            assertThatThrownBy(network.anonymousDriver(first.address(), cqlPort)::build)
+                    .hasMessageContaining("requires authentication");
+            for (var port : container.elements("ports")) {
+                first.assertServesTls(port.text("containerPort"));
             }
-            for (var each : pods) {
-                awaitReady(each);
+            assertThat(exec(first, 0))
+                    .containsPattern("(?s)(UN .*){3}")
+                    .contains(pods.get(2).address());
+
+            delete(network, pods.remove(2));
+            StandInMachine.awaitUp(pods);
+
+            try (var later = network.connect(first.address(), cqlPort)) {
+                StandInNetwork.assertUses(later, addresses(pods));
             }
-
-            var first = pods.get(0);
-            try (var session = network.connect(first.address(), cqlPort)) {
-                StandInNetwork.assertUses(session, addresses(pods));
-                assertThatThrownBy(network.anonymousDriver(first.address(), cqlPort)::build)
-                        .hasMessageContaining("requires authentication");
-                for (var port : container.elements("ports")) {
-                    first.assertServesTls(port.text("containerPort"));
-                }
-                assertThat(exec(first, 0))
-                        .containsPattern("(?s)(UN .*){3}")
-                        .contains(pods.get(2).address());
-
-                delete(network, pods.remove(2));
-
-                try (var later = network.connect(first.address(), cqlPort)) {
-                    StandInNetwork.assertUses(later, addresses(pods));
-                }
-                if (Boolean.getBoolean("ringsim.guide.whole")) {
-                    recreateAndScale(network, pods, session);
-                }
+            if (Boolean.getBoolean("ringsim.guide.whole")) {
+                recreateAndScale(network, pods, session);
             }
         }
     }
@@ -185,10 +188,13 @@ class KubernetesManifestsTest {
         for (int i = 2; i <= 3; i++) {
             pods.add(startPod(network, i, network.address(30 + i)));
             awaitReady(pods.get(i));
+            StandInMachine.awaitUp(pods);
             StandInNetwork.assertUses(session, addresses(pods));
         }
+        pods.get(3).main().allowExit();
         assertThat(exec(pods.get(3), 3)).contains("\"completed\"");
-        assertThat(pods.remove(3).awaitExit()).isZero();
+        assertThat(pods.remove(3).main().awaitExit()).isZero();
+        StandInMachine.awaitUp(pods);
         StandInNetwork.assertUses(session, addresses(pods));
     }
 
@@ -201,7 +207,7 @@ class KubernetesManifestsTest {
     }
 
     /** Runs the guide's {@code kubectl exec} commands for a pod. */
-    private String exec(StandInMachine machine, int ordinal) throws IOException, InterruptedException {
+    private String exec(StandInMachine machine, int ordinal) throws IOException {
         var prefix = KUBECTL + "exec " + podName(ordinal) + " -- ";
         return machine.shell(String.join("\n", commands(SECTION, prefix)).replace(prefix, ""));
     }
@@ -274,7 +280,7 @@ class KubernetesManifestsTest {
 
     private void awaitReady(StandInMachine machine) {
         for (var probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
-            machine.await(probe + " succeeds", () -> probe(machine, probe) == 200);
+            Wait.until(probe + " of " + machine.address() + " succeeds", () -> probe(machine, probe) == 200);
         }
     }
 
@@ -292,7 +298,7 @@ class KubernetesManifestsTest {
                 .contains("\"completed\"");
         assertThat(probe(machine, "readinessProbe")).isEqualTo(503);
         assertThat(probe(machine, "livenessProbe")).isEqualTo(200);
-        assertThat(machine.terminate()).as(machine::log).isZero();
+        assertThat(machine.main().terminate()).isZero();
         assertThat(machine.log()).doesNotContain("unknown key", "Authentication is off");
         network.name(machine.address());
     }

@@ -3,13 +3,10 @@ package io.ringsim.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.typed.javadsl.AskPattern;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import io.ringsim.host.RingHost;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.streaming.channel.Tls;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,18 +15,18 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Tests connections to a host's Akka remoting port that do not come from another host. */
+@ExtendWith(HostLogs.class)
 class MessagePortTest {
-    private static final int TIMEOUT_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = (int) Wait.LIMIT.toMillis();
 
     @TempDir
     private Path folder;
@@ -61,23 +58,24 @@ class MessagePortTest {
 
     @Test
     void foreignConnectionsAreClosedAndLoggedOnceAndHostsKeepRunning() throws IOException {
-        int port = TestLan.freePort();
+        int port = TestPorts.reserve();
         try (var lines = new Lines();
                 var first = start("h1", port, port)) {
-            TestHost.await("the first host runs", () -> nodes(first) == 1);
+            Wait.until("the first host runs", () -> nodes(first) == 1);
 
             assertThat(closes(port, frame(Integer.MAX_VALUE))).isTrue();
             assertThat(closes(port, frame(-4))).isTrue();
             assertThat(closes(port, frame(1 << 30))).isTrue();
             assertThat(closes(port, noise())).isTrue();
-            assertThat(lines.count).hasValue(1);
+            Wait.untilAsserted(
+                    "one line is logged", () -> assertThat(lines.count).hasValue(1));
 
             var idle = new ArrayList<Socket>();
             for (int i = 0; i < 200; i++) {
                 idle.add(new Socket(InetAddress.getLoopbackAddress(), port));
             }
-            try (var second = start("h2", TestLan.freePort(), port)) {
-                TestHost.await("the hosts talk", () -> nodes(first) == 2 && nodes(second) == 2);
+            try (var second = start("h2", TestPorts.reserve(), port)) {
+                Wait.until("the hosts talk", () -> nodes(first) == 2 && nodes(second) == 2);
             }
             for (var socket : idle) {
                 socket.close();
@@ -86,9 +84,9 @@ class MessagePortTest {
     }
 
     @Test
-    void anOversizedFrameClosesATlsConnectionToo() throws IOException, InterruptedException {
-        int port = TestLan.freePort();
-        var keys = keyStore();
+    void anOversizedFrameClosesATlsConnectionToo() throws IOException {
+        int port = TestPorts.reserve();
+        var keys = TestHosts.createKeyStore(folder, "secret");
         var tls = """
                 akka.remote.artery { transport = tls-tcp, ssl.config-ssl-engine {
                   key-store = "%1$s", trust-store = "%1$s", protocol = "TLSv1.3", enabled-algorithms = [TLS_AES_256_GCM_SHA384]
@@ -99,24 +97,13 @@ class MessagePortTest {
                 .getSocketFactory();
         try (var lines = new Lines();
                 var host = start("h1", port, port, tls)) {
-            TestHost.await("the host runs", () -> nodes(host) == 1);
+            Wait.until("the host runs", () -> nodes(host) == 1);
 
             assertThat(closes(sockets.createSocket(InetAddress.getLoopbackAddress(), port), frame(Integer.MAX_VALUE)))
                     .isTrue();
-            assertThat(lines.count).hasValue(1);
+            Wait.untilAsserted(
+                    "one line is logged", () -> assertThat(lines.count).hasValue(1));
         }
-    }
-
-    private Path keyStore() throws IOException, InterruptedException {
-        var store = folder.resolve("hosts.p12");
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-        command.addAll(
-                List.of(("-genkeypair -alias host -dname CN=host -ext san=ip:127.0.0.1 -keyalg EC -storepass secret"
-                                + " -storetype PKCS12 -keystore " + store)
-                        .split(" ", -1)));
-        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
-        return store;
     }
 
     /**
@@ -161,27 +148,17 @@ class MessagePortTest {
     private HostProcess start(String name, int port, int seed, String more) throws IOException {
         var file = folder.resolve(name + ".conf");
         Files.writeString(file, """
-                akka.cluster.seed-node-timeout = 200ms
                 ringsim.host {
                   name = %s, port = %d, seeds = ["127.0.0.1:%d"], data-directory = "%s"
                   auto-bootstrap = off, ring-delay = 100ms, admin.port = 0
                   keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
                 }
-                akka.cluster { gossip-interval = 200ms, leader-actions-interval = 200ms }
                 %s
                 """.formatted(name, port, seed, folder.resolve(name), more));
-        return HostProcess.start(HostConfig.read(file));
+        return TestHosts.start(file);
     }
 
     private static int nodes(HostProcess host) {
-        return AskPattern.<RingHost.Command, RingHost.State>ask(
-                        host.host(),
-                        RingHost.GetState::new,
-                        Duration.ofMillis(TIMEOUT_MILLIS),
-                        host.system().scheduler())
-                .toCompletableFuture()
-                .join()
-                .endpoints()
-                .size();
+        return new RingHostFacade(host.system()).state().endpoints().size();
     }
 }

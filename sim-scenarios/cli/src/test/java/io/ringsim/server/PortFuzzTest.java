@@ -10,14 +10,12 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.ringsim.cql.server.Passwords;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.local.EmbeddedRing;
 import io.ringsim.host.local.RingLayout;
 import io.ringsim.live.LiveServer;
 import io.ringsim.sweep.cluster.SweepHost;
 import io.ringsim.sweep.cluster.SweepSecret;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
@@ -43,6 +42,7 @@ import org.slf4j.LoggerFactory;
  * sends other input.
  */
 @Isolated("measures the heap and counts the log lines of this JVM")
+@ExtendWith(HostLogs.class)
 class PortFuzzTest {
     private static final int ROUNDS = Integer.getInteger("ringsim.rounds", 2);
     private static final long SEED = Long.getLong("ringsim.seed", 1);
@@ -55,7 +55,7 @@ class PortFuzzTest {
     private static final int IDLE_PEERS = 270;
 
     private static final long MIB = 1 << 20;
-    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = (int) Wait.LIMIT.toMillis();
 
     @TempDir
     private Path folder = Path.of("");
@@ -70,17 +70,15 @@ class PortFuzzTest {
             }
         }
     };
-    private final Level level = root.getLevel();
 
     private record Ports(int artery, int stream, int cql, int admin) {
-        static Ports free() throws IOException {
-            return new Ports(TestLan.freePort(), TestLan.freePort(), TestLan.freePort(), TestLan.freePort());
+        static Ports free() {
+            return new Ports(TestPorts.reserve(), TestPorts.reserve(), TestPorts.reserve(), TestPorts.reserve());
         }
     }
 
     @BeforeEach
     void countWarnings() {
-        root.setLevel(Level.WARN);
         root.addAppender(appender);
         appender.start();
     }
@@ -88,13 +86,12 @@ class PortFuzzTest {
     @AfterEach
     void restoreLogging() {
         root.detachAppender(appender);
-        root.setLevel(level);
     }
 
     @Test
     void fuzzingLeavesTheHeapFlatAndTheHostServing() throws Exception {
         var ports = Ports.free();
-        var sweepPort = TestLan.freePort();
+        var sweepPort = TestPorts.reserve();
         var host = start(ports);
         try (var open = EmbeddedRing.start(RingLayout.ofNodes(1), 0, Optional.empty(), Passwords.NONE);
                 var page = LiveServer.start(0, () -> "page", Optional.empty());
@@ -104,7 +101,7 @@ class PortFuzzTest {
                         "build",
                         line -> {})) {
             int openCql = open.contactPoints().get(0).getPort();
-            TestHost.await("the host is ready", () -> status(ports.admin(), "/ready") == 200 && servesCql(ports.cql()));
+            Wait.until("the host is ready", () -> status(ports.admin(), "/ready") == 200 && servesCql(ports.cql()));
             var serializer = new ArteryMessageSerializer(
                     (ExtendedActorSystem) host.system().classicSystem());
             warnings.clear();
@@ -149,7 +146,7 @@ class PortFuzzTest {
             }
 
             // The allowance is for Artery's associations with the few unknown peers that it admits at a time.
-            TestHost.await("the heap is back at its level", () -> usedHeap() - before < 24 * MIB);
+            Wait.until("the heap is back at its level", () -> usedHeap() - before < 24 * MIB);
 
             // Akka also reports the first failure and the end of its connections to each of those peers.
             assertThat(warnings)
@@ -172,6 +169,7 @@ class PortFuzzTest {
                 ringsim.host {
                   name = h1, port = %1$d, seeds = ["127.0.0.1:%1$d"], stream-port = %2$d, cql-port = %3$d, admin.port = %4$d
                   data-directory = "%5$s", cql-users = "%6$s", admin.token-file = "%7$s", ring-delay = 100ms
+                  gc-warn-threshold = 1h, disk-warnings.sync = 1h # only warnings about the attacks count
                 }
                 """.formatted(
                         ports.artery(),
@@ -181,7 +179,7 @@ class PortFuzzTest {
                         folder.resolve("h1"),
                         secret("users", "ann=secret"),
                         secret("token", "a".repeat(32)));
-        return HostProcess.start(HostConfig.read(Files.writeString(folder.resolve("h1.conf"), text)));
+        return TestHosts.start(Files.writeString(folder.resolve("h1.conf"), text));
     }
 
     private Path secret(String name, String text) throws IOException {
@@ -209,14 +207,11 @@ class PortFuzzTest {
         }
     }
 
-    private static int status(int port, String path) {
+    private static int status(int port, String path) throws IOException {
         var request = "GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\n\r\n";
-        try {
-            return Integer.parseInt(
-                    new String(ask(port, PortAttacks.ascii(request), 12), StandardCharsets.US_ASCII).substring(9));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        var response = new String(ask(port, PortAttacks.ascii(request), 12), StandardCharsets.US_ASCII);
+        assertThat(response).as("the response to %s", path).hasSize(12);
+        return Integer.parseInt(response.substring(9));
     }
 
     /** Returns true if the port answers OPTIONS with SUPPORTED. */

@@ -16,7 +16,6 @@ import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.host.RingHost;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Mode;
@@ -26,11 +25,9 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -40,25 +37,25 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replaces the hosts of a cluster one by one after each loses its data directory, until no data is on its original
  * host. Streaming between the hosts uses TLS.
  */
+@ExtendWith(HostLogs.class)
 class ReplaceHostTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Wait.LIMIT;
     private static final TableId ORDERS = new TableId("shop", "orders");
     private static final int ROWS = 20;
-    private static final String KEY_STORE = "hosts.p12";
+    private static final String KEY_STORE = "host.p12";
 
     @TempDir
     private Path folder;
 
     private final SortedMap<String, HostProcess> hosts = new TreeMap<>();
-    private final int seed = freePort();
-
-    ReplaceHostTest() throws IOException {}
+    private final int seed = TestPorts.reserve();
 
     @AfterEach
     void stopAll() throws IOException {
@@ -68,13 +65,13 @@ class ReplaceHostTest {
     }
 
     @Test
-    void theDataOfADeadHostIsStreamedOverTlsToItsReplacements() throws IOException, InterruptedException {
-        keyStore();
+    void theDataOfADeadHostIsStreamedOverTlsToItsReplacements() throws IOException {
+        TestHosts.createKeyStore(folder, "secret");
         for (var name : List.of("h1", "h2", "h3")) {
-            start(name, name.equals("h1") ? seed : freePort(), "auto-bootstrap = off");
+            start(name, name.equals("h1") ? seed : TestPorts.reserve(), "auto-bootstrap = off");
             awaitSettled(name);
         }
-        TestHost.await("all are up", () -> up("h1") == 2);
+        awaitAllUp();
         for (int row = 0; row < ROWS; row++) {
             var written = this.<WriteOutcome>ask("h1", write(row));
             assertThat(written).isInstanceOf(WriteOutcome.Written.class);
@@ -82,15 +79,16 @@ class ReplaceHostTest {
         var tokens = tokens("h1", "h3-1");
 
         loseDirectory("h3");
-        start("h4", freePort(), "replace { h4-1 = h3-1 }");
+        start("h4", TestPorts.reserve(), "replace { h4-1 = h3-1 }");
         awaitSettled("h4");
-        TestHost.await("the replaced is forgotten", () -> endpoint("h1", "h3-1").isEmpty());
+        awaitAllUp();
+        Wait.until("the replaced is forgotten", () -> endpoint("h1", "h3-1").isEmpty());
         assertThat(tokens("h1", "h4-1")).isEqualTo(tokens);
 
         loseDirectory("h2");
-        start("h2", freePort(), "replace { h2-1 = h2-1 }");
+        start("h2", TestPorts.reserve(), "replace { h2-1 = h2-1 }");
         awaitSettled("h2");
-        TestHost.await("all are up", () -> up("h1") == 2);
+        awaitAllUp();
         for (int row = 0; row < ROWS; row++) {
             assertThat(this.<ReadOutcome>ask("h1", read(row))).isInstanceOf(ReadOutcome.Found.class);
         }
@@ -99,7 +97,6 @@ class ReplaceHostTest {
     private void start(String name, int port, String more) throws IOException {
         var file = folder.resolve(name + ".conf");
         Files.writeString(file, """
-            akka.cluster.seed-node-timeout = 200ms
             ringsim.host {
               name = %s
               port = %d
@@ -108,7 +105,6 @@ class ReplaceHostTest {
               num-tokens = 4
               ring-delay = 100ms
               replace-delay = 100ms
-              bootstrap-retry = 1s
               keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 2 }, tables = [orders] }
               admin.port = 0
               stream-tls {
@@ -117,48 +113,22 @@ class ReplaceHostTest {
               }
               %s
             }
-            akka.cluster {
-              gossip-interval = 200ms
-              leader-actions-interval = 200ms
-              periodic-tasks-initial-delay = 100ms
-            }
             """.formatted(name, port, seed, folder.resolve(name), folder.resolve(KEY_STORE), more));
-        hosts.put(name, HostProcess.start(HostConfig.read(file)));
-    }
-
-    /** Creates one key pair that all hosts use and trust. */
-    private void keyStore() throws IOException, InterruptedException {
-        var keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        var options = "-genkeypair -alias host -dname CN=host -ext san=ip:127.0.0.1 -keyalg EC -storepass secret"
-                + " -storetype PKCS12 -keystore " + KEY_STORE;
-        var command = new ArrayList<>(List.of(keytool));
-        command.addAll(List.of(options.split(" ")));
-        var made = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .inheritIO()
-                .start();
-        assertThat(made.waitFor()).isZero();
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
+        hosts.put(name, TestHosts.start(file));
     }
 
     /** First waits until all hosts vote, because two voters lose their majority with either directory. */
     private void loseDirectory(String name) throws IOException {
-        var nodes = hosts.keySet().stream().map(host -> new NodeId(host + "-1")).toList();
-        TestHost.await(
+        Wait.until(
                 "all hosts vote",
-                () -> hosts.keySet().stream().allMatch(host -> voters(host).containsAll(nodes)));
+                () -> hosts.keySet().stream().allMatch(host -> voters(host).containsAll(nodes())));
         stop(name);
         try (var files = Files.walk(folder.resolve(name))) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
         }
-        TestHost.await(name + " is down", () -> up("h1") == hosts.size() - 1);
+        awaitAllUp();
     }
 
     private void stop(String name) throws IOException {
@@ -185,8 +155,24 @@ class ReplaceHostTest {
                 .join();
     }
 
+    /** Waits until each host sees exactly the running hosts up, as members. */
+    private void awaitAllUp() {
+        var nodes = nodes();
+        for (var host : hosts.keySet()) {
+            Wait.untilAsserted(host + " sees only " + nodes + " up", () -> {
+                var knowledge = this.<Node.State>ask(host, Node.GetState::new).knowledge();
+                assertThat(knowledge.up()).hasSize(nodes.size() - 1).isSubsetOf(nodes);
+                assertThat(knowledge.view().ring().nodes()).containsAll(nodes);
+            });
+        }
+    }
+
+    private List<NodeId> nodes() {
+        return hosts.keySet().stream().map(host -> new NodeId(host + "-1")).toList();
+    }
+
     private void awaitSettled(String host) {
-        TestHost.await(
+        Wait.until(
                 host + " is a member", () -> state(host).nodes().stream().allMatch(node -> node.mode() == Mode.NORMAL));
     }
 
@@ -206,11 +192,6 @@ class ReplaceHostTest {
                 .metadata()
                 .committed();
         return entry.map(ClusterMetadata::voterNames).orElse(List.of());
-    }
-
-    /** Returns the number of other nodes that the host's node sees as up. */
-    private int up(String host) {
-        return this.<Node.State>ask(host, Node.GetState::new).knowledge().up().size();
     }
 
     private <T> T ask(String host, Function<ActorRef<T>, Node.Command> question) {

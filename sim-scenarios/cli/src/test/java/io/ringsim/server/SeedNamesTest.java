@@ -2,31 +2,23 @@ package io.ringsim.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.HostedNode;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.operation.Operation;
 import java.io.IOException;
-import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how real hosts find each other before there is a ring. */
+@ExtendWith(HostLogs.class)
 class SeedNamesTest {
     @TempDir
     private Path folder;
 
-    private final int firstPort = freePort();
-    private final int secondPort = freePort();
-
-    SeedNamesTest() throws IOException {}
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
+    private final int firstPort = TestPorts.reserve();
+    private final int secondPort = TestPorts.reserve();
 
     @Test
     void seedsByNameReachHostsByNumberAndViceVersaAndInitFoundsTheirRing() throws IOException {
@@ -34,15 +26,17 @@ class SeedNamesTest {
                 var two = start("h2", "localhost", secondPort)) {
             var first = new RingHostFacade(one.system());
             var second = new RingHostFacade(two.system());
-            TestHost.await("the hosts have met", () -> reason(second).contains("have met: h1, h2"));
+            Wait.until("the hosts have met", () -> reason(second).contains("have met: h1, h2"));
 
             assertThat(second.init().join()).isInstanceOf(Operation.Completed.class);
 
-            TestHost.await(
+            Wait.until(
                     "both nodes serve",
                     () -> first.state().nodes().stream().allMatch(HostedNode::isSettled)
                             && second.state().nodes().stream().allMatch(HostedNode::isSettled));
-            assertThat(first.state().endpoints()).hasSize(2);
+            Wait.until(
+                    "the first host knows both nodes",
+                    () -> first.state().endpoints().size() == 2);
             assertThat(first.init().join()).isInstanceOf(Operation.Refused.class);
         }
     }
@@ -57,11 +51,7 @@ class SeedNamesTest {
               name = %s, listen-address = "%s", port = %d, data-directory = "%s", admin.port = 0
               seeds = ["localhost:%d", "127.0.0.1:%d"], initial-hosts = manual
             }
-            akka.cluster {
-              seed-node-timeout = 500ms
-              gossip-interval = 200ms, leader-actions-interval = 200ms, periodic-tasks-initial-delay = 100ms
-            }
             """.formatted(name, address, port, folder.resolve(name), firstPort, secondPort);
-        return HostProcess.start(HostConfig.of(Path.of(name + ".conf"), ConfigFactory.parseString(text)));
+        return TestHosts.start(Files.writeString(folder.resolve(name + ".conf"), text));
     }
 }

@@ -7,7 +7,6 @@ import io.ringsim.cli.Main;
 import io.ringsim.runtime.OtherJvm;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -35,16 +32,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandInMachine {
     private static final int ADMIN_PORT = 7180;
-    private static final int TIMEOUT_SECONDS = 120;
     private static final Pattern PATH = Pattern.compile(
             "/(etc/ringsim|etc/systemd|opt/ringsim|run/ringsim|run/secrets|usr/local/bin|var/lib/ringsim)");
 
     private final StandInNetwork network;
     private final Path root;
     private final String address;
-    private final int adminPort = TestLan.freePort();
+    private final int adminPort = TestPorts.reserve();
     private final Map<String, String> environment = new TreeMap<>();
-    private @Nullable Process main;
+    private @Nullable ChildProcess main;
 
     StandInMachine(StandInNetwork network, Path root, String address) throws IOException {
         this.network = network;
@@ -97,8 +93,13 @@ final class StandInMachine {
         return this;
     }
 
-    /** Writes an executable jar whose manifest names the classes of this build. */
+    /** Links to the packaged jar, or else writes an executable jar whose manifest names the classes of this build. */
     static void writeJar(Path jar) throws IOException {
+        var packaged = PackagedJar.find();
+        if (packaged.isPresent()) {
+            Files.createSymbolicLink(jar, packaged.get().toAbsolutePath());
+            return;
+        }
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, Main.class.getName());
@@ -121,71 +122,58 @@ final class StandInMachine {
         process.environment().putAll(environment);
         var first = file("/usr/local/bin") + ":" + OtherJvm.thisJavaHome().resolve("bin") + ":";
         process.environment().merge("PATH", first, (path, added) -> added + path);
-        process.environment()
-                .put(
-                        "_JAVA_OPTIONS",
-                        "-XX:TieredStopAtLevel=1 -Xmn32m -Xmx384m -Dringsim.host.ring-delay=1s"
-                                + " -Dsun.net.inetaddr.ttl=0 -Djdk.net.hosts.file=" + network.hostsFile());
+        var options = new ArrayList<>(TestHosts.OPTIONS);
+        options.addAll(PackagedJar.archiveOptions());
+        options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xmn32m", "-Xmx384m"));
+        options.addAll(List.of("-Dsun.net.inetaddr.ttl=0", "-Djdk.net.hosts.file=" + network.hostsFile()));
+        process.environment().put("_JAVA_OPTIONS", String.join(" ", options));
         return process;
     }
 
     /** Starts the main process. */
     void start(List<String> command) throws IOException {
-        main = process(command).redirectOutput(file("/log").toFile()).start();
-        Runtime.getRuntime().addShutdownHook(new Thread(main::destroyForcibly)); // if the build is interrupted
+        main = ChildProcess.start(
+                name(), process(command).redirectOutput(file("/main.log").toFile()));
+    }
+
+    private String name() {
+        return String.valueOf(root.getFileName());
     }
 
     /** Runs a command, which must succeed, and returns its output. */
-    String run(List<String> command) throws IOException, InterruptedException {
-        var process = process(command).redirectOutput(file("/output").toFile()).start();
-        int exitCode = exitCode(process);
-        var output = Files.readString(file("/output"));
-        assertThat(exitCode).as("%s: %s", command, output).isZero();
-        return output;
+    String run(List<String> command) throws IOException {
+        var output = file("/command.log");
+        var process =
+                ChildProcess.start(command + " on " + name(), process(command).redirectOutput(output.toFile()));
+        assertThat(process.awaitExit())
+                .as("the exit code of %s on %s", command, name())
+                .isZero();
+        return Files.readString(output);
     }
 
-    String shell(String script) throws IOException, InterruptedException {
+    String shell(String script) throws IOException {
         return run(List.of("sh", "-ec", script));
     }
 
-    private static int exitCode(Process process) throws InterruptedException {
-        boolean hasEnded = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-        return hasEnded ? process.exitValue() : -1;
+    ChildProcess main() {
+        return requireNonNull(main);
     }
 
-    /** Waits until the main process has ended, and returns its exit code. */
-    int awaitExit() throws InterruptedException {
-        return exitCode(requireNonNull(main));
+    String log() throws IOException {
+        return Files.readString(file("/main.log"));
     }
 
-    /** Sends SIGTERM to the main process, and returns its exit code. */
-    int terminate() throws InterruptedException {
-        requireNonNull(main).destroy();
-        return awaitExit();
-    }
-
-    void kill() {
-        if (main != null) {
-            main.destroyForcibly().onExit().join();
+    /** Waits until all machines are ready, and see exactly each other's nodes up. */
+    static void awaitUp(List<StandInMachine> machines) {
+        for (var machine : machines) {
+            Wait.untilAsserted(machine.name() + " is ready, and sees the others up", () -> {
+                assertThat(machine.status("https", ADMIN_PORT, "/ready")).isEqualTo(200);
+                assertThat(machine.page("https", ADMIN_PORT, "/status?format=text")
+                                .lines())
+                        .filteredOn(line -> line.startsWith("UN"))
+                        .hasSameSizeAs(machines);
+            });
         }
-    }
-
-    String log() {
-        try {
-            return Files.readString(file("/log"));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-    }
-
-    /** Waits for a condition, and fails at once if the main process ends. */
-    void await(String what, BooleanSupplier condition) {
-        TestHost.await(root.getFileName() + ": " + what, () -> {
-            assertThat(requireNonNull(main).isAlive()).as(this::log).isTrue();
-            return condition.getAsBoolean();
-        });
     }
 
     /** Returns the status of a response from outside the machine, or 0 if there is no response. */
@@ -211,7 +199,7 @@ final class StandInMachine {
         var connection = (HttpsURLConnection) uri.toURL().openConnection();
         connection.setSSLSocketFactory(network.tls().getSocketFactory());
         connection.setHostnameVerifier((name, session) -> true); // like the kubelet, which connects by address
-        connection.setReadTimeout(TIMEOUT_SECONDS * 1000);
+        connection.setReadTimeout((int) Wait.LIMIT.toMillis());
         return connection;
     }
 
@@ -219,7 +207,7 @@ final class StandInMachine {
     void assertServesTls(String port) throws IOException {
         try (var socket =
                 (SSLSocket) network.tls().getSocketFactory().createSocket(address, Integer.parseInt(localized(port)))) {
-            socket.setSoTimeout(TIMEOUT_SECONDS * 1000);
+            socket.setSoTimeout((int) Wait.LIMIT.toMillis());
             socket.startHandshake();
             assertThat(socket.getSession().getPeerPrincipal().getName()).isEqualTo("CN=RingSim host");
         }

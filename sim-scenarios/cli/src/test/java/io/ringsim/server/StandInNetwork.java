@@ -6,20 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
-import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
-import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.EndPoint;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import io.ringsim.streaming.channel.Tls;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -30,21 +25,17 @@ import javax.net.ssl.SSLEngine;
  * Stands in for the network of a deployment: loopback addresses for those of containers and machines, and a hosts file
  * for DNS. It also has the operator's copy of {@code examples/deployment}. Works on Linux only.
  */
-final class StandInNetwork implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
+final class StandInNetwork {
     private final Path folder;
     private final String subnet;
 
     /** The names of each address. A reverse lookup returns the first. */
     private final Map<String, List<String>> names = new ConcurrentSkipListMap<>();
 
-    private final List<StandInMachine> machines = new ArrayList<>();
-
     StandInNetwork(Path folder) throws IOException {
-        long pid = ProcessHandle.current().pid();
+        int id = TestPorts.reserve(); // unique among concurrent tests
         this.folder = folder;
-        this.subnet = "127." + (1 + pid / 256 % 254) + "." + pid % 256 + ".";
+        this.subnet = "127." + id / 256 + "." + id % 256 + ".";
         Files.createDirectories(directory());
         for (var file : List.of("create-secrets.sh", "host.conf", "host.env", "ringsim", "ringsim.service")) {
             Files.copy(
@@ -87,13 +78,11 @@ final class StandInNetwork implements AutoCloseable {
     }
 
     StandInMachine machine(String name, String address) throws IOException {
-        var machine = new StandInMachine(this, folder.resolve(name), address);
-        machines.add(machine);
-        return machine;
+        return new StandInMachine(this, folder.resolve(name), address);
     }
 
     /** Runs the guide's command that creates the secrets. */
-    void createSecrets(String section) throws IOException, InterruptedException {
+    void createSecrets(String section) throws IOException {
         machine("operator", "127.0.0.1")
                 .shell(DeploymentFiles.commands(section, "./create-secrets.sh").get(0));
     }
@@ -105,30 +94,18 @@ final class StandInNetwork implements AutoCloseable {
     /** Returns a driver without credentials that verifies each node by its reverse DNS name, as the default one does. */
     CqlSessionBuilder anonymousDriver(String address, int port) throws IOException {
         var context = tls();
-        var config = DriverConfigLoader.programmaticBuilder()
-                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)
-                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, TIMEOUT)
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, TIMEOUT)
-                .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
-                .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
-                .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
-                .build();
-        return CqlSession.builder()
-                .withConfigLoader(config)
-                .addContactPoint(new InetSocketAddress(InetAddress.getByName(address), port))
-                .withLocalDatacenter("dc1")
-                .withSslEngineFactory(new ProgrammaticSslEngineFactory(context) {
-                    @Override
-                    public SSLEngine newSslEngine(EndPoint node) {
-                        var known = names.getOrDefault(addressOf(node), List.of());
-                        var engine = context.createSSLEngine(known.isEmpty() ? addressOf(node) : known.get(0), port);
-                        engine.setUseClientMode(true);
-                        var parameters = engine.getSSLParameters();
-                        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-                        engine.setSSLParameters(parameters);
-                        return engine;
-                    }
-                });
+        return TestHosts.driver(address, port).withSslEngineFactory(new ProgrammaticSslEngineFactory(context) {
+            @Override
+            public SSLEngine newSslEngine(EndPoint node) {
+                var known = names.getOrDefault(addressOf(node), List.of());
+                var engine = context.createSSLEngine(known.isEmpty() ? addressOf(node) : known.get(0), port);
+                engine.setUseClientMode(true);
+                var parameters = engine.getSSLParameters();
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
+                engine.setSSLParameters(parameters);
+                return engine;
+            }
+        });
     }
 
     /** Connects a driver as the user that {@code create-secrets.sh} created. */
@@ -141,7 +118,7 @@ final class StandInNetwork implements AutoCloseable {
 
     /** Waits until the driver is connected to exactly these addresses, and writes and reads through each of them. */
     static void assertUses(CqlSession session, List<String> addresses) {
-        TestHost.await(
+        Wait.until(
                 "the driver is connected to " + addresses,
                 () -> session.getMetadata().getNodes().values().stream()
                         .filter(node -> node.getOpenConnections() > 0)
@@ -166,10 +143,5 @@ final class StandInNetwork implements AutoCloseable {
 
     static String addressOf(EndPoint node) {
         return ((InetSocketAddress) node.resolve()).getAddress().getHostAddress();
-    }
-
-    @Override
-    public void close() {
-        machines.forEach(StandInMachine::kill);
     }
 }

@@ -4,28 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
-import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.ringsim.host.Readiness;
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.spi.Maintenance;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries the super column families of a host that was started from a {@code storage-conf.xml}. */
+@ExtendWith(HostLogs.class)
 class SuperColumnFamilyTest {
     private static final String SECOND_DIRECTORY = "<DataFileDirectory>FOLDER/second</DataFileDirectory>";
     private static final String FILE = """
@@ -57,17 +53,11 @@ class SuperColumnFamilyTest {
             "10000000-0000-4000-8000-000000000000",
             "20000000-0000-1000-8000-000000000000");
 
-    private int storagePort;
-    private int clientPort;
+    private final int storagePort = TestPorts.reserve();
+    private final int clientPort = TestPorts.reserve();
 
     @TempDir
     private Path folder;
-
-    @BeforeEach
-    void choosePorts() throws IOException {
-        storagePort = TestLan.freePort();
-        clientPort = TestLan.freePort();
-    }
 
     @Test
     void subcolumnsAreOrderedByBothComparatorsInMemtablesAndInSeveralDirectories() throws IOException {
@@ -141,25 +131,15 @@ class SuperColumnFamilyTest {
                 .replace("</Storage>", "<RpcTimeoutInMillis>60000</RpcTimeoutInMillis></Storage>");
         var read = StorageConfHost.of(Files.writeString(folder.resolve("storage-conf.xml"), text))
                 .config();
+        var akka = ConfigFactory.parseString("akka.cluster.seed-node-timeout = 200ms")
+                .withFallback(read.akka());
         var anyPort = new HostConfig.Admin("127.0.0.1", 0, Optional.empty(), Optional.empty());
-        return HostProcess.start(new HostConfig(read.name(), read.settings(), anyPort, read.akka(), List.of()));
+        return TestHosts.start(new HostConfig(read.name(), read.settings(), anyPort, akka, List.of()));
     }
 
     private CqlSession connect(HostProcess host) {
-        var facade = new RingHostFacade(host.system());
-        TestHost.await(
-                "the host is ready",
-                () -> Readiness.notReadyReason(facade.ring(Partitioner.RANDOM)).isEmpty());
-        var config = DriverConfigLoader.programmaticBuilder()
-                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofMinutes(1))
-                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofMinutes(1))
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofMinutes(1))
-                .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
-                .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
-                .build();
-        return CqlSession.builder()
-                .withConfigLoader(config)
-                .addContactPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), clientPort))
+        TestHosts.awaitReady(host, Partitioner.RANDOM);
+        return TestHosts.driver("127.0.0.1", clientPort)
                 .withLocalDatacenter("0")
                 .build();
     }

@@ -4,24 +4,18 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.Main;
-import io.ringsim.runtime.OtherJvm;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,22 +23,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestHost {
     static final String TOKEN = "0123456789abcdef";
-    private static final long TIMEOUT_SECONDS = 120;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+    private final HttpClient http = HttpClient.newHttpClient();
     private final Path folder;
     private final String name;
     private final TestLan.Place place;
-    private final List<String> options = new ArrayList<>();
+    private final List<String> options = new ArrayList<>(TestHosts.OPTIONS);
     private int lives;
-    private @Nullable Process process;
-    private @Nullable BufferedReader output;
+    private @Nullable ChildProcess process;
 
     private TestHost(Path folder, String name, TestLan.Place place) {
         this.folder = folder;
         this.name = name;
         this.place = place;
+        options.addAll(List.of(
+                "-Xmx384m",
+                "-Dringsim.log=WARN",
+                "-Dringsim.log.own=INFO",
+                "-Dringsim.log.time=%date{HH:mm:ss.SSS} ",
+                TestHosts.DETECT_FAILURES));
     }
 
     /** Writes the host's configuration file. */
@@ -68,7 +65,9 @@ final class TestHost {
               admin { address = "%s", port = %d, token-file = "%s" }
               commitlog-sync = batch
               ring-delay = 2s
-              bootstrap-retry = 1s
+              # Requests to a host that has failed must expire.
+              write-request-timeout = 2s
+              read-request-timeout = 5s
             }
             """.formatted(
                         name,
@@ -113,18 +112,16 @@ final class TestHost {
 
     private void launch(Class<?> main, String... arguments) throws IOException {
         var command = new ArrayList<>(place.command());
-        command.addAll(List.of(ProcessHandle.current().info().command().orElse("java"), "-Xmx384m"));
-        command.addAll(OtherJvm.QUICK);
-        command.addAll(options);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
-        command.addAll(List.of(arguments));
-        var started = new ProcessBuilder(command)
+        command.addAll(ChildProcess.java(options, main, arguments));
+        var builder = new ProcessBuilder(command)
+                .redirectOutput(replies().toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve(name + ".err").toFile()))
-                .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly)); // if the build is interrupted
-        process = started;
-        output = new BufferedReader(new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8));
+                        folder.resolve(name + ".log").toFile()));
+        process = ChildProcess.start(name, builder);
+    }
+
+    private Path replies() {
+        return folder.resolve(name + ".replies");
     }
 
     /** Adds a JVM option for the processes that are started later. */
@@ -132,52 +129,56 @@ final class TestHost {
         options.add(option);
     }
 
-    /** Returns true if the host has a process, which may be frozen. */
-    boolean isAlive() {
-        return process != null && process.isAlive();
-    }
-
-    private Process running() {
+    private ChildProcess running() {
         return requireNonNull(process, name + " was not started");
     }
 
-    void kill() throws InterruptedException {
-        running().destroyForcibly().waitFor();
+    void kill() {
+        running().kill();
     }
 
     /** Sends SIGTERM, and returns the exit code. */
-    int terminate() throws InterruptedException {
-        running().toHandle().destroy();
-        return end("").code();
+    int terminate() {
+        return running().terminate();
     }
 
-    void signal(String which) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + which, Long.toString(running().pid()))
-                .start()
-                .waitFor();
+    void signal(String which) throws IOException {
+        running().signal(which);
     }
 
     /** Sends a command to the process and returns the reply. */
     String tell(String command) throws IOException {
-        var input = running().getOutputStream();
-        input.write((command + "\n").getBytes(StandardCharsets.UTF_8));
-        input.flush();
-        return String.valueOf(requireNonNull(output).readLine());
+        int before = Files.readString(replies()).length();
+        running().send(command);
+        Wait.until(
+                name + " replies to " + command,
+                () -> Files.readString(replies()).indexOf('\n', before) >= 0);
+        return lastLine(Files.readString(replies()));
+    }
+
+    /** Starts the writes of a {@link HostUnderLoad}, and waits until the first is acknowledged. */
+    void startWriting() throws IOException {
+        long before = acknowledged().toFile().length();
+        assertThat(tell("write")).isEqualTo("writing");
+        Wait.until(
+                name + " has acknowledged a write",
+                () -> acknowledged().toFile().length() > before);
     }
 
     /** Stops the host gracefully. */
-    End stop() throws IOException, InterruptedException {
-        return end(tell("stop"));
+    End stop() throws IOException {
+        running().send("stop");
+        return awaitEnd();
     }
 
     /** Waits until the process exits on its own. */
-    End awaitEnd() throws IOException, InterruptedException {
-        return end(String.valueOf(requireNonNull(output).readLine()));
+    End awaitEnd() throws IOException {
+        int code = running().awaitExit();
+        return new End(lastLine(Files.readString(replies())), code);
     }
 
-    private End end(String last) throws InterruptedException {
-        boolean ended = running().waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        return new End(last, ended ? running().exitValue() : -1);
+    private static String lastLine(String text) {
+        return text.lines().reduce("", (before, last) -> last);
     }
 
     /** The last output line and the exit code of a process. */
@@ -208,52 +209,25 @@ final class TestHost {
         }
     }
 
-    void end() {
-        if (process != null) {
-            process.destroyForcibly();
-        }
-    }
-
-    boolean isReady() {
-        try {
-            return get("/ready").statusCode() == 200;
-        } catch (IOException notYet) {
-            return false;
-        }
-    }
-
+    /** Repeats a GET request until it succeeds, and returns the body. */
     String page(String path) {
-        try {
-            return get(path).body();
-        } catch (IOException failed) {
-            return "";
-        }
+        var body = new AtomicReference<>("");
+        Wait.untilAsserted(name + " serves " + path, () -> body.set(get(path)));
+        return requireNonNull(body.get());
     }
 
-    private HttpResponse<String> get(String path) throws IOException {
-        return send(HttpRequest.newBuilder(uri(path))
+    /** The timeout is short, because a request that a partition has swallowed must be repeated. */
+    private String get(String path) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(uri(path))
                 .timeout(Duration.ofSeconds(10))
-                .build());
-    }
-
-    String post(String path) throws IOException {
-        return send(HttpRequest.newBuilder(uri(path))
-                        .header("Authorization", "Bearer " + TOKEN)
-                        .POST(HttpRequest.BodyPublishers.noBody())
-                        .build())
-                .body();
+                .build();
+        var response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
     }
 
     private URI uri(String path) {
         return URI.create("http://" + place.address() + ":" + place.admin() + path);
-    }
-
-    private HttpResponse<String> send(HttpRequest request) throws IOException {
-        try {
-            return http.send(request, HttpResponse.BodyHandlers.ofString());
-        } catch (InterruptedException stopped) {
-            throw new UncheckedIOException(new IOException(stopped));
-        }
     }
 
     /** Returns the number of nodes that the host sees as up. */
@@ -261,33 +235,30 @@ final class TestHost {
         return page("/status").lines().filter(line -> line.contains("\"Up\"")).count();
     }
 
-    /** Starts an operation, such as {@code repair?node=h1-1}, and waits until it completes. */
-    void operate(String request) throws IOException {
-        assertThat(post("/admin/" + request).lines().reduce("", (before, last) -> last))
-                .as(request)
-                .contains("\"completed\"");
+    /** Starts an operation, such as {@code repair?node=h1-1}, waits until it completes, and returns its steps. */
+    String operate(String operation) {
+        var request = HttpRequest.newBuilder(uri("/admin/" + operation))
+                .header("Authorization", "Bearer " + TOKEN)
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
+        var steps = http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .orTimeout(Wait.LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .join()
+                .body();
+        assertThat(lastLine(steps)).as("%s: %s", operation, steps).contains("\"completed\"");
+        return steps;
     }
 
+    /** Waits until all hosts are ready at the same time, and each sees exactly that many nodes up, all of them NORMAL. */
     static void awaitUp(List<TestHost> hosts, int nodes) {
-        for (var host : hosts) {
-            await(
-                    host.name() + " is ready and sees " + nodes + " nodes up",
-                    () -> host.isReady() && host.nodesUp() == nodes);
-        }
-    }
-
-    /** Waits until a condition is true. */
-    static void await(String what, BooleanSupplier condition) {
-        await(what, Duration.ofSeconds(TIMEOUT_SECONDS), condition);
-    }
-
-    static void await(String what, Duration timeout, BooleanSupplier condition) {
-        long end = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("timed out waiting until " + what);
+        Wait.untilAsserted("all hosts are ready, and see " + nodes + " nodes up", () -> {
+            for (var host : hosts) {
+                host.get("/ready");
+                assertThat(host.get("/status?format=text").lines().filter(line -> line.matches("U[A-Z] .*")))
+                        .as("the nodes that %s sees up", host.name)
+                        .hasSize(nodes)
+                        .allMatch(line -> line.startsWith("UN"));
             }
-            LockSupport.parkNanos(50_000_000);
-        }
+        });
     }
 }

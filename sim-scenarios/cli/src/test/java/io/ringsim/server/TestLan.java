@@ -1,7 +1,6 @@
 package io.ringsim.server;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +21,10 @@ final class TestLan implements AutoCloseable {
         }
     }
 
-    private final String name = "rs" + ProcessHandle.current().pid();
+    /** Unique among concurrent tests. The kernel deletes an interface asynchronously, so no name is used twice. */
+    private final int id = TestPorts.reserve() - TestPorts.FIRST;
 
-    /** A subnet of the range reserved for network testing (RFC 2544). Each process uses a different subnet. */
-    private final String subnet = "198." + (18 + pid() % 2) + "." + (pid() / 2 % 256) + ".";
+    private final String name = "rs" + ProcessHandle.current().pid() + "-" + id;
 
     private final List<String> namespaces = new ArrayList<>();
     private final Optional<String> disconnectUnsupportedReason;
@@ -36,8 +35,9 @@ final class TestLan implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(sweeper);
     }
 
-    private static long pid() {
-        return ProcessHandle.current().pid();
+    /** Returns an address in this network's /28 of 198.18.0.0/15, which is reserved for testing (RFC 2544). */
+    private String address(int number) {
+        return "198." + (18 + id / 4096) + "." + (id / 16 % 256) + "." + (id % 16 * 16 + number);
     }
 
     private Optional<String> install() {
@@ -48,7 +48,7 @@ final class TestLan implements AutoCloseable {
             ip("link add " + name + " type veth peer name root netns " + name);
             ip("-n " + name + " link set root master br0");
             ip("-n " + name + " link set root up");
-            ip("addr add " + subnet + "1/24 dev " + name);
+            ip("addr add " + address(1) + "/28 dev " + name);
             ip("link set " + name + " up");
             return Optional.empty();
         } catch (IOException refused) {
@@ -65,14 +65,14 @@ final class TestLan implements AutoCloseable {
     /** Allocates the address of the next host. */
     Place place(String host) throws IOException {
         if (disconnectUnsupportedReason.isPresent()) {
-            return new Place("127.0.0.1", freePort(), freePort(), List.of());
+            return new Place("127.0.0.1", TestPorts.reserve(), TestPorts.reserve(), List.of());
         }
         var space = name + "-" + host;
-        var address = subnet + (1 + namespaces.size());
+        var address = address(1 + namespaces.size());
         namespace(space);
         ip("-n " + name + " link add " + host + " type veth peer name eth0 netns " + space);
         ip("-n " + name + " link set " + host + " master br0");
-        ip("-n " + space + " addr add " + address + "/24 dev eth0");
+        ip("-n " + space + " addr add " + address + "/28 dev eth0");
         ip("-n " + space + " link set lo up");
         ip("-n " + space + " link set eth0 up");
         plug(host);
@@ -110,12 +110,6 @@ final class TestLan implements AutoCloseable {
     void reconnectAll() throws IOException {
         for (var space : namespaces.subList(1, namespaces.size())) {
             ip("-n " + space + " neigh flush dev eth0 nud permanent");
-        }
-    }
-
-    static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests hosts that use TLS with the keys and configuration from the deployment guide, and hosts without a trusted key.
  */
 @Tag("processes")
+@ExtendWith(HostLogs.class)
 class TlsGuideTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -24,32 +26,33 @@ class TlsGuideTest {
      */
     private static final String INTRUDERS = """
         ringsim node --config host3.conf 2> plain.log & echo $! > plain.pid
-        until grep -q "1 of 3 hosts have met" plain.log; do sleep 1; done
-        until grep -q "Rejected traffic on the Artery port" plain.log; do sleep 1; done
-        kill -9 "$(cat plain.pid)"
+        until grep -qs "1 of 3 hosts have met" plain.log; do sleep 1; done
+        until grep -qs "Rejected traffic on the Artery port" plain.log; do sleep 1; done
+        kill -9 "$(cat plain.pid)"; wait "$(cat plain.pid)" || :
         keytool -genkeypair -alias host -keystore foreign.p12 -storetype PKCS12 -storepass:env RINGSIM_KEY_PASSWORD \\
           -dname "CN=foreign" -keyalg EC -groupname secp256r1 -validity 2 -ext san=ip:127.0.0.3
         mv foreign.p12 host3.p12
         printf 'include "host3.conf"\\ninclude "tls.conf"\\n' > foreign.conf
         ringsim node --config foreign.conf 2> foreign.log & echo $! > foreign.pid
-        until grep -q "bad_certificate" foreign.log; do sleep 1; done
+        until grep -qs "bad_certificate" foreign.log; do sleep 1; done
         ringsim status --live 127.0.0.1:7180
         """;
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address, and the guide uses three")
-    void hostsWithTrustedKeysFormARingAndOthersAreRejected() throws IOException, InterruptedException {
+    void hostsWithTrustedKeysFormARingAndOthersAreRejected() throws IOException {
         var guide = Guide.read("docs/guides/deploy.md", "docs/guides/secure.md");
 
-        var done = guide.run(
+        var output = guide.run(
                 folder,
+                "",
                 block -> !block.file().isEmpty()
                         || block.section().equals("TLS")
+                        || block.definesAwaitNodes()
                         || block.text().contains("> token"),
                 INTRUDERS);
 
-        assertThat(done.exitCode()).as(done.output()).isZero();
-        assertThat(done.output().lines().filter(line -> line.startsWith("UN")))
+        assertThat(output.lines().filter(line -> line.startsWith("UN")))
                 .as("nodes of the ring")
                 .hasSize(4)
                 .noneMatch(line -> line.contains("host3"));

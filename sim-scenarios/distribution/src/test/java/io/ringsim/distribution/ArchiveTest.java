@@ -3,9 +3,13 @@ package io.ringsim.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ringsim.server.ChildProcess;
+import io.ringsim.server.HostLogs;
+import io.ringsim.server.ShellScript;
+import io.ringsim.server.TestHosts;
+import io.ringsim.server.TestPorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +17,6 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,12 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the archive from a path with spaces, without Maven, the sources or the JDK's development modules. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the tests are shell scripts")
+@ExtendWith(HostLogs.class)
 class ArchiveTest {
     private static final String NAME = System.getProperty("ringsim.archive");
     private static final Path RELEASE = Path.of(System.getProperty("ringsim.root"), "sim-scenarios/target/release");
@@ -79,9 +84,9 @@ class ArchiveTest {
         assertThat(run("""
             ./ringsim up --port %1$d > up.out &
             pids=$!
-            until [ -s up.out ]; do kill -0 $pids; sleep 1; done
+            until [ -s up.out ]; do sleep 1; done
             ./ringsim cql 127.0.0.1:%1$d -e "SELECT rpc_address FROM system.local"
-            """.formatted(freePorts(1).get(0)))).contains("rpc_address", "(1 row");
+            """.formatted(TestPorts.reserve()))).contains("rpc_address", "(1 row");
     }
 
     @Test
@@ -91,21 +96,30 @@ class ArchiveTest {
             for i in 1 2 3; do
               cat > host$i.conf << END
               ringsim.host {
-                name = host$i, listen-address = "127.0.0.$i", data-directory = data/host$i, ring-delay = 1s
+                name = host$i, listen-address = "127.0.0.$i", data-directory = data/host$i
                 port = %1$d, cql-port = %2$d, admin { address = "127.0.0.$i", port = %3$d }
                 seeds = ["127.0.0.1:%1$d", "127.0.0.2:%1$d", "127.0.0.3:%1$d"]
                 keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 3 }, tables = [orders] }
               }
             END
-              ./ringsim node --config host$i.conf & pids="$pids $!"
+              RINGSIM_JAVA_OPTS="$RINGSIM_JAVA_OPTS %4$s" ./ringsim node --config host$i.conf 2> ../host$i.log & pids="$pids $!"
             done
             for i in 1 2 3; do
-              until [ "$(./ringsim status --live 127.0.0.$i:%3$d | grep -c '^UN')" = 3 ]; do kill -0 $pids; sleep 2; done
+              until grep -qs 'listening for CQL' ../host$i.log; do sleep 1; done
+            done
+            for i in 1 2 3; do
+              until [ "$(./ringsim status --live 127.0.0.$i:%3$d | grep -c '^UN')" = 3 ]; do sleep 1; done
             done
             ./ringsim cql 127.0.0.1:%2$d -e "CREATE TABLE shop.notes (id int PRIMARY KEY, note text);
               CONSISTENCY ALL; INSERT INTO shop.notes (id, note) VALUES (1, 'green tea')"
             ./ringsim cql 127.0.0.3:%2$d -e "SELECT note FROM shop.notes"
-            """.formatted(freePorts(3).toArray()))).contains("green tea");
+            cat ../host?.log
+            """.formatted(
+                                TestPorts.reserve(),
+                                TestPorts.reserve(),
+                                TestPorts.reserve(),
+                                String.join(" ", TestHosts.OPTIONS))))
+                .contains("green tea");
     }
 
     @Test
@@ -195,22 +209,13 @@ class ArchiveTest {
                                 home.resolve("licenses/" + name.replaceFirst("^logback-.*", "EPL-2.0") + ".txt")));
     }
 
-    private static List<Integer> freePorts(int count) throws IOException {
-        if (count == 0) {
-            return new ArrayList<>();
-        }
-        try (var socket = new ServerSocket(0)) { // stays open, so that the other ports differ
-            var ports = freePorts(count - 1);
-            ports.add(socket.getLocalPort());
-            return ports;
-        }
-    }
-
     /** Runs a script in the unpacked directory, kills the processes in {@code $pids}, and returns all output. */
-    private static String run(String script) throws IOException, InterruptedException {
-        var log = Files.createTempFile(temporary, "script", ".log");
+    private static String run(String script) throws IOException {
+        var log = temporary.resolve("script.log");
         var builder = new ProcessBuilder(
-                        "/bin/sh", "-ec", "trap '[ -z \"$pids\" ] || kill -9 $pids; wait' EXIT\n" + script)
+                        "/bin/sh",
+                        "-ec",
+                        "trap '[ -z \"$pids\" ] || kill -9 $pids; wait' EXIT\n" + ShellScript.FAIL_FAST + script)
                 .directory(home.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
@@ -219,13 +224,10 @@ class ArchiveTest {
         environment.put("PATH", temporary.resolve("bin").toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("RINGSIM_JAVA_OPTS", JRE + " -XX:TieredStopAtLevel=1");
-        var shell = builder.start();
-        if (!shell.waitFor(5, TimeUnit.MINUTES)) {
-            shell.descendants().forEach(ProcessHandle::destroyForcibly);
-            shell.destroyForcibly();
-        }
+        assertThat(ChildProcess.start("the script", builder).awaitExit())
+                .as(script)
+                .isZero();
         var output = Files.readString(log);
-        assertThat(shell.waitFor()).as("%s", output).isZero();
         assertThat(output).doesNotContain("\tat ", "SLF4J", "WARNING:");
         return output;
     }

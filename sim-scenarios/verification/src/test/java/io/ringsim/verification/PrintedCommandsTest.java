@@ -3,12 +3,14 @@ package io.ringsim.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.ringsim.server.ChildProcess;
 import io.ringsim.server.Guide;
+import io.ringsim.server.HostLogs;
+import io.ringsim.server.ShellScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,14 +34,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("packaged")
 @Execution(ExecutionMode.CONCURRENT)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is a shell script")
+@ExtendWith(HostLogs.class)
 class PrintedCommandsTest {
     private static final Path ROOT =
             Path.of(System.getProperty("ringsim.root", "..")).toAbsolutePath();
-    private static final long TIMEOUT_SECONDS = 180;
 
-    /** Shortens the ring delay and the benchmarks. */
-    private static final String OPTIONS =
-            "-XX:TieredStopAtLevel=1 -Xmn32m -Dringsim.host.ring-delay=1s -Dringsim.bench.quick=true";
+    /** Keeps the JVMs small, and shortens the benchmarks. */
+    private static final String OPTIONS = "-XX:TieredStopAtLevel=1 -Xmn32m -Dringsim.bench.quick=true";
 
     /** An example of each command that the pages name without one. */
     static final String OTHERS = """
@@ -59,7 +61,6 @@ class PrintedCommandsTest {
     /** Starts and operates a host as the deployment guide does, but from the packaged jar. */
     static final String HOST = """
         cat > host1.conf << END
-        akka.cluster.seed-node-timeout = 200ms
         ringsim.host {
           name = host1, port = 25520, seeds = ["127.0.0.1:25520"], data-directory = data, rack = r1, nodes = 4
           keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 3 }, tables = [orders] }
@@ -68,26 +69,21 @@ class PrintedCommandsTest {
         END
         head -c 24 /dev/urandom | base64 > token; chmod 600 token
         ./ringsim node --config host1.conf 2> host1.log &
-        until [ "$(./ringsim status --live 127.0.0.1:7180 | grep -c '^UN')" = 4 ]; do kill -0 $!; sleep 1; done
+        until curl -fs 127.0.0.1:7180/ready && [ "$(./ringsim status --live 127.0.0.1:7180 | grep -c '^UN')" = 4 ]; do sleep 1; done
         ./ringsim admin decommission --live 127.0.0.1:7180 --node host1-4 --token-file token
         """;
 
     /**
-     * Gives the directory the launcher and the sample inputs, as the archive has them, and the root pom. A background process that
+     * Gives the directory the sample inputs, as the archive has them, and the root pom. A background process that
      * remains at the end receives SIGTERM, and must exit cleanly. Status 127 means that the block has waited for it.
      */
     private static final String CHECKOUT = """
-        set -eu
         trap 'if [ -n "${!:-}" ]; then jobs -p > jobs.txt; kill "$!" $(grep -vx "$!" jobs.txt) 2> /dev/null || :; wait "$!" || case $? in 127 | 143) ;; *) exit 1 ;; esac; fi' EXIT
         mkdir -p docs examples
         cp -R '%1$s/docs/images' docs
         cp '%1$s/pom.xml' .
         for input in cluster deployment experiments internals join.yaml; do cp -R '%1$s/examples/'$input examples; done
-        printf '#!/bin/sh\nexec "%1$s/ringsim" "$@"\n' > ringsim
-        chmod +x ringsim
         """;
-
-    private record Ran(String outcome, String out, String err) {}
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -110,7 +106,7 @@ class PrintedCommandsTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void commandsPrintWhatThePageShows(String page) throws IOException, InterruptedException {
+    void commandsPrintWhatThePageShows(String page) throws IOException {
         var blocks = Guide.read(page).blocks();
         for (var block : blocks) {
             if (!block.file().isEmpty()) {
@@ -119,9 +115,8 @@ class PrintedCommandsTest {
         }
         for (int i = 0; i < blocks.size(); i++) {
             if (blocks.get(i).isCommands()) {
-                var ran = run(Guide.shell(script(blocks.get(i).text())));
+                var ran = run(blocks.get(i).text());
 
-                assertWorked(ran);
                 if (i + 1 < blocks.size() && blocks.get(i + 1).kind().equals("text")) {
                     assertThat(ran.out())
                             .matches(anythingForDots(blocks.get(i + 1).text()));
@@ -132,14 +127,14 @@ class PrintedCommandsTest {
         }
     }
 
-    private void runPython(String program) throws IOException, InterruptedException {
-        assumeThat(run(List.of("sh", "-c", "/usr/bin/python3 -c 'import cassandra.cluster'"))
-                        .outcome())
-                .as("Python with Cassandra's driver")
-                .isEqualTo("exit code 0");
+    private void runPython(String program) throws IOException {
+        var probe = new ProcessBuilder("sh", "-c", "/usr/bin/python3 -c 'import cassandra.cluster'");
+        assumeThat(ChildProcess.start("python3", probe).awaitExit())
+                .as("the exit code of importing Cassandra's Python driver")
+                .isZero();
         Files.writeString(folder.resolve("program.py"), program);
 
-        assertWorked(run(Guide.shell(script("/usr/bin/python3 program.py"))));
+        run("/usr/bin/python3 program.py");
     }
 
     private static Pattern anythingForDots(String shown) {
@@ -153,21 +148,21 @@ class PrintedCommandsTest {
     }
 
     @Test
-    void theOtherCommandsWork() throws IOException, InterruptedException {
-        assertWorked(run(Guide.shell(script(OTHERS))));
+    void theOtherCommandsWork() throws IOException {
+        run(OTHERS);
     }
 
     @Test
-    void aScenarioOnAkkaClusterRunsAndReplays() throws IOException, InterruptedException {
-        assertWorked(run(Guide.shell(script("""
+    void aScenarioOnAkkaClusterRunsAndReplays() throws IOException {
+        run("""
             ./ringsim run story-leave story-join --set membership=akka-cluster
             ./ringsim replay out/story-join/*/42
-            """))));
+            """);
     }
 
     @Test
-    void aHostRunsAndIsOperated() throws IOException, InterruptedException {
-        assertWorked(run(Guide.shell(script(HOST))));
+    void aHostRunsAndIsOperated() throws IOException {
+        run(HOST);
     }
 
     static List<String> benchmarks() throws IOException {
@@ -181,36 +176,13 @@ class PrintedCommandsTest {
 
     @ParameterizedTest
     @MethodSource("benchmarks")
-    void measures(String benchmark) throws IOException, InterruptedException {
-        var ran = run(List.of("sh", script("./ringsim " + benchmark).toString()));
-
-        assertWorked(ran);
-        assertThat(ran.out()).startsWith("Case");
+    void measures(String benchmark) throws IOException {
+        assertThat(run("./ringsim " + benchmark).out()).startsWith("Case");
     }
 
-    private static void assertWorked(Ran ran) {
-        assertThat(ran.outcome()).as(ran.out() + ran.err()).isEqualTo("exit code 0");
+    private ShellScript.Output run(String commands) throws IOException {
+        var ran = ShellScript.run(folder, OPTIONS, CHECKOUT.formatted(ROOT) + commands);
         assertThat(ran.out() + ran.err()).doesNotContain("\tat ");
-    }
-
-    private Path script(String commands) throws IOException {
-        return Files.writeString(folder.resolve("script"), CHECKOUT.formatted(ROOT) + commands);
-    }
-
-    private Ran run(List<String> command) throws IOException, InterruptedException {
-        var out = folder.resolve("out.txt");
-        var err = folder.resolve("err.txt");
-        var process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
-        process.environment().merge("PATH", folder + ":", (path, first) -> first + path);
-        process.environment().put("RINGSIM_JAVA_OPTS", OPTIONS);
-        var started = process.start();
-        boolean ended = started.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        started.descendants().forEach(ProcessHandle::destroyForcibly);
-        started.destroyForcibly();
-        var outcome = ended ? "exit code " + started.exitValue() : "did not end within " + TIMEOUT_SECONDS + " s";
-        return new Ran(outcome, Files.readString(out), Files.readString(err));
+        return ran;
     }
 }

@@ -6,18 +6,20 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.AskPattern;
 import io.ringsim.cli.CommandResult;
 import io.ringsim.host.RingHost;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.node.Node;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.SchemaOutcome;
+import io.ringsim.server.HostLogs;
 import io.ringsim.server.HostProcess;
+import io.ringsim.server.TestHosts;
+import io.ringsim.server.TestPorts;
+import io.ringsim.server.Wait;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,11 +29,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,10 +38,12 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries and operates a running host through the commands and over HTTP. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(HostLogs.class)
 class HostAdminClientTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -54,11 +55,10 @@ class HostAdminClientTest {
 
     @BeforeAll
     static void start() throws IOException {
-        int port = freePort();
+        int port = TestPorts.reserve();
         token("token", "0123456789abcdef");
         token("other", "fedcba9876543210");
         Files.writeString(config(), """
-                akka.cluster.seed-node-timeout = 200ms
                 ringsim.host {
                   name = h1
                   port = %d
@@ -67,23 +67,17 @@ class HostAdminClientTest {
                   nodes = 2
                   num-tokens = 4
                   ring-delay = 100ms
+                  disk-warnings.sync = 1h # /ready would mention a slow fsync
                   keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
                   admin { port = 0, token-file = "%s" }
                 }
                 """.formatted(port, port, folder.resolve("data"), folder.resolve("token")));
-        process = HostProcess.start(HostConfig.read(config()));
+        process = TestHosts.start(config());
         live = "127.0.0.1:" + process.admin().getPort();
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (get("/ready").statusCode() != 200 && System.nanoTime() < end) {
-            LockSupport.parkNanos(20_000_000);
-        }
-        assertThat(get("/ready").body()).isEqualTo("ready\n");
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
+        Wait.untilAsserted("the host is ready, and sees both nodes up", () -> {
+            assertThat(get("/ready").body()).isEqualTo("ready\n");
+            assertThat(get("/status?format=text").body()).contains("UN  h1-1", "UN  h1-2");
+        });
     }
 
     private static void token(String file, String token) throws IOException {
@@ -202,7 +196,7 @@ class HostAdminClientTest {
     private static String raw(String request) throws IOException {
         try (var socket =
                 new Socket(process.admin().getAddress(), process.admin().getPort())) {
-            socket.setSoTimeout(30_000);
+            socket.setSoTimeout((int) Wait.LIMIT.toMillis());
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             var line = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
                     .readLine();
@@ -248,10 +242,7 @@ class HostAdminClientTest {
 
     private static <C, R> R ask(ActorRef<C> actor, Function<ActorRef<R>, C> message) {
         return AskPattern.<C, R>ask(
-                        actor,
-                        message::apply,
-                        Duration.ofMinutes(1),
-                        process.system().scheduler())
+                        actor, message::apply, Wait.LIMIT, process.system().scheduler())
                 .toCompletableFuture()
                 .join();
     }
@@ -316,7 +307,9 @@ class HostAdminClientTest {
             assertThat(done.json().get("outcome").asText()).isEqualTo("completed");
             var received = new StringBuilder();
             while (!received.toString().contains("\"event\":\"ended\"")) {
-                received.append(new String(stream.readNBytes(1), StandardCharsets.UTF_8));
+                int next = stream.read();
+                assertThat(next).as("the byte after %s", received).isNotNegative();
+                received.append((char) next);
             }
             assertThat(received).contains("data: {\"event\":\"mode\",\"node\":\"h1-2\",\"mode\":\"LEAVING\"}\n\n");
         }
@@ -335,7 +328,7 @@ class HostAdminClientTest {
     @Test
     @Order(5)
     void anUnreachableHostIsReported() throws IOException {
-        var nobody = CommandResult.with("status", "--live", "127.0.0.1:" + freePort());
+        var nobody = CommandResult.with("status", "--live", "127.0.0.1:" + TestPorts.reserve());
 
         assertThat(nobody.exitCode()).isEqualTo(5);
         assertThat(nobody.err()).contains("check that the host is running");

@@ -4,25 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.CommandResult;
 import io.ringsim.cql.ddl.PasswordHashes;
-import io.ringsim.host.config.HostConfig;
-import io.ringsim.server.HostProcess;
+import io.ringsim.ring.Partitioner;
+import io.ringsim.server.HostLogs;
+import io.ringsim.server.TestHosts;
+import io.ringsim.server.TestPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that secure a host or a sweep, and that reach a host whose admin port has TLS. */
+@ExtendWith(HostLogs.class)
 class SecuredHostTest {
     private static final String PASSWORD = "only-for-this-test";
 
@@ -66,9 +68,10 @@ class SecuredHostTest {
                   admin { port = 0, token-file = "%2$s/token" }
                   admin.tls { key-store = "%2$s/host.p12", key-store-password = "%3$s" }
                 }
-                """.formatted(freePort(), folder, PASSWORD));
+                """.formatted(TestPorts.reserve(), folder, PASSWORD));
 
-        try (var host = HostProcess.start(HostConfig.read(config))) {
+        try (var host = TestHosts.start(config)) {
+            TestHosts.awaitReady(host, Partitioner.MURMUR3);
             var live = "127.0.0.1:" + host.admin().getPort();
             var flush = CommandResult.with(
                     "admin",
@@ -94,22 +97,9 @@ class SecuredHostTest {
         }
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     /** Creates {@code host.p12} with a self-signed certificate, and returns that certificate as a PEM file. */
-    private Path createKeyStore() throws IOException, InterruptedException, GeneralSecurityException {
-        var store = folder.resolve("host.p12");
-        var options = "-genkeypair -alias host -keyalg EC -groupname secp256r1 -dname CN=h1 -ext san=ip:127.0.0.1"
-                + " -validity 2 -storetype PKCS12 -storepass " + PASSWORD + " -keystore";
-        var command = new ArrayList<>(List.of(options.split(" ")));
-        command.add(
-                0, Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.add(store.toString());
-        assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+    private Path createKeyStore() throws IOException, GeneralSecurityException {
+        var store = TestHosts.createKeyStore(folder, PASSWORD);
         var certificate =
                 KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray()).getCertificate("host");
         return Files.writeString(

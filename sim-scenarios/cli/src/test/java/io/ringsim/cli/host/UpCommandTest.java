@@ -9,6 +9,7 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
 import io.ringsim.host.DataFormat;
 import io.ringsim.scenario.run.RingRunner;
+import io.ringsim.server.HostLogs;
 import io.ringsim.storage.disk.NoSpaceLeft;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,11 +26,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code ringsim up} together with {@code ringsim cql} as its client. */
+@ExtendWith(HostLogs.class)
 class UpCommandTest {
     private static final Pattern ADDRESS = Pattern.compile("1 node serves CQL at (127\\.0\\.0\\.1:\\d+),.*");
 
