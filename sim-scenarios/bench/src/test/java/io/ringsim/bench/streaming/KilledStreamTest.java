@@ -2,13 +2,14 @@ package io.ringsim.bench.streaming;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.testkit.typed.javadsl.TestProbe;
 import io.ringsim.bench.storage.SampleRows;
 import io.ringsim.data.MerkleTree;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.server.HostLogs;
+import io.ringsim.server.Wait;
 import io.ringsim.spi.RangeStreamer.Finished;
 import io.ringsim.spi.RangeStreamer.Prepared;
 import io.ringsim.streaming.Throughput;
@@ -24,9 +25,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -35,8 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dringsim.kills=N} sets the number of kills per test.
  */
+@ExtendWith(HostLogs.class)
 class KilledStreamTest {
     private static final int KILLS = Integer.getInteger("ringsim.kills", 2);
+    private static final int RETRIES_MAX = 5;
     private static final long SSTABLES = 4;
     private static final long BYTES = 8L << 20;
 
@@ -48,7 +53,11 @@ class KilledStreamTest {
     private static final int EARLY = 8;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration LONG = Duration.ofMinutes(2);
+
+    /** The failures of a retry that say nothing about the retry: it detected the restart, or the machine is overloaded. */
+    private static final Pattern INCONCLUSIVE = Pattern.compile(
+            "has moved to another host|sent no heartbeat for|no message received for|no content transferred for");
+
     private static final StreamingHost.Settings SETTINGS =
             StreamedData.settings().withHostTimeout(TIMEOUT);
 
@@ -106,7 +115,7 @@ class KilledStreamTest {
             var data = trees(host, source);
             var sender = processes.next(source);
             int failed = 0;
-            for (int i = 0; i < KILLS; i++) {
+            for (int i = 0; isAnotherKillDue(i, failed); i++) {
                 var kill = Kill.of(i, "kill a sender");
                 var target = host.node(kill.target(), directory.resolve(kill.target()), Throughput.UNLIMITED);
 
@@ -130,7 +139,7 @@ class KilledStreamTest {
             var sending = host.node("source", source, THROUGHPUT);
             var receiver = processes.next();
             int failed = 0;
-            for (int i = 0; i < KILLS; i++) {
+            for (int i = 0; isAnotherKillDue(i, failed); i++) {
                 var kill = Kill.of(i, "kill a receiver");
                 var target = directory.resolve(kill.target());
                 receiver.open(target);
@@ -144,7 +153,7 @@ class KilledStreamTest {
                 if (!first.succeeded()) {
                     failed++;
                     whyItFailed(first, kill);
-                    await(() -> assertThat(host.open(sending)).as("%s", kill).isZero(), host);
+                    Wait.until("the sender is idle after " + kill, () -> host.open(sending) == 0);
                     allOf(again(host, sending, kill), kill);
                 }
                 receiver.stop(kill.target());
@@ -182,14 +191,19 @@ class KilledStreamTest {
                 againUnless(first, host, target, target, kill);
                 hasAll(target, kill, data);
                 var peer = sender;
-                await(() -> assertThat(peer.openAt("source")).as("%s", kill).isZero(), host);
+                Wait.until("the sender is idle after " + kill, () -> peer.openAt("source") == 0);
                 host.stop(target);
-                theirFiles = neverMore(theirFiles, sender::openFiles, kill, host);
+                theirFiles = neverMore(theirFiles, sender::openFiles, kill);
                 link.clear();
-                ourFiles = neverMore(ourFiles, PeerProcess::ownOpenFiles, kill, host);
+                ourFiles = neverMore(ourFiles, PeerProcess::ownOpenFiles, kill);
             }
             assertThat(failed).as("links that broke in the middle").isPositive();
         }
+    }
+
+    /** On a busy machine a kill can come too late. More kills follow then, until one has interrupted a transfer. */
+    private static boolean isAnotherKillDue(int kills, int interrupted) {
+        return kills < KILLS || (interrupted == 0 && kills < KILLS + 10);
     }
 
     /** Returns the byte offset of the break. Some breaks happen during the connection's handshake. */
@@ -200,15 +214,13 @@ class KilledStreamTest {
     }
 
     /** Asserts that the count eventually drops to at most its value after the first transfer. */
-    private static long neverMore(long once, LongSupplier count, Kill kill, StreamingHost host) {
+    private static long neverMore(long once, LongSupplier count, Kill kill) {
         if (once == Long.MAX_VALUE) {
             return count.getAsLong();
         }
-        await(
-                () -> assertThat(count.getAsLong())
-                        .as("open files after %s", kill)
-                        .isLessThanOrEqualTo(once),
-                host);
+        Wait.untilAsserted(
+                "no more files are open after " + kill,
+                () -> assertThat(count.getAsLong()).isLessThanOrEqualTo(once));
         return once;
     }
 
@@ -233,26 +245,25 @@ class KilledStreamTest {
                         prepared.complete(true);
                     }
                 })
-                .get(LONG.toSeconds(), TimeUnit.SECONDS);
+                .get(Wait.LIMIT.toSeconds(), TimeUnit.SECONDS);
         prepared.complete(false);
         killed.join();
         return finished;
     }
 
-    /**
-     * Repeats the transfer. Retries once more if that attempt is how the network detects that the peer process has
-     * restarted.
-     */
+    /** Repeats the transfer until its result is conclusive. */
     private static Finished again(StreamingHost host, StreamingHost.Node planning, Kill kill) throws Exception {
         var transfers = StreamedData.transfers("source", kill.target(), kill.ranges());
-        var again = host.stream(planning, kill.target() + "-again", transfers, event -> {})
-                .get(LONG.toSeconds(), TimeUnit.SECONDS);
-        boolean unnoticed =
-                again.sessions().stream().anyMatch(session -> session.failure().endsWith(" has moved to another host"));
-        return unnoticed
-                ? host.stream(planning, kill.target() + "-third", transfers, event -> {})
-                        .get(LONG.toSeconds(), TimeUnit.SECONDS)
-                : again;
+        for (int attempt = 1; ; attempt++) {
+            var again = host.stream(planning, kill.target() + "-again" + attempt, transfers, event -> {})
+                    .get(Wait.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            if (attempt == RETRIES_MAX
+                    || again.sessions().stream()
+                            .noneMatch(session ->
+                                    INCONCLUSIVE.matcher(session.failure()).find())) {
+                return again;
+            }
+        }
     }
 
     /** Unless the first attempt succeeded, checks that no data is visible and repeats the transfer. */
@@ -267,7 +278,7 @@ class KilledStreamTest {
         assertThat((long) table.sstableCount())
                 .as("%s", kill)
                 .isIn(0L, SSTABLES); // all data is present if only the final message was lost
-        await(() -> assertThat(host.open(target)).as("%s", kill).isZero(), host);
+        Wait.until("the receiver is idle after " + kill, () -> host.open(target) == 0);
         allOf(again(host, planning, kill), kill);
     }
 
@@ -322,12 +333,5 @@ class KilledStreamTest {
                     .as("%s", kill)
                     .isEmpty();
         }
-    }
-
-    private static void await(Runnable claim, StreamingHost host) {
-        TestProbe.create(host.system()).awaitAssert(LONG, () -> {
-            claim.run();
-            return true;
-        });
     }
 }

@@ -18,10 +18,11 @@ final class PeerProcesses implements AutoCloseable {
 
     private final PeerProcess.Settings settings;
     private int left;
-    private CompletableFuture<PeerProcess> spare = CompletableFuture.failedFuture(new IllegalStateException("no home"));
+    private Optional<CompletableFuture<PeerProcess>> spare = Optional.empty();
     private volatile Optional<PeerProcess> current = Optional.empty();
     private Optional<Address> home = Optional.empty();
 
+    /** Only the first {@code count} processes are started in advance. */
     PeerProcesses(int count, long outbound, Duration timeout) {
         this.settings = new PeerProcess.Settings(JAVA, outbound, timeout);
         this.left = count;
@@ -30,13 +31,13 @@ final class PeerProcesses implements AutoCloseable {
     /** Sets the address of the host that uses the peer processes. */
     void at(Address address) {
         home = Optional.of(address);
-        startSpare();
+        spare = Optional.of(start());
     }
 
-    private void startSpare() {
+    private CompletableFuture<PeerProcess> start() {
         left--;
         var address = home.orElseThrow();
-        spare = CompletableFuture.supplyAsync(() -> PeerProcess.start(address, settings));
+        return CompletableFuture.supplyAsync(() -> PeerProcess.start(address, settings));
     }
 
     /** Returns the address of the host of the remote nodes. */
@@ -47,11 +48,9 @@ final class PeerProcesses implements AutoCloseable {
     /** Stops the current process and switches to the next one. */
     PeerProcess next() {
         current.ifPresent(PeerProcess::close);
-        var next = spare.join();
+        var next = spare.orElseGet(this::start).join();
         current = Optional.of(next);
-        if (left > 0) {
-            startSpare();
-        }
+        spare = left > 0 ? Optional.of(start()) : Optional.empty();
         return next;
     }
 
@@ -65,6 +64,8 @@ final class PeerProcesses implements AutoCloseable {
     @Override
     public void close() {
         current.ifPresent(PeerProcess::close);
-        spare.thenAccept(PeerProcess::close).exceptionally(none -> null).join();
+        spare.ifPresent(process -> process.thenAccept(PeerProcess::close)
+                .exceptionally(none -> null)
+                .join());
     }
 }
