@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class TestHost {
     static final String TOKEN = "0123456789abcdef";
 
+    /**
+     * Only the longer runs expect the cluster to down a host. Otherwise the resolver would down all hosts when a busy
+     * machine stretches two consecutive faults beyond {@code down-all-when-unstable}.
+     */
+    private static final String STABLE_AFTER = System.getProperty("ringsim.rounds") == null ? "1h" : "20s";
+
     private final HttpClient http = HttpClient.newHttpClient();
     private final Path folder;
     private final String name;
@@ -38,6 +44,7 @@ final class TestHost {
         this.place = place;
         options.addAll(List.of(
                 "-Xmx384m",
+                "-Dlogback.configurationFile=logback.xml",
                 "-Dringsim.log=WARN",
                 "-Dringsim.log.own=INFO",
                 "-Dringsim.log.time=%date{HH:mm:ss.SSS} ",
@@ -69,6 +76,7 @@ final class TestHost {
               write-request-timeout = 2s
               read-request-timeout = 5s
             }
+            akka.cluster.split-brain-resolver.stable-after = %s
             """.formatted(
                         name,
                         place.address(),
@@ -79,7 +87,8 @@ final class TestHost {
                         nodes,
                         place.address(),
                         place.admin(),
-                        folder.resolve("token")));
+                        folder.resolve("token"),
+                        STABLE_AFTER));
         return host;
     }
 

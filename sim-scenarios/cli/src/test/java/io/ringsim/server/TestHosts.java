@@ -26,7 +26,7 @@ public final class TestHosts {
             "akka.cluster.gossip-interval=300ms",
             "akka.cluster.leader-actions-interval=300ms",
             "akka.cluster.periodic-tasks-initial-delay=100ms",
-            "akka.cluster.seed-node-timeout=300ms",
+            "akka.cluster.seed-node-timeout=800ms",
             "ringsim.host.ring-delay=1s",
             "ringsim.host.bootstrap-retry=1s",
             "ringsim.host.write-request-timeout=25s",

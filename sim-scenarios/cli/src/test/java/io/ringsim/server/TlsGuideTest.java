@@ -38,6 +38,10 @@ class TlsGuideTest {
         ringsim status --live 127.0.0.1:7180
         """;
 
+    /** Halves the CPU time of each of the 16 calls. */
+    private static final String QUICK_KEYTOOL =
+            "keytool() { command keytool -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC \"$@\"; }\n";
+
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address, and the guide uses three")
     void hostsWithTrustedKeysFormARingAndOthersAreRejected() throws IOException {
@@ -45,7 +49,7 @@ class TlsGuideTest {
 
         var output = guide.run(
                 folder,
-                "",
+                QUICK_KEYTOOL,
                 block -> !block.file().isEmpty()
                         || block.section().equals("TLS")
                         || block.definesAwaitNodes()
