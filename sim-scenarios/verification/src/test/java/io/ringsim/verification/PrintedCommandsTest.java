@@ -88,20 +88,21 @@ class PrintedCommandsTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
+    /** Returns the pages, those with long simulations first, so that none of them runs alone at the end. */
     static Stream<String> pages() {
         return Stream.concat(
-                TourTest.pages().stream(),
                 Stream.of(
-                        "README.md",
-                        "docs/gallery.md",
                         "docs/guides/find-a-bug.md",
                         "docs/guides/plan-a-change.md",
-                        "docs/guides/test-from-any-language.md",
-                        "docs/guides/test-whole-hosts.md",
+                        "README.md",
                         "docs/guides/write-a-scenario.md",
+                        "docs/guides/test-whole-hosts.md",
                         "docs/reference/client-metrics.md",
-                        "docs/reference/cluster-inputs.md",
-                        "docs/reference/experiments.md"));
+                        "docs/reference/experiments.md",
+                        "docs/guides/test-from-any-language.md",
+                        "docs/gallery.md",
+                        "docs/reference/cluster-inputs.md"),
+                TourTest.pages().stream());
     }
 
     @ParameterizedTest
