@@ -82,6 +82,32 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Each build writes the jar again. With a new timestamp, Maven would recompile the tests of all other modules. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>timestamp-of-newest-class</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <touch>
+                  <last>
+                    <sort>
+                      <date xmlns="antlib:org.apache.tools.ant.types.resources.comparators"/>
+                      <fileset dir="${project.build.outputDirectory}" includes="**/*.class"/>
+                    </sort>
+                  </last>
+                  <mergemapper to="${project.build.directory}/${project.build.finalName}.jar"/>
+                </touch>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
