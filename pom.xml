@@ -38,9 +38,12 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <ringsim.root>${maven.multiModuleProjectDirectory}</ringsim.root>
     <!-- Tests are too short for the optimizing compiler to pay off: the replay tests take 36s of CPU without it, 58s with it. -->
-    <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.test.jvm>
+    <ringsim.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${ringsim.tier.jvm} ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.test.jvm>
     <!-- Long simulations use the optimizing compiler, with less inlining, as in the launcher. -->
-    <ringsim.seeds.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.seeds.jvm>
+    <ringsim.seeds.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:ReservedCodeCacheSize=256m ${ringsim.tier.jvm} ${ringsim.machine.jvm} ${ringsim.jdk.jvm} ${ringsim.coverage.jvm}</ringsim.seeds.jvm>
+    <!-- The number of test JVMs. A simulation runs on one thread, so two keep two cores busy. Each spends seconds on class
+         loading and JIT compilation, so a module that is built beside others sets this to 1. -->
+    <ringsim.forks>2</ringsim.forks>
     <!-- Further options for test JVMs, which .ci/run sets. -->
     <ringsim.machine.jvm/>
     <!-- Set by the profiles jdk-24 and coverage. -->
@@ -62,6 +65,8 @@
     <ringsim.processes.phase>none</ringsim.processes.phase>
     <ringsim.excluded.tag>full</ringsim.excluded.tag>
     <ringsim.all-seeds>false</ringsim.all-seeds>
+    <!-- Its tests are short, so it saves the time of bytecode verification and of the optimizing compiler. -->
+    <ringsim.tier.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1</ringsim.tier.jvm>
 
     <antlr.version>4.13.2</antlr.version>
     <apiguardian.version>1.1.2</apiguardian.version>
@@ -624,8 +629,7 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <!-- A simulated ring runs on one thread: two classes at a time keep two cores busy. -->
-          <forkCount>2</forkCount>
+          <forkCount>${ringsim.forks}</forkCount>
           <!-- the same on every machine; and the packages with the longest tests come early -->
           <runOrder>alphabetical</runOrder>
           <argLine>${ringsim.test.jvm}</argLine>
@@ -789,6 +793,7 @@
       <properties>
         <ringsim.all-seeds>true</ringsim.all-seeds>
         <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
+        <ringsim.tier.jvm/>
         <ringsim.processes.phase>integration-test</ringsim.processes.phase>
         <ringsim.api.phase>package</ringsim.api.phase>
       </properties>
@@ -1016,6 +1021,7 @@
       </activation>
       <properties>
         <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
+        <ringsim.tier.jvm/>
         <ringsim.processes.phase>integration-test</ringsim.processes.phase>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>

@@ -14,6 +14,7 @@
 
   <properties>
     <ringsim.module>io.ringsim.gossip</ringsim.module>
+    <ringsim.forks>1</ringsim.forks>
   </properties>
 
   <dependencies>
@@ -24,6 +25,11 @@
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-cluster-typed_${ringsim.scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-runtime</artifactId>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>

@@ -23,6 +23,11 @@
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-runtime</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
       <artifactId>ringsim-node</artifactId>
       <type>test-jar</type>
     </dependency>

@@ -15,6 +15,7 @@
   <properties>
     <ringsim.module>io.ringsim.cql</ringsim.module>
     <ringsim.test-jar.phase>package</ringsim.test-jar.phase>
+    <ringsim.forks>1</ringsim.forks>
   </properties>
 
   <dependencies>
@@ -41,6 +42,11 @@
     <dependency>
       <groupId>at.yawk.lz4</groupId>
       <artifactId>lz4-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-runtime</artifactId>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>

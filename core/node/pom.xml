@@ -58,6 +58,11 @@
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-runtime</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
       <artifactId>ringsim-ring</artifactId>
       <type>test-jar</type>
     </dependency>

@@ -15,6 +15,7 @@
   <properties>
     <ringsim.module>io.ringsim.ring</ringsim.module>
     <ringsim.test-jar.phase>package</ringsim.test-jar.phase>
+    <ringsim.forks>1</ringsim.forks>
   </properties>
 
   <dependencies>
@@ -23,6 +24,11 @@
       <groupId>io.ringsim</groupId>
       <artifactId>ringsim-runtime</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-runtime</artifactId>
+      <type>test-jar</type>
     </dependency>
   </dependencies>
 </project>

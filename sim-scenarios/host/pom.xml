@@ -31,6 +31,11 @@
     </dependency>
     <dependency>
       <groupId>io.ringsim</groupId>
+      <artifactId>ringsim-runtime</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.ringsim</groupId>
       <artifactId>ringsim-cql</artifactId>
       <type>test-jar</type>
     </dependency>

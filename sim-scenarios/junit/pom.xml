@@ -17,6 +17,7 @@
     <!-- No code of this module runs in a simulation. -->
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <ringsim.nested>${project.build.outputDirectory}/META-INF/ringsim</ringsim.nested>
+    <ringsim.forks>1</ringsim.forks>
   </properties>
 
   <dependencies>

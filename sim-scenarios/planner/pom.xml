@@ -15,6 +15,7 @@
   <properties>
     <ringsim.module>io.ringsim.planner</ringsim.module>
     <ringsim.test-jar.phase>package</ringsim.test-jar.phase>
+    <ringsim.forks>1</ringsim.forks>
   </properties>
 
   <dependencies>

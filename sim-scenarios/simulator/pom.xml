@@ -125,7 +125,6 @@
             </goals>
             <configuration>
               <groups>agent | seeds</groups>
-              <forkCount>2</forkCount>
               <argLine>${ringsim.seeds.jvm} "-javaagent:${ringsim.agent}"</argLine>
             </configuration>
           </execution>

@@ -16,6 +16,9 @@
     <ringsim.module>io.ringsim.runtime</ringsim.module>
     <ringsim.original>${project.basedir}/../../runtime/src</ringsim.original>
     <ringsim.agent>${project.basedir}/../agent/target/ringsim-agent-pekko.jar</ringsim.agent>
+    <!-- The default tier checks the translation with three classes: actors, a cluster, and persistence. -->
+    <ringsim.pekko.tests>RacesTest, ClusterTest, SimulatedJournalTest</ringsim.pekko.tests>
+    <ringsim.forks>1</ringsim.forks>
   </properties>
 
   <dependencies>
@@ -117,6 +120,11 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <includes>
+            <include>${ringsim.pekko.tests}</include>
+          </includes>
+        </configuration>
         <executions>
           <execution>
             <id>default-test</id>
@@ -139,4 +147,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <ringsim.pekko.tests>*Test</ringsim.pekko.tests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

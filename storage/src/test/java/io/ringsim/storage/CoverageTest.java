@@ -9,6 +9,7 @@ import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.Token.StringToken;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ class CoverageTest {
     private static final int SEEDS = 500;
 
     static LongStream seeds() {
-        return LongStream.range(0, SEEDS);
+        return TestTier.seedStream(SEEDS);
     }
 
     @ParameterizedTest

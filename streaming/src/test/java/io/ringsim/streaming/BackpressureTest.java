@@ -14,7 +14,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.engine.EngineSettings;
@@ -23,6 +23,7 @@ import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -40,7 +41,7 @@ class BackpressureTest {
     private static final double LITTLE = 1.05;
 
     static LongStream seeds() {
-        return LongStream.of(Seeds.upTo(25));
+        return TestTier.seedStream(25);
     }
 
     /**
@@ -108,6 +109,7 @@ class BackpressureTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("seeds")
     void anotherSessionOfTheSenderKeepsItsSpeed(long seed) {

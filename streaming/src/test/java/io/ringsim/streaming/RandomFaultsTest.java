@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.sized.SizedSSTable;
 import io.ringsim.storage.sized.StorageSettings;
@@ -29,7 +29,7 @@ class RandomFaultsTest {
     private static final int SSTABLES = 3;
 
     static LongStream seeds() {
-        return LongStream.of(Seeds.upTo(250));
+        return TestTier.seedStream(250);
     }
 
     @ParameterizedTest

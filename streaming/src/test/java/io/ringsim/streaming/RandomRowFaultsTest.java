@@ -10,7 +10,7 @@ import io.ringsim.ring.Token.LongToken;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.streaming.StreamMessage.Chunk;
@@ -34,7 +34,7 @@ class RandomRowFaultsTest {
     private static final int VALUE_BYTES = 700;
 
     static LongStream seeds() {
-        return LongStream.of(Seeds.upTo(80));
+        return TestTier.seedStream(80);
     }
 
     @ParameterizedTest

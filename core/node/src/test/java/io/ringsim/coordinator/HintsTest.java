@@ -121,9 +121,11 @@ class HintsTest {
 
     @Test
     void noHintsAreStoredAfterTheHintWindow() {
-        try (var ring = ring()) {
+        try (var ring = new SmallRing(1, 3)) {
+            ring.requests = ring.requests.with(HintSettings.defaults().withWindow(Duration.ofMinutes(3)));
+            ring.members(3);
             ring.crash("n3");
-            ring.runFor(Duration.ofHours(4));
+            ring.runFor(Duration.ofMinutes(4));
             write(ring);
             ring.start("n3");
             ring.runFor(MINUTE);

@@ -16,6 +16,7 @@ import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -32,7 +33,7 @@ class RangeRoundTest {
 
     @Test
     void thePagesAddUpToTheMergedDataOfAllReplicas() {
-        for (int seed = 0; seed < 2_000; seed++) {
+        for (int seed = 0; seed < TestTier.count(2_000); seed++) {
             var random = Randomness.of(seed);
             var partitions = new RandomPartitions(random, TABLE, 8);
             var replicas = new TreeMap<NodeId, NavigableMap<Key, Partition>>();

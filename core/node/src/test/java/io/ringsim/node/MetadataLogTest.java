@@ -14,6 +14,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.junit.Seeds;
 import io.ringsim.schema.Definitions;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.schema.SchemaOutcome.Changed;
@@ -323,7 +324,7 @@ class MetadataLogTest {
     @Test
     void concurrentChangesUnderCrashesAndMessageLossEndInOneSchemaWithExactlyTheAcknowledgedChanges() {
         var kinds = new TreeSet<String>();
-        for (long seed = 1; seed <= Long.getLong("ringsim.seeds", 20); seed++) {
+        for (long seed : Seeds.upTo(20)) {
             try (var ring = new SmallRing(seed, 2)) {
                 ring.members(5);
                 var outcomes = changeUnderFaults(ring, Randomness.of(seed));

@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.network.simulated.LatencySampler;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the queue with the formulas of queueing theory (Kleinrock, Queueing Systems, volume 1). */
 class ResourceQueueTest {
@@ -56,15 +58,19 @@ class ResourceQueueTest {
         return queue;
     }
 
+    static List<Double> loads() {
+        return TestTier.choose(List.of(0.7), List.of(0.3, 0.4, 0.5, 0.6, 0.7, 0.8));
+    }
+
     @ParameterizedTest
-    @ValueSource(doubles = {0.3, 0.4, 0.5, 0.6, 0.7, 0.8})
+    @MethodSource("loads")
     void constantServiceTimesGiveTheMeanWaitOfMD1(double load) {
         assertThat(meanWait(responses(queue(1), CONSTANT, load, REQUESTS)))
                 .isCloseTo(SERVICE * load / (2 * (1 - load)), withinPercentage(5));
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.3, 0.4, 0.5, 0.6, 0.7, 0.8})
+    @MethodSource("loads")
     void exponentialServiceTimesGiveTheMeanWaitOfMM1(double load) {
         assertThat(meanWait(responses(queue(1), EXPONENTIAL, load, REQUESTS)))
                 .isCloseTo(SERVICE * load / (1 - load), withinPercentage(5));
@@ -76,6 +82,7 @@ class ResourceQueueTest {
                 .isCloseTo(SERVICE * 0.49 / (1 - 0.49), withinPercentage(5));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"1, 0.3, false", "1, 0.7, false", "1, 0.5, true", "1, 0.7, true", "8, 0.7, false"})
     void rareRequestsUnderBackgroundLoadSeeThePercentilesOfTheSameLoadAsRequests(

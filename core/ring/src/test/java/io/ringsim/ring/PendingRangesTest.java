@@ -2,6 +2,7 @@ package io.ringsim.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.runtime.TestTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which tokens are pending, regardless of how the pending ranges are split. */
 class PendingRangesTest {
-    private static final int SEEDS = 200;
+    private static final int SEEDS = TestTier.count(200);
     private static final NodeId NEW = new NodeId("new");
 
     private static Endpoint endpoint(NodeId node, Location location, Status status, List<Token> tokens) {
@@ -149,7 +150,7 @@ class PendingRangesTest {
 
     @Test
     void lookAtEachJoiningNodeAsIfItWereTheOnlyOne() {
-        for (long seed = 0; seed < 50; seed++) {
+        for (long seed = 0; seed < TestTier.count(50); seed++) {
             var random = Rings.random(seed);
             var ring = Rings.any(random);
             var strategy = Rings.simple(random);

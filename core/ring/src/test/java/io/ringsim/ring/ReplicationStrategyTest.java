@@ -3,6 +3,7 @@ package io.ringsim.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.runtime.TestTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -62,7 +63,7 @@ class ReplicationStrategyTest {
 
     @Test
     void rangesOfANodeAgreeWithReplicasOfARange() {
-        for (long seed = 0; seed < 100; seed++) {
+        for (long seed = 0; seed < TestTier.count(100); seed++) {
             var random = Rings.random(seed);
             var ring = Rings.any(random);
             for (var strategy : Rings.strategies(random)) {

@@ -147,6 +147,7 @@ class TimelineTest {
                 .doesNotContain("Gossip", "Heartbeat", "Interest", "remote-");
     }
 
+    @Tag("full")
     @Test
     void recordingDoesNotChangeTheRun() {
         List<Consumer<Simulation>> programs = List.of(

@@ -144,6 +144,7 @@ class RandomFaultInjectionTest {
                         .hasSize(2));
     }
 
+    @Tag("full")
     @Test
     void aNodeThatIsDownedInAPartitionRestartsAndRejoins() {
         var settings = SimulationSettings.defaults()
@@ -167,6 +168,7 @@ class RandomFaultInjectionTest {
         assertThat(isAnyRestarted).isTrue();
     }
 
+    @Tag("full")
     @Test
     void aCrashedNodeRestartsOnlyAfterTheClusterHasRemovedIt() {
         var settings = CRASHES.injections(fault -> fault.duration().toSeconds() < 3);

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.ringsim.runtime.OtherJvm;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.runtime.Simulation;
+import io.ringsim.runtime.TestTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,13 +21,9 @@ import org.junit.jupiter.api.Test;
  * {@code -Dringsim.seeds=1000} runs more seeds.
  */
 @Tag("agent")
+@Tag("full")
 class ClusterReplayTest {
-    private static final List<Long> SEEDS = seeds().boxed().toList();
-
-    private static LongStream seeds() {
-        var one = Long.getLong("ringsim.seed");
-        return one == null ? LongStream.range(0, Long.getLong("ringsim.seeds", 1)) : LongStream.of(one);
-    }
+    private static final List<Long> SEEDS = TestTier.seedStream(1).boxed().toList();
 
     @Test
     void aSeedGivesTheSameRunInAnyJvmAndInParallel() throws Exception {
@@ -49,10 +45,9 @@ class ClusterReplayTest {
     }
 
     private static List<String> linesIn(Path javaHome) {
-        var one = System.getProperty("ringsim.seed");
         var options = List.of(
                 "-javaagent:" + System.getProperty("ringsim.agent.jar"),
-                one == null ? "-Dringsim.seeds=" + SEEDS.size() : "-Dringsim.seed=" + one,
+                "-Dringsim.seeds=" + SEEDS.get(0) + ".." + SEEDS.get(SEEDS.size() - 1),
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "--sun-misc-unsafe-memory-access=allow");
         return OtherJvm.run(javaHome, options, ClusterReplayTest.class);

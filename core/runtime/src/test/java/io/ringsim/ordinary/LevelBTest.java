@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.ringsim.ordinary.Ordinary.Outcome;
 import io.ringsim.runtime.OtherJvm;
 import io.ringsim.runtime.SimulationSettings;
+import io.ringsim.runtime.TestTier;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,9 +29,9 @@ class LevelBTest {
             "--sun-misc-unsafe-memory-access=allow");
 
     @Test
-    void twentyRunsHaveOneHash() {
+    void repeatedRunsHaveOneHash() {
         var hashes = new LinkedHashSet<Outcome>();
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < TestTier.count(20); i++) {
             hashes.add(run(7));
         }
 
@@ -44,11 +45,13 @@ class LevelBTest {
         assertThat(OUTCOMES).doesNotHaveDuplicates();
     }
 
+    @Tag("full")
     @Test
     void anotherJvmGivesTheSameHashes() {
         assertThat(runIn(OtherJvm.thisJavaHome())).isEqualTo(lines());
     }
 
+    @Tag("full")
     @Test
     void anotherJdkGivesTheSameHashes() {
         var other = OtherJvm.otherJavaHome();

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests simulations that do not become idle for a long time, or ever. */
 @Tag("agent")
 class BusyTest {
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(names = {"FIFO", "PRIORITIES"})
     void aTimerEndsASourceThatAlwaysHasData(SchedulingPolicy policy) {
@@ -47,6 +48,7 @@ class BusyTest {
 
     private record Ball(ActorRef<Ball> from) {}
 
+    @Tag("full")
     @Test
     void aWaitWithoutATimeoutFailsIfOnlyATimerKeepsItGoing() {
         Behavior<String> ticking = Behaviors.withTimers(timers -> {

@@ -84,7 +84,7 @@ class DelaysTest {
     @ParameterizedTest
     @EnumSource
     void theSameSeedGivesTheSameDelays(Delays delays) {
-        for (long seed = 0; seed < 3; seed++) {
+        for (long seed = 0; seed < TestTier.count(3); seed++) {
             var settings = restless(seed).delays(delays);
 
             assertThat(OwnStyle.run(settings)).isEqualTo(OwnStyle.run(settings));

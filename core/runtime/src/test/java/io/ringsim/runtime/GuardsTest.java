@@ -262,7 +262,7 @@ class GuardsTest {
                 return Behaviors.ignore();
             }));
             system.tell("hello");
-            simulation.runFor(Duration.ofMinutes(30));
+            simulation.runFor(Duration.ofMinutes(TestTier.count(30)));
             return simulation.trace().hash();
         }
     }

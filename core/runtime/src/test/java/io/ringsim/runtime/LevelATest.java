@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +48,7 @@ class LevelATest {
         assertThat(hashes).hasSameSizeAs(SEEDS);
     }
 
+    @Tag("full")
     @Test
     void anotherJvmGivesTheSameTraces() {
         var there = OtherJvm.run(OtherJvm.thisJavaHome(), List.of(), LevelATest.class);
@@ -54,6 +56,7 @@ class LevelATest {
         assertThat(there).isEqualTo(here());
     }
 
+    @Tag("full")
     @Test
     void anotherJdkGivesTheSameTraces() {
         var other = OtherJvm.otherJavaHome();

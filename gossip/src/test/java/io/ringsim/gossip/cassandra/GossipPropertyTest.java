@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.Status;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,7 +22,7 @@ class GossipPropertyTest {
     private static final int CONVERGES_WITHIN_SECONDS = 120;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("ringsim.seeds", 200L));
+        return TestTier.seedStream(200);
     }
 
     @ParameterizedTest

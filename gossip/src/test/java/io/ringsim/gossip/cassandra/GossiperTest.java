@@ -265,7 +265,7 @@ class GossiperTest {
 
     @Test
     void aNodeThatLeftIsEvictedPermanentlyWhenItsStateExpires() {
-        try (var world = new GossipWorld(15).ring(4)) {
+        try (var world = new GossipWorld(15, withLeftExpiry(Duration.ofMinutes(10))).ring(4)) {
             world.announce("n4", Status.LEAVING, 4);
             world.run(10);
             world.announce("n4", Status.LEFT, 4);
@@ -273,7 +273,7 @@ class GossiperTest {
             world.stop("n4");
             assertThat(world.received("n1").picture()).contains("n4 LEFT [4]");
             assertThat(world.received("n1").up()).containsExactly("n2", "n3");
-            world.simulation.runFor(Duration.ofDays(3));
+            world.simulation.runFor(Duration.ofMinutes(10));
             world.run(60);
 
             world.announced.remove("n4");
@@ -365,5 +365,27 @@ class GossiperTest {
                 .filter(event -> event.startsWith(by + ": ") && event.endsWith(" " + of))
                 .map(event -> event.substring(by.length() + 2, event.lastIndexOf(' ')))
                 .toList();
+    }
+
+    private static GossipSettings withLeftExpiry(Duration expiry) {
+        var settings = GossipSettings.defaults(SEEDS);
+        var timeouts = settings.timeouts();
+        assertThat(timeouts.leftExpiry()).hasDays(3);
+        return new GossipSettings(
+                settings.seeds(),
+                settings.clusterName(),
+                settings.partitioner(),
+                settings.interval(),
+                new GossipSettings.Timeouts(
+                        timeouts.quarantine(),
+                        timeouts.fatClient(),
+                        timeouts.failedBootstrap(),
+                        expiry,
+                        timeouts.shadowRetry(),
+                        timeouts.shadowGivesUp(),
+                        timeouts.shutdown(),
+                        timeouts.generationAhead()),
+                settings.rules(),
+                settings.failureDetection());
     }
 }

@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -138,6 +140,7 @@ class ClusterLayerTest {
         assertThat(a.ears("a1").picture()).containsExactly("a1 NORMAL [1]", "b1 NORMAL [2]");
     }
 
+    @Tag("full")
     @Test
     void aDownedHostTerminates() {
         var a = host().with("a1", 1, 1);
@@ -185,8 +188,8 @@ class ClusterLayerTest {
     }
 
     @Test
-    void aThousandNodesOverThreeHostsSeeEachOther() {
-        int each = 334;
+    void manyNodesOverThreeHostsSeeEachOther() {
+        int each = TestTier.count(334);
         var three = List.of(host(), host(), host());
 
         for (int i = 0; i < each; i++) {

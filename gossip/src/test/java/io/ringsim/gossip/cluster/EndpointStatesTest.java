@@ -10,6 +10,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -21,7 +22,7 @@ class EndpointStatesTest {
     private static final int SEEDS = 500;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, SEEDS);
+        return TestTier.seedStream(SEEDS);
     }
 
     @ParameterizedTest

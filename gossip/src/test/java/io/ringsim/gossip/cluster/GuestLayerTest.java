@@ -94,6 +94,7 @@ class GuestLayerTest {
         assertThat(simulation.failures()).isEmpty();
     }
 
+    @Tag("full")
     @Test
     void membersWithoutALayerDelayNothingAndReceiveNoDeadLetters() {
         var hosts = members("web", "store", "store", "store", "store", "store");

@@ -34,9 +34,13 @@ final class ClusterWorld implements AutoCloseable {
     }
 
     ClusterWorld(long seed, NetworkSettings settings, String... contactPoints) {
+        this(seed, settings, ClusterSettings.defaults(ids(contactPoints)));
+    }
+
+    ClusterWorld(long seed, NetworkSettings settings, ClusterSettings cluster) {
         simulation = Simulation.seeded(seed);
         network = new SimulatedNetwork(simulation.clock(), simulation.events(), simulation.randomness(), settings);
-        layer = SimulatedClusterLayer.of(simulation, network, ClusterSettings.defaults(ids(contactPoints)));
+        layer = SimulatedClusterLayer.of(simulation, network, cluster);
         members = new Members(simulation, layer::member);
     }
 

@@ -253,14 +253,15 @@ class SimulatedClusterLayerTest {
     }
 
     @Test
-    void aNodeThatLeftIsEvictedEverywhereAfterThreeDays() {
-        try (var world = new ClusterWorld(6).ring(4)) {
+    void aNodeThatLeftIsEvictedEverywhereWhenItsStateExpires() {
+        var settings = withLeftExpiry(Duration.ofMinutes(10));
+        try (var world = new ClusterWorld(6, NetworkSettings.defaults(), settings).ring(4)) {
             world.announce("n4", Status.LEFT, 4);
             world.run(5);
             assertThat(world.received("n1").up()).containsExactly("n2", "n3");
             world.stop("n4");
             var partition = world.network.partition(LinkSet.around(ids("n3")));
-            world.simulation.runFor(Duration.ofDays(3).minusSeconds(30));
+            world.simulation.runFor(settings.leftExpiry().minusSeconds(30));
             assertThat(world.received("n1").picture()).contains("n4 LEFT [4]");
             world.run(60);
             assertThat(world.received("n1").picture()).noneMatch(line -> line.startsWith("n4"));
@@ -409,5 +410,20 @@ class SimulatedClusterLayerTest {
         }
 
         assertThat(histories.get(0)).isEqualTo(histories.get(1)).isNotEqualTo(histories.get(2));
+    }
+
+    private static ClusterSettings withLeftExpiry(Duration expiry) {
+        var settings = ClusterSettings.defaults(ids("n1", "n2"));
+        assertThat(settings.leftExpiry()).hasDays(3);
+        return new ClusterSettings(
+                settings.contactPoints(),
+                settings.contactRetry(),
+                settings.deltaInterval(),
+                settings.deltaFanout(),
+                settings.gossipInterval(),
+                settings.notifyInterval(),
+                settings.failedBootstrapTimeout(),
+                expiry,
+                settings.failureDetection());
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.fixtures.Pasting;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * trace. The other commands must accept what {@code import} writes. {@code -Dringsim.cases=100000} runs more cases.
  */
 class BadInputTest {
-    private static final int CASES = Integer.getInteger("ringsim.cases", 300);
+    private static final int CASES = Integer.getInteger("ringsim.cases", TestTier.count(300));
     private static final String FILE = "FILE";
     private static final List<String> REPLICATED = List.of("-k", "shop", "--replication", "SimpleStrategy:1");
     private static final String PLAN = "plan bootstrap --replication SimpleStrategy:2 --node n9 --ring ";

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,16 +152,24 @@ class CommandsTest {
         assertThat(ran.exitCode()).as("%s%n%s", example, ran).isZero();
     }
 
+    @Tag("full")
     @Test
-    void initWritesAScenarioThatPassesAndOverwritesNothing(@TempDir Path folder) throws IOException {
+    void theScenarioThatInitWritesPasses(@TempDir Path folder) {
+        var file = folder.resolve("my first ring.yaml").toString();
+        CommandResult.with("init", file);
+
+        assertThat(CommandResult.with("run", file, "--out", folder.toString()).out())
+                .startsWith("my-first-ring, seed 42: passed");
+    }
+
+    @Test
+    void initWritesAValidScenarioAndOverwritesNothing(@TempDir Path folder) throws IOException {
         var file = folder.resolve("my first ring.yaml");
         CommandResult.with("init", file.toString());
 
         assertThat(folder.resolve(Files.readAllLines(file).get(0).replace("# yaml-language-server: $schema=", "")))
                 .isNotEmptyFile();
-        assertThat(CommandResult.with("run", file.toString(), "--out", folder.toString())
-                        .out())
-                .startsWith("my-first-ring, seed 42: passed");
+        assertThat(CommandResult.with("validate", file.toString()).exitCode()).isZero();
 
         Files.writeString(file, "edited");
         assertThat(CommandResult.with("init", file.toString()).exitCode()).isEqualTo(2);

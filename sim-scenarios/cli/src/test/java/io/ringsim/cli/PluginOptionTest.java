@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,7 @@ class PluginOptionTest {
         assertThat(exits(2, "replay", run).err()).contains("'fixed-timeout' is not known", "--plugin");
     }
 
+    @Tag("full")
     @Test
     void thePluginsFailureDetectorIsVariedAgainstTheBuiltInOne(@TempDir Path folder) {
         var jar = buildJar(folder);

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ class MessagePortTest {
         }
     }
 
+    @Tag("full")
     @Test
     void anOversizedFrameClosesATlsConnectionToo() throws IOException {
         int port = TestPorts.reserve();

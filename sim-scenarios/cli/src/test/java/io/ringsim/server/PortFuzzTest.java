@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 @Isolated("measures the heap and counts the log lines of this JVM")
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class PortFuzzTest {
     private static final int ROUNDS = Integer.getInteger("ringsim.rounds", 2);
     private static final long SEED = Long.getLong("ringsim.seed", 1);

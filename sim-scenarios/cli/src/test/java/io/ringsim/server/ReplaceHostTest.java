@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * host. Streaming between the hosts uses TLS.
  */
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class ReplaceHostTest {
     private static final Duration TIMEOUT = Wait.LIMIT;
     private static final TableId ORDERS = new TableId("shop", "orders");

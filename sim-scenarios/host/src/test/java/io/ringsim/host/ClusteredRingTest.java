@@ -112,6 +112,7 @@ class ClusteredRingTest {
         assertThat(Ring.get(alone).notReadyReason().orElseThrow()).contains("the application must join");
     }
 
+    @Tag("full")
     @Test
     void aLateHostJoinsTheExistingRingAlthoughItCouldFoundOne() {
         startRing();
@@ -195,6 +196,7 @@ class ClusteredRingTest {
                 .containsExactly("NodeJoined", "NodeUp", "NodeDown", "NodeUp");
     }
 
+    @Tag("full")
     @Test
     void hostsRestartUnderLoadWithoutAFailedWrite() {
         startRing();
@@ -245,6 +247,7 @@ class ClusteredRingTest {
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
     }
 
+    @Tag("full")
     @Test
     void emptyHostsFoundNoSecondRingWhileAMemberRemembersTheFirst() {
         startRing();
@@ -257,6 +260,7 @@ class ClusteredRingTest {
         members.assertFails(orders(web).put("bob", "tea", ONE), Kind.UNAVAILABLE, "start the hosts that have its data");
     }
 
+    @Tag("full")
     @Test
     void aHostFoundsNoRingWhileHalfOfTheMembersWithTheRoleRunNoHost() {
         var late = members.start(CLUSTER + "akka.cluster.roles = [store]");
@@ -269,6 +273,7 @@ class ClusteredRingTest {
         members.await(Ring.get(web).ready());
     }
 
+    @Tag("full")
     @Test
     void hostsThatLeaveAtOnceKeepTheReplicationFactor() {
         startRing();
@@ -284,6 +289,7 @@ class ClusteredRingTest {
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
     }
 
+    @Tag("full")
     @Test
     void aFailedBootstrapIsReportedAndCanBeCancelled() {
         startRing();

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An embedded host with real threads, files and ports. */
+@Tag("full")
 class RingRestartTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

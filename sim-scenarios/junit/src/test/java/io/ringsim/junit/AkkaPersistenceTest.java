@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Unmodified Akka Persistence Cassandra, on a ring in which one node stops. */
+@Tag("full")
 class AkkaPersistenceTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the membership contract tests with one host per node in a real Akka cluster. */
 @Tag("agent")
+@Tag("full")
 class AkkaClusterLayerContractTest extends MembershipContract {
     @Override
     protected Members.Layer layer(Simulation simulation) {

@@ -53,6 +53,7 @@ class AkkaClusterLayerTest {
         }
     }
 
+    @Tag("full")
     @Test
     void aDownedNodeRestartsAndRejoins() {
         try (var ring = ring(3)) {

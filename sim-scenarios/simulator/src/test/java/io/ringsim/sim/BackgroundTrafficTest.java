@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,6 +102,7 @@ class BackgroundTrafficTest {
         }
     }
 
+    @Tag("full")
     @Test
     void bothKindsOfTablesSurviveOperationsAndFaults() {
         var run = passing("""

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs every kind of operation on the nodes of complete hosts, and checks that no acknowledged write is lost. */
 @Tag("agent")
+@Tag("full")
 class HostOperationsTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
 

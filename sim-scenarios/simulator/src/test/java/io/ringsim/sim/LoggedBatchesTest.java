@@ -18,7 +18,7 @@ import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ class LoggedBatchesTest {
     @Test
     void areAtomicUnderAnyCrash() {
         int torn = 0;
-        for (long seed : Seeds.upTo(SEEDS)) {
+        for (long seed : TestTier.seeds(SEEDS)) {
             for (int nodes : List.of(1, 4)) {
                 torn += run(seed, nodes);
             }

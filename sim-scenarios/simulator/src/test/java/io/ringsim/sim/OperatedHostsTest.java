@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an operator sees of complete hosts while nodes join, leave and restart. Host 4 has two nodes, and is not a seed. */
 @Tag("agent")
+@Tag("full")
 class OperatedHostsTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final NodeId FIRST = new NodeId("host4-1");

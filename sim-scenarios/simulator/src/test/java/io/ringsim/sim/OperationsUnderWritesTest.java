@@ -14,6 +14,7 @@ import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ class OperationsUnderWritesTest {
             })
     void nothingAcknowledgedIsLost(String operation) {
         var failures = new ArrayList<String>(); // report all failing seeds, not only the first
-        for (long seed : BuildSeeds.upTo(SEEDS)) {
+        for (long seed : TestTier.seeds(SEEDS)) {
             try {
                 losesNothing(operation, seed);
             } catch (AssertionError failed) {
@@ -67,6 +68,7 @@ class OperationsUnderWritesTest {
         assertThat(failures).isEmpty();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "move, 313", // a source crashed after its last file, before it could report the session

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests distinct rings that have the same name. */
 @Tag("agent")
+@Tag("full")
 class OtherRingTest {
     private static final Duration MINUTES = Duration.ofMinutes(5);
 

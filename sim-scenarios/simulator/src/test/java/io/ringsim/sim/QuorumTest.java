@@ -6,7 +6,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.operation.Operation;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.workload.History;
 import io.ringsim.workload.KeyChoice;
@@ -46,7 +46,7 @@ class QuorumTest {
         long acknowledged = 0;
         long found = 0;
         long unsuccessful = 0;
-        var seeds = Seeds.upTo(SEEDS);
+        var seeds = TestTier.seeds(SEEDS);
         for (long seed : seeds) {
             var run = run(seed);
             violations.addAll(run.violations());

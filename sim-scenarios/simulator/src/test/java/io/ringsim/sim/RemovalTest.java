@@ -7,7 +7,7 @@ import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +32,7 @@ class RemovalTest {
     @EnumSource(value = MembershipKind.class, mode = EnumSource.Mode.EXCLUDE, names = "AKKA_CLUSTER")
     void itsRangesAreRestoredNoAcknowledgedWriteIsLostAndItStaysOut(MembershipKind membership) {
         int acknowledged = 0;
-        var seeds = Seeds.upTo(SEEDS);
+        var seeds = TestTier.seeds(SEEDS);
         for (long seed : seeds) {
             acknowledged += remove(membership, seed);
         }

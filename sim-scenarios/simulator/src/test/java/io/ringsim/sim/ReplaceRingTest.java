@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Operation;
-import io.ringsim.runtime.junit.Seeds;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ class ReplaceRingTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AKKA_CLUSTER")
     void aNewNodeReplacesTheDeadNode(MembershipKind membership) {
-        for (long seed : Seeds.upTo(SEEDS)) {
+        for (long seed : TestTier.seeds(SEEDS)) {
             try (var ring = ring(membership, seed)) {
                 var dead = dead(ring);
                 var node = ring.add("n6");
@@ -70,7 +70,7 @@ class ReplaceRingTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AKKA_CLUSTER")
     void aNodeThatLostItsDiskReplacesItself(MembershipKind membership) {
-        for (long seed : Seeds.upTo(SEEDS / 2)) {
+        for (long seed : TestTier.seeds(SEEDS / 2)) {
             try (var ring = ring(membership, seed)) {
                 var node = dead(ring);
                 node.loseDisk();

@@ -18,7 +18,7 @@ import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.runtime.junit.Seeds;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,10 +61,10 @@ class SerialWritesTest {
     @Test
     void areLinearizableUnderFaults() {
         int applied = 0;
-        for (long seed : Seeds.upTo(SEEDS)) {
+        for (long seed : TestTier.seeds(SEEDS)) {
             applied += run(seed);
         }
-        assertThat(applied).isGreaterThan(SEEDS);
+        assertThat(applied).isGreaterThan(TestTier.count(SEEDS));
     }
 
     private static int run(long seed) {

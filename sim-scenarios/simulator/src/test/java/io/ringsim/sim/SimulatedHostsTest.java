@@ -73,6 +73,7 @@ public class SimulatedHostsTest {
     }
 
     /** Files are streamed through {@code DataChannels}, whose threads and sockets are simulated. */
+    @Tag("full")
     @Test
     void aHostThatJoinsHasTheDataOfItsRangesInEachRunTheSameWay() {
         assertThat(traceOfAJoin()).isEqualTo(traceOfAJoin());

@@ -20,12 +20,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Requires a Javadoc comment on each package and type of the {@linkplain PublicApiTest public API}, and on all public
  * and protected members of those types. Doclint cannot do that without also requiring every tag.
  */
+@Tag("full")
 class ApiCommentsTest {
     private static final Set<String> API_TYPES =
             PublicApiTest.TYPES.stream().map(Class::getName).collect(toSet());

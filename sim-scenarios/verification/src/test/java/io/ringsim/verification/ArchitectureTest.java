@@ -21,9 +21,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules of the code structure. The poms enforce the dependencies between modules. */
+@Tag("full")
 class ArchitectureTest {
     private static final JavaClasses OURS = MainClasses.ALL;
 

@@ -19,12 +19,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The public API: every public type and member that is not {@code @API(status = INTERNAL)}. A member has the status of its
  * class, and a class that of its enclosing class or package, unless it declares one.
  */
+@Tag("full")
 class PublicApiTest {
     private static final String LISTING = "docs/reference/api.txt";
 

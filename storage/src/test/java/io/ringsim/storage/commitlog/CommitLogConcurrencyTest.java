@@ -4,6 +4,7 @@ import static io.ringsim.storage.commitlog.Writes.USERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.commitlog.Writes.Replayed;
 import io.ringsim.storage.disk.RealDisk;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests concurrent use of one commit log on a real disk. */
 class CommitLogConcurrencyTest {
-    private static final int WRITES = 15_000;
+    private static final int WRITES = TestTier.choose(3_000, 15_000);
 
     private final ExecutorService behind = Executors.newSingleThreadExecutor();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.commitlog.Writes.Replayed;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.SimulatedDisk;
@@ -168,7 +169,7 @@ class CommitLogCorruptionTest {
 
     @Test
     void damageToUnsyncedDataIsNotAnError() throws IOException {
-        for (long seed = 0; seed < 200; seed++) {
+        for (long seed = 0; seed < TestTier.count(200); seed++) {
             appended.clear();
             var disk = SimulatedDisk.empty();
             var log = CommitLog.open(disk, "commitlog", STOPPING, CommitLogPosition.NONE, WriteBehind.NONE);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.TableId;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.commitlog.Writes.Replayed;
 import io.ringsim.storage.disk.NoSpaceLeft;
 import io.ringsim.storage.disk.PowerLost;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * or a clean close.
  */
 class CommitLogCrashTest {
-    private static final int SEEDS = Integer.getInteger("ringsim.commitlog.seeds", 1000);
+    private static final int SEEDS = 1_000;
     private static final List<TableId[]> TABLES =
             List.of(new TableId[] {USERS}, new TableId[] {ORDERS}, new TableId[] {USERS, ORDERS});
 
@@ -46,7 +47,7 @@ class CommitLogCrashTest {
     private int writes;
 
     static LongStream seeds() {
-        return LongStream.range(0, SEEDS);
+        return TestTier.seedStream(SEEDS);
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.disk.RealDisk;
 import io.ringsim.storage.table.CompactionSettings;
@@ -57,7 +58,8 @@ class ConcurrentEngineTest {
     @Timeout(300)
     @ParameterizedTest
     @CsvSource({"periodic, 8000, 0", "periodic, 4000, 8", "batch, 1000, 0"})
-    void losesNoUpdateAndTearsNoWrite(String mode, int writes, int rowsCached) throws Exception {
+    void losesNoUpdateAndTearsNoWrite(String mode, int allWrites, int rowsCached) throws Exception {
+        int writes = TestTier.choose(allWrites / 5, allWrites);
         var settings = settings(mode.equals("batch") ? SyncMode.batch() : SyncMode.periodic());
         var options = TableOptions.defaults().withCaches(100, rowsCached).withColumnIndexSize(4 << 10);
         var schema = List.of(

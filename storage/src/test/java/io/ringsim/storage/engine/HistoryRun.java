@@ -41,7 +41,7 @@ import java.util.TreeMap;
 final class HistoryRun {
     private static final int MOST_DOUBTS = 8;
 
-    private final int seed;
+    private final long seed;
     private final List<TableMetadata> schema;
     private final SortedMap<TableId, TableMetadata> byId = new TreeMap<>();
     private final ManualIo world;
@@ -53,7 +53,7 @@ final class HistoryRun {
     private long powerLossAt = Long.MAX_VALUE;
     private long powerLossSeed;
 
-    HistoryRun(int seed, List<TableMetadata> schema) {
+    HistoryRun(long seed, List<TableMetadata> schema) {
         this.seed = seed;
         this.schema = schema;
         schema.forEach(table -> byId.put(table.id(), table));
@@ -152,7 +152,7 @@ final class HistoryRun {
     private void recover() throws IOException {
         var random = Randomness.of(powerLossSeed);
         world.forget();
-        if (seed % 3 == 2) {
+        if (Math.floorMod(seed, 3) == 2) {
             model.powerLost();
         }
         disk.faults().clearNoSpace();
@@ -334,8 +334,8 @@ final class HistoryRun {
         }
     }
 
-    private static EngineSettings settings(int seed) {
-        var sync = switch (seed % 3) {
+    private static EngineSettings settings(long seed) {
+        var sync = switch (Math.floorMod(seed, 3)) {
             case 0 -> SyncMode.batch();
             case 1 -> new SyncMode.Group(Duration.ofMillis(5));
             default -> new SyncMode.Periodic(Duration.ofMillis(500));
@@ -344,7 +344,8 @@ final class HistoryRun {
                 .with(sync)
                 .with(CommitLogSettings.simulated().withSegmentSize(16 << 10).withTotalSpace(64 << 10))
                 .with(new MemtableLimits(seed % 7 == 0 ? 3_000 : 20_000, 100, Duration.ofSeconds(5)))
-                .with(new CompactionSettings(new SizeTiered(2 + seed % 3, 8, 0.5, 1.5, 50 << 20), true, 10 << 20))
+                .with(new CompactionSettings(
+                        new SizeTiered(2 + Math.floorMod(seed, 3), 8, 0.5, 1.5, 50 << 20), true, 10 << 20))
                 .withMemory(30_000);
     }
 

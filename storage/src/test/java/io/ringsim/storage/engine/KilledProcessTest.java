@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.Row;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.spi.Tracing;
 import io.ringsim.storage.disk.RealDisk;
 import java.io.BufferedReader;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * directory. {@code -Dringsim.kills=50} sets the number of kills.
  */
 class KilledProcessTest {
-    private static final int KILLS = Integer.getInteger("ringsim.kills", 10);
+    private static final int KILLS = Integer.getInteger("ringsim.kills", TestTier.choose(2, 10));
     private static final int MOST_ACKNOWLEDGED = 600;
     private static final long RUN = 1_000_000;
 

@@ -9,6 +9,8 @@ import io.ringsim.data.TableIndex;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
+import io.ringsim.runtime.junit.Seeds;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,15 +28,14 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dringsim.seeds=10000} runs more seeds, and {@code -Dringsim.seed=N} runs one.
  */
 class StorageModelTest {
-    private static final int SEEDS = Integer.getInteger("ringsim.seeds", 1_000);
+    private static final int SEEDS = 1_000;
     private static final int LENGTH = 120;
     private static final List<TableOptions.Compression> COMPRESSIONS =
             List.of(TableOptions.Compression.NONE, TableOptions.Compression.LZ4, TableOptions.Compression.ZSTD);
 
     @Test
     void readsMatchTheModelUnderRandomFaults() {
-        int only = Integer.getInteger("ringsim.seed", -1);
-        for (int seed = only < 0 ? 0 : only; seed < (only < 0 ? SEEDS : only + 1); seed++) {
+        for (long seed : Seeds.upTo(TestTier.choose(48, SEEDS))) {
             var schema = schema(seed);
             var steps = RandomHistory.random(Randomness.of(seed), schema, LENGTH);
             var failure = run(seed, schema, steps);
@@ -55,10 +56,10 @@ class StorageModelTest {
         }
     }
 
-    private static List<TableMetadata> schema(int seed) {
+    private static List<TableMetadata> schema(long seed) {
         var options = TableOptions.defaults()
                 .withGcGrace(Duration.ofSeconds(10))
-                .withCompression(COMPRESSIONS.get(seed % 3), 1024)
+                .withCompression(COMPRESSIONS.get(Math.floorMod(seed, 3)), 1024)
                 .withColumnIndexSize(seed % 2 == 0 ? 128 : 64 << 10)
                 .withCaches(seed % 4 == 0 ? 0 : 10, seed % 5 == 0 ? 3 : 0);
         return List.of(
@@ -69,7 +70,7 @@ class StorageModelTest {
                                 "by_c", TableIndex.Source.VALUE, Bytes.utf8("c0"), 0, List.of(ComparatorType.BYTES)))));
     }
 
-    private static List<HistoryStep> shrink(int seed, List<TableMetadata> schema, List<HistoryStep> failing) {
+    private static List<HistoryStep> shrink(long seed, List<TableMetadata> schema, List<HistoryStep> failing) {
         var steps = new ArrayList<>(failing);
         for (int size = steps.size() / 2; size > 0; size /= 2) {
             for (int from = 0; from + size <= steps.size(); ) {
@@ -86,7 +87,7 @@ class StorageModelTest {
     }
 
     /** Runs a history, and returns its failure, if any. */
-    private static Optional<String> run(int seed, List<TableMetadata> schema, List<HistoryStep> steps) {
+    private static Optional<String> run(long seed, List<TableMetadata> schema, List<HistoryStep> steps) {
         var run = new HistoryRun(seed, schema);
         for (int i = 0; i < steps.size(); i++) {
             try {

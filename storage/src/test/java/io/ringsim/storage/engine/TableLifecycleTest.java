@@ -241,6 +241,8 @@ class TableLifecycleTest extends TableWorld {
 
     @Test
     void aTombstoneIsPurgedOnlyAfterGcGraceAndIfItShadowsNothingElsewhere() throws IOException {
+        var table = ORDERS.with(TableOptions.defaults().withGcGrace(Duration.ofHours(1)));
+        settled(then -> engine.tables().define(() -> true, List.of(), List.of(table), then));
         write(1, 2, 1);
         flush();
         write(ORDERS.id(), Partition.deleted(key(1), new Deletion(5, 1_000_000)));
@@ -253,7 +255,7 @@ class TableLifecycleTest extends TableWorld {
         settled(orders::compactAll);
         assertThat(read(1).deletion().isLive()).isFalse();
 
-        world.pass(ORDERS.gcGrace().plus(Duration.ofSeconds(1)));
+        world.pass(table.gcGrace().plus(Duration.ofSeconds(1)));
         settled(orders::compactAll);
         var onDisk = orders.select(List.of(RING)).parts().get(0).sstable();
         assertThat(onDisk.stats().partitions()).isEqualTo(1);

@@ -11,6 +11,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ class MemtableTest {
             })
     void behavesLikeASortedMap(String name) {
         var partitioner = Partitioner.named(name);
-        for (int seed = 0; seed < 20; seed++) {
+        for (int seed = 0; seed < TestTier.count(20); seed++) {
             var random = Randomness.of(seed);
             var memtable = memtable();
             var model = new TreeMap<Key, Partition>();
@@ -79,7 +80,7 @@ class MemtableTest {
     @Test
     void concurrentWritersLoseNoUpdate() throws Exception {
         int writers = 4;
-        int rounds = 30;
+        int rounds = TestTier.count(30);
         int keys = 500; // Writers race to insert the first update of many partitions.
         int updates = 1_000;
         var pool = Executors.newFixedThreadPool(writers);

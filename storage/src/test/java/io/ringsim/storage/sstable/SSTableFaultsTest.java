@@ -14,6 +14,7 @@ import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.data.Unfiltered;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.Disk;
 import io.ringsim.storage.disk.SimulatedDisk;
@@ -127,7 +128,7 @@ class SSTableFaultsTest {
         for (var component : reader.components()) {
             var path = reader.path(component);
             int size = content(disk, path).length;
-            for (int offset = 0; offset < size; offset++) {
+            for (int offset = 0; offset < size; offset += TestTier.choose(7, 1)) {
                 int bit = offset % Byte.SIZE;
                 var about = path + " " + offset + " bit " + bit;
                 disk.flip(path, offset, bit);
@@ -157,7 +158,7 @@ class SSTableFaultsTest {
         for (var component : reader.components()) {
             var path = reader.path(component);
             var whole = content(disk, path);
-            for (int length = 0; length < whole.length; length++) {
+            for (int length = 0; length < whole.length; length += TestTier.choose(7, 1)) {
                 replace(disk, path, Arrays.copyOf(whole, length));
                 var about = path + " cut to " + length;
 

@@ -14,6 +14,7 @@ import io.ringsim.data.Unfiltered;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.disk.SimulatedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SSTableRoundTripTest {
-    private static final int SEEDS = 400;
+    private static final int SEEDS = TestTier.count(400);
 
     static SSTableReader write(SimulatedDisk disk, RandomTable source, List<Partition> partitions) throws IOException {
         try (var writer = SSTableWriter.create(

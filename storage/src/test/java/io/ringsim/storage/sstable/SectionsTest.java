@@ -8,6 +8,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.Slice;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.storage.disk.CorruptFile;
 import io.ringsim.storage.disk.SimulatedDisk;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams sections of an SSTable, or the entire SSTable, in pieces, and checks the received SSTable. */
 class SectionsTest {
-    private static final int SEEDS = 300;
+    private static final int SEEDS = TestTier.count(300);
 
     private final SimulatedDisk here = SimulatedDisk.empty();
     private final SimulatedDisk there = SimulatedDisk.empty();

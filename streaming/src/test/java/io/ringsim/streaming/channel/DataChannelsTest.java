@@ -31,7 +31,7 @@ class DataChannelsTest {
     private static final DataChannelSettings PLAIN = DataChannelSettings.at("localhost");
 
     @TempDir
-    private Path directory;
+    private static Path directory;
 
     private static String send(DataChannels from, DataChannels to, String text) throws IOException {
         var arrived = new CompletableFuture<InboundChannel>();
@@ -50,12 +50,16 @@ class DataChannelsTest {
         }
     }
 
-    /** A key pair with a self-signed certificate. */
-    private Path keyStore(String name) throws Exception {
+    /** Returns a key pair with a self-signed certificate. The tests share it, because keytool starts a JVM. */
+    private static Path keyStore(String name) throws Exception {
         var path = directory.resolve(name + ".p12");
+        if (Files.exists(path)) {
+            return path;
+        }
         var keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         var command = List.of(
                 keytool,
+                "-J-XX:TieredStopAtLevel=1",
                 "-genkeypair",
                 "-alias",
                 "host",

@@ -11,6 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 
 @Tag("agent")
+@Tag("full")
 class RandomFileFaultsTest {
     private static final Config CONFIG = ConfigFactory.parseString("""
             akka.actor.provider = remote

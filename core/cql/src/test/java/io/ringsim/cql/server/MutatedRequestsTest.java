@@ -22,6 +22,7 @@ import com.datastax.oss.protocol.internal.response.result.Rows;
 import io.ringsim.cql.syntax.CqlScript;
 import io.ringsim.cql.type.Elements;
 import io.ringsim.data.Bytes;
+import io.ringsim.runtime.TestTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dringsim.mutations.rounds=500 -Dringsim.mutations.seed=2}.
  */
 class MutatedRequestsTest {
-    private static final int ROUNDS = Integer.getInteger("ringsim.mutations.rounds", 30);
+    private static final int ROUNDS = Integer.getInteger("ringsim.mutations.rounds", TestTier.count(30));
     private static final Pattern TOKEN = Pattern.compile("'[^']*'|[\\w.]+|\\S");
     private static final Pattern CONSTANT = Pattern.compile("'.*|\\d.*|\\?");
     private static final List<String> CONSTANTS = List.of(

@@ -16,6 +16,7 @@ import io.ringsim.ring.SimpleStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.TopologyRules;
+import io.ringsim.runtime.TestTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the invariants of movement plans on many rings, against the reference implementation of replica placement. */
 class RangeMovementTest {
-    private static final int SEEDS = 200;
+    private static final int SEEDS = TestTier.count(200);
     private static final NodeId JOINER = new NodeId("joiner");
 
     private static List<Keyspace> keyspaces(List<ReplicationStrategy> strategies) {
@@ -179,7 +180,7 @@ class RangeMovementTest {
                 }
             }
         }
-        assertThat(strict).isGreaterThan(1_000);
+        assertThat(strict).isGreaterThan(5 * SEEDS);
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dringsim.kills=N} sets the number of kills per test.
  */
 @ExtendWith(HostLogs.class)
+@Tag("full")
 class KilledStreamTest {
     private static final int KILLS = Integer.getInteger("ringsim.kills", 2);
     private static final int RETRIES_MAX = 5;

@@ -8,6 +8,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.plan.PlanVerdict;
 import io.ringsim.runtime.SeedRange;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult.OperationRun;
@@ -29,7 +30,7 @@ class PlanMatchesRunTest {
 
     @Test
     void eachStepEndsAsPlannedAndStreamsThePlannedBytes() {
-        var seeds = SeedRange.parse(System.getProperty("ringsim.plan.seeds", "1.." + BUILD_CASES))
+        var seeds = SeedRange.parse(System.getProperty("ringsim.plan.seeds", "1.." + TestTier.count(BUILD_CASES)))
                 .orElseThrow();
         var disagreements = new ArrayList<String>();
 

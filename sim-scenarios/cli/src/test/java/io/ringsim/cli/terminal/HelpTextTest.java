@@ -3,9 +3,11 @@ package io.ringsim.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.cli.Commands;
+import io.ringsim.runtime.TestTier;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -34,21 +36,26 @@ class HelpTextTest {
         return Stream.of(text.split("\\s+")).filter(word -> !word.equals("\\")).toList();
     }
 
+    static List<Integer> widths() {
+        return TestTier.choose(List.of(60), List.of(60, 80, 100, 120, 200));
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {60, 80, 100, 120, 200})
+    @MethodSource("widths")
     void linesFitTheTerminalAndNoWordIsBroken(int columns) {
         var widest = commands(WIDEST);
         var asked = commands(columns);
 
         for (int i = 0; i < asked.size(); i++) {
-            assertThat(help(asked.get(i)).lines())
+            var help = help(asked.get(i));
+            assertThat(help.lines())
                     .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(Math.min(WIDEST, columns)));
-            assertThat(words(help(asked.get(i)))).isEqualTo(words(help(widest.get(i))));
+            assertThat(words(help)).isEqualTo(words(help(widest.get(i))));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {60, 80, 100, 120, 200})
+    @MethodSource("widths")
     void aParagraphWrapsOnlyWhereItsLineIsFull(int columns) {
         for (var command : commands(columns)) {
             var lines = help(command).lines().dropWhile(line -> !line.isEmpty()).toList();

@@ -25,9 +25,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dringsim.rows=100000} writes that many rows. */
+@Tag("full")
 class ChangingRingTest {
     private static final int ROWS = Integer.getInteger("ringsim.rows", 1_000);
     private static final int AT_ONCE = 100;

@@ -14,6 +14,7 @@ import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HistoryRecorderTest {
@@ -53,6 +54,7 @@ class HistoryRecorderTest {
         }
     }
 
+    @Tag("full")
     @Test
     void followsEveryKindOfKeyThroughAnOutage() {
         var run = Run.of(RING + """

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ class ScenarioWriterTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
     void readsBackAnyScenario(long seed) {
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < TestTier.count(20); i++) {
             Scenario scenario = new AnyScenario(seed * 1_000 + i).scenario();
 
             assertThat(again(scenario)).isEqualTo(scenario);

@@ -6,6 +6,7 @@ import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.file.ScenarioReader;
@@ -13,7 +14,6 @@ import io.ringsim.scenario.file.ScenarioWriter;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
-import io.ringsim.sim.BuildSeeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +51,7 @@ class HostsSuiteTest {
                 .orElseThrow();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             alter-on-the-minority-side | SCHEMA_CHANGES_SURVIVE
@@ -70,6 +71,7 @@ class HostsSuiteTest {
         assertThat(check(run, check).status()).isEqualTo(CheckResult.Status.PASSED);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"replacement-misses-writes", "removal-misses-writes"})
     void quorumReadsNeedNoRepairAfterTheLossOfAHost(String name) {
@@ -83,6 +85,7 @@ class HostsSuiteTest {
     }
 
     /** Found by seed 575: the node restarted between announcing LEFT and the majority's record of its departure. */
+    @Tag("full")
     @Test
     void aDecommissionThatNoMajorityHasRecordedEndsAfterARestart() {
         var run = run(suite("host-regressions/departure-is-not-recorded"), 575);
@@ -91,9 +94,10 @@ class HostsSuiteTest {
     }
 
     static LongStream seeds() {
-        return LongStream.of(BuildSeeds.upTo(4));
+        return TestTier.seedStream(4);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("seeds")
     void hostsSurviveRandomFaultsOperationsAndSchemaChanges(long seed) {
@@ -105,6 +109,7 @@ class HostsSuiteTest {
         assertThat(check(run, Check.NO_WRITE_IS_LOST).examined()).isPositive();
     }
 
+    @Tag("full")
     @Test
     void aRingThatReplacesAHostPassesEveryCheckAndReplaysFromItsLockFile() {
         var scenario = parse("""
@@ -148,6 +153,7 @@ class HostsSuiteTest {
         assertThat(replay.traceHash()).isEqualTo(run.traceHash());
     }
 
+    @Tag("full")
     @Test
     void aRingThatDoesNotRecoverInTimeFails() {
         var run = run(parse("""

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.fixtures.Golden;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
@@ -15,7 +16,6 @@ import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sim.BuildSeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,10 +42,11 @@ class ChaosTest {
         return new RingRunner().run(scenario, seed, RunListener.SILENT);
     }
 
+    @Tag("full")
     @Test
     void passes() {
         var failed = new ArrayList<String>();
-        for (long seed : BuildSeeds.upTo(SEEDS)) {
+        for (long seed : TestTier.seeds(SEEDS)) {
             var run = run(CHAOS, seed);
             if (run.outcome() != RunResult.Verdict.PASSED) {
                 failed.add("seed " + seed + ": " + run.reason());
@@ -56,6 +57,7 @@ class ChaosTest {
     }
 
     /** Runs the regression scenarios that were shrunk from failing seeds. Each file describes its bug. */
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("found")
     void bugsFoundBySeedsStayFixed(Path file) {
@@ -79,7 +81,9 @@ class ChaosTest {
 
         assertThat(lock.operations()).isEmpty();
         assertThat(lock.faults()).isEmpty();
-        assertThat(run(lock, 7).traceHash()).isEqualTo(run(CHAOS, 7).traceHash());
+        var run = run(CHAOS, 7);
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run(lock, 7).traceHash()).isEqualTo(run.traceHash());
     }
 
     @Test

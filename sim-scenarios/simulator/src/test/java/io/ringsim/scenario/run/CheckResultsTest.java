@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -166,6 +167,7 @@ class CheckResultsTest {
         return new Doctored(well, forget, UnaryOperator.identity());
     }
 
+    @Tag("full")
     @Test
     void aFullDiskExemptsOnlyTheWritesThatItRejected() {
         var full = "timeline:\n  - { at: 2s, fault: disk-full, node: n1, for: 8s }\n";

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +100,7 @@ class ClientMetricsTest {
                 .containsExactly(stats.p50(), stats.p95(), stats.p99(), stats.p999(), stats.max());
     }
 
+    @Tag("full")
     @Test
     void quorumFailsWhileTheDatacentersAreSeparatedAndLocalQuorumDoesNot() {
         var clients = pass(ScenarioReader.read(

@@ -10,6 +10,7 @@ import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.Verdict;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class ClientsTest {
         return new RingRunner().run(scenario, seed, RunListener.SILENT);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void noAcknowledgedWriteIsLostWhileTheRingChangesAndNodesFail(long seed) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the regression scenarios about removals on the cluster layer, which merges states differently from gossip. */
 @Tag("agent")
+@Tag("full")
 class ClusterLayerRemovalsTest {
     @ParameterizedTest
     @CsvSource({

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * failed checks and the shrunk scenarios.
  */
 @Tag("seeds")
+@Tag("full")
 class PlantedBugsTest {
     private static final int SEEDS = 200;
     private static final Path SUITES =

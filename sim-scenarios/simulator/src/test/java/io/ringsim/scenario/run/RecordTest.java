@@ -12,6 +12,7 @@ import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the events that a run reports to its listener. */
@@ -88,6 +89,7 @@ class RecordTest {
                 .allSatisfy(session -> assertThat(session.failure()).isEqualTo("n7 stopped"));
     }
 
+    @Tag("full")
     @Test
     void aRemovalNamesTheDeadNode() {
         run("replace");

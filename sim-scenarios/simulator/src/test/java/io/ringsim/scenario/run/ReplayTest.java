@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.runtime.OtherJvm;
+import io.ringsim.runtime.TestTier;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the same scenario and seed produce the same trace on any JVM. */
@@ -68,6 +70,7 @@ class ReplayTest {
         }
     }
 
+    @Tag("full")
     @Test
     void inAnotherJvm() {
         assertThat(OtherJvm.run(OtherJvm.thisJavaHome(), List.of(), Hashes.class, "1", "2"))
@@ -78,6 +81,7 @@ class ReplayTest {
                         run(ROWS, 2).traceHash());
     }
 
+    @Tag("full")
     @Test
     void onAnotherJdk() {
         var other = OtherJvm.otherJavaHome();
@@ -88,19 +92,25 @@ class ReplayTest {
     }
 
     @Test
-    void tenSeedsDifferInTheirTracesAndAgreeInTheirVerdict() {
+    void inTheSameJvm() {
+        assertThat(run(ROWS, 1).traceHash()).isEqualTo(run(ROWS, 1).traceHash());
+    }
+
+    @Test
+    void seedsDifferInTheirTracesAndAgreeInTheirVerdict() {
+        int seeds = TestTier.choose(3, 10);
         var hashes = new ArrayList<String>();
-        for (long seed = 1; seed <= 10; seed++) {
+        for (long seed = 1; seed <= seeds; seed++) {
             var run = run(seed);
             assertThat(run.outcome()).as("seed " + seed + ": " + run.reason()).isEqualTo(RunResult.Verdict.PASSED);
             hashes.add(run.traceHash());
         }
-        assertThat(new HashSet<>(hashes)).hasSize(10);
+        assertThat(new HashSet<>(hashes)).hasSize(seeds);
     }
 
     @Test
     void ringsOfRowsPass() {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed : TestTier.seeds(5)) {
             var run = run(ROWS, seed);
             assertThat(run.outcome()).as("seed " + seed + ": " + run.reason()).isEqualTo(RunResult.Verdict.PASSED);
         }

@@ -14,10 +14,12 @@ import io.ringsim.sweep.Shrinker;
 import io.ringsim.sweep.TrialExecutor;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the shrunk scenario of a planted bug fails with the bug, and passes without it. */
+@Tag("full")
 class ShrunkBugsTest {
     /** Fewer replicas or nodes, or a missing heal or restart, make this scenario fail without a bug. */
     private static final String SCENARIO = """

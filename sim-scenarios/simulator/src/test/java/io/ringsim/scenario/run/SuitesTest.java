@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the shipped suites pass, with their default seed and with others. */
 @Tag("seeds")
@@ -27,10 +28,15 @@ class SuitesTest {
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");
 
     @ParameterizedTest
+    @ValueSource(strings = {"bootstrap", "decommission"})
+    void theMainSuitesPassWithTheDefaultSeed(String suite) {
+        check(suite, 42, List.of());
+    }
+
+    @Tag("full")
+    @ParameterizedTest
     @CsvSource({
-        "bootstrap, 42",
         "bootstrap, 1",
-        "decommission, 42",
         "decommission, 1",
         "remove, 42",
         "remove, 1",
@@ -71,6 +77,7 @@ class SuitesTest {
         check(suite, seed, List.of());
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "remove, 42", "remove, 1",
@@ -84,6 +91,7 @@ class SuitesTest {
         check(suite, seed, List.of("profile=ringsim"));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"bootstrap, 2.1", "decommission, 2.1", "bootstrap, 4.1", "decommission, 4.1"})
     void passesUnderTheCassandraProfiles(String suite, String profile) {
@@ -91,6 +99,7 @@ class SuitesTest {
     }
 
     /** Each pitfall must occur in the affected Cassandra version, and not in a version that fixes it. */
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("pitfalls")
     void showsThePitfallsOfEachCassandra(String pitfall) {
@@ -179,6 +188,7 @@ class SuitesTest {
     }
 
     /** These scenarios interrupt sessions, so some streamed bytes belong to no ended session. */
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "abandoned, 1",

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,7 @@ class TimelineTest {
         assertThatThrownBy(() -> read(RING + "timeline: [" + steps + "]")).hasMessageContaining(message);
     }
 
+    @Tag("full")
     @Test
     void theRollingRestartExamplePassesAndLogsEachMarkOnce(@TempDir Path out) throws IOException {
         var text = Files.readString(Path.of("../../examples/experiments/rolling-restart.yaml"));

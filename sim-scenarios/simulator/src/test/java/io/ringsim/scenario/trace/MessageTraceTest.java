@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +75,7 @@ class MessageTraceTest {
                 .allSatisfy(pattern -> assertThat(lines).as(pattern).anyMatch(line -> line.matches(pattern)));
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"0.6", "4.1"})
     void noMessageOfACassandraProfileIsPrintedAsAJavaObject(String profile) {

@@ -30,6 +30,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests distributed sweeps over real Akka clusters on the loopback interface. */
@@ -124,6 +125,7 @@ class SweepHostTest {
         assertThat(messages).anyMatch(line -> line.endsWith("is unreachable; its seeds are reassigned"));
     }
 
+    @Tag("full")
     @Test
     void aWorkerOfAnotherBuildRefusesAndTheHostRunsItsSeeds() throws Exception {
         var work = start(new SweepWorker(new RingRunner(), "b", messages::add));

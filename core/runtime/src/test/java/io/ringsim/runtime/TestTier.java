@@ -1,0 +1,32 @@
+package io.ringsim.runtime;
+
+import io.ringsim.runtime.junit.Seeds;
+import java.util.stream.LongStream;
+
+/**
+ * The size of a randomized test: all seeds and rounds with {@code -Pfull} or {@code -Dringsim.all-seeds}, and a tenth
+ * of them otherwise.
+ */
+public final class TestTier {
+    private TestTier() {}
+
+    /** Returns the seeds to run, from 1. {@code -Dringsim.seed=7} and {@code -Dringsim.seeds=100..900} override them. */
+    public static long[] seeds(int full) {
+        return Seeds.upTo(count(full));
+    }
+
+    /** Returns {@link #seeds(int)} as the arguments of a parameterized test. */
+    public static LongStream seedStream(int full) {
+        return LongStream.of(seeds(full));
+    }
+
+    /** Returns the number of rounds, rows or cases to run, which is at least 1. */
+    public static int count(int full) {
+        return choose(Math.max(1, full / 10), full);
+    }
+
+    /** Returns one of two values, for a test whose default is not a tenth of the full size. */
+    public static <T> T choose(T byDefault, T full) {
+        return Boolean.getBoolean("ringsim.all-seeds") ? full : byDefault;
+    }
+}
