@@ -3,6 +3,8 @@ package io.ringsim.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import akka.actor.typed.javadsl.Behaviors;
+import akka.stream.Materializer;
 import io.ringsim.runtime.OwnStyle.Outcome;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,6 +66,27 @@ class LevelATest {
         var quietly = List.of("-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow");
 
         assertThat(OtherJvm.run(other.orElseThrow(), quietly, LevelATest.class)).isEqualTo(here());
+    }
+
+    /** Found by DelaysTest, in a JVM that had created 980 materializers before. */
+    @Test
+    void materializersSortInTheOrderOfTheirCreationWhateverRanBefore() {
+        MaterializerNames.COUNTER.orElseThrow().set(990);
+        var names = new ArrayList<String>();
+        try (var simulation = Simulation.seeded(1)) {
+            simulation.start("streams", Behaviors.setup(context -> {
+                for (int i = 0; i < 20; i++) {
+                    names.add(Materializer.createMaterializer(context)
+                            .supervisor()
+                            .path()
+                            .name());
+                }
+                return Behaviors.empty();
+            }));
+            simulation.run();
+        }
+
+        assertThat(names).hasSize(20).isSorted();
     }
 
     @Test
