@@ -32,11 +32,6 @@
       <artifactId>ringsim-cli</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.ringsim</groupId>
-      <artifactId>ringsim-cli</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
       <!-- Relocated into the agent. -->
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
@@ -213,4 +208,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The assembly resolves test dependencies too, and -Dquick builds no test jars. -->
+      <id>test-fixtures</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.ringsim</groupId>
+          <artifactId>ringsim-cli</artifactId>
+          <type>test-jar</type>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
