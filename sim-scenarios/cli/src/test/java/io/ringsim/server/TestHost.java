@@ -25,10 +25,12 @@ final class TestHost {
     static final String TOKEN = "0123456789abcdef";
 
     /**
-     * Only the longer runs expect the cluster to down a host. Otherwise the resolver would down all hosts when a busy
-     * machine stretches two consecutive faults beyond {@code down-all-when-unstable}.
+     * Only the longer runs expect the cluster to down a host. The others give a busy machine more time, in which two
+     * consecutive faults must not count as an unstable cluster.
      */
-    private static final String STABLE_AFTER = System.getProperty("ringsim.rounds") == null ? "1h" : "20s";
+    private static final String RESOLVER = System.getProperty("ringsim.rounds") == null
+            ? "{ stable-after = 60s, down-all-when-unstable = off }"
+            : "{}";
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Path folder;
@@ -76,7 +78,7 @@ final class TestHost {
               write-request-timeout = 2s
               read-request-timeout = 5s
             }
-            akka.cluster.split-brain-resolver.stable-after = %s
+            akka.cluster.split-brain-resolver %s
             """.formatted(
                         name,
                         place.address(),
@@ -88,7 +90,7 @@ final class TestHost {
                         place.address(),
                         place.admin(),
                         folder.resolve("token"),
-                        STABLE_AFTER));
+                        RESOLVER));
         return host;
     }
 
