@@ -65,7 +65,7 @@
     <ringsim.processes.phase>none</ringsim.processes.phase>
     <ringsim.excluded.tag>full</ringsim.excluded.tag>
     <ringsim.all-seeds>false</ringsim.all-seeds>
-    <!-- Its tests are short, so it saves the time of bytecode verification and of the optimizing compiler. -->
+    <!-- The default tier also omits bytecode verification and the optimizing compiler, which dominate a short test run. -->
     <ringsim.tier.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1</ringsim.tier.jvm>
 
     <antlr.version>4.13.2</antlr.version>
@@ -792,6 +792,7 @@
       <id>full</id>
       <properties>
         <ringsim.all-seeds>true</ringsim.all-seeds>
+        <!-- No test has this tag. A tag expression cannot be empty. -->
         <ringsim.excluded.tag>nothing</ringsim.excluded.tag>
         <ringsim.tier.jvm/>
         <ringsim.processes.phase>integration-test</ringsim.processes.phase>

@@ -12,7 +12,7 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -21,7 +21,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: mvn -B -Prelease verify
+      - run: mvn -B -Pfull verify
       - name: Check that the tag names the built version
         if: github.ref_type == 'tag'
         run: ls "sim-scenarios/target/release/ringsim-${GITHUB_REF_NAME#v}.tar.gz"

@@ -15,6 +15,8 @@
   <properties>
     <ringsim.module>io.ringsim.runtime</ringsim.module>
     <ringsim.test-jar.phase>package</ringsim.test-jar.phase>
+    <!-- These tests check the agent's bytecode, so the JVM verifies it in both tiers. -->
+    <ringsim.tier.jvm/>
   </properties>
 
   <dependencies>

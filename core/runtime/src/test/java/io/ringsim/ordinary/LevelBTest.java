@@ -8,6 +8,7 @@ import io.ringsim.runtime.OtherJvm;
 import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.runtime.TestTier;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -49,6 +50,17 @@ class LevelBTest {
     @Test
     void anotherJvmGivesTheSameHashes() {
         assertThat(runIn(OtherJvm.thisJavaHome())).isEqualTo(lines());
+    }
+
+    /** The guide recommends this option to fix the order of maps. */
+    @Tag("full")
+    @Test
+    void equalIdentityHashCodesGiveTheSameHashes() {
+        var options = new ArrayList<>(AGENT);
+        options.addAll(List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"));
+
+        assertThat(OtherJvm.run(OtherJvm.thisJavaHome(), options, LevelBTest.class))
+                .isEqualTo(lines());
     }
 
     @Tag("full")

@@ -68,7 +68,7 @@ class LevelATest {
         assertThat(OtherJvm.run(other.orElseThrow(), quietly, LevelATest.class)).isEqualTo(here());
     }
 
-    /** Found by DelaysTest, in a JVM that had created 980 materializers before. */
+    /** Akka stops children in the order of their names, and the JVM-wide counter in them is about to gain a digit. */
     @Test
     void materializersSortInTheOrderOfTheirCreationWhateverRanBefore() {
         MaterializerNames.COUNTER.orElseThrow().set(990);

@@ -4,13 +4,13 @@ import io.ringsim.runtime.junit.Seeds;
 import java.util.stream.LongStream;
 
 /**
- * The size of a randomized test: all seeds and rounds with {@code -Pfull} or {@code -Dringsim.all-seeds}, and a tenth
- * of them otherwise.
+ * The size of a randomized test: all seeds and rounds with {@code -Pfull} or {@code -Dringsim.all-seeds}, and fewer
+ * otherwise.
  */
 public final class TestTier {
     private TestTier() {}
 
-    /** Returns the seeds to run, from 1. {@code -Dringsim.seed=7} and {@code -Dringsim.seeds=100..900} override them. */
+    /** Returns the seeds from 1 to {@link #count(int)}, unless {@code -Dringsim.seed} or {@code -Dringsim.seeds} is set. */
     public static long[] seeds(int full) {
         return Seeds.upTo(count(full));
     }
@@ -20,7 +20,7 @@ public final class TestTier {
         return LongStream.of(seeds(full));
     }
 
-    /** Returns the number of rounds, rows or cases to run, which is at least 1. */
+    /** Returns the number of rounds or cases to run: in the default tier a tenth, but at least 1. */
     public static int count(int full) {
         return choose(Math.max(1, full / 10), full);
     }

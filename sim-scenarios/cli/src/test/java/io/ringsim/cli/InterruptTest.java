@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the command in a separate process and stops it with a signal. */
 @ExtendWith(HostLogs.class)
-@Tag("full")
 class InterruptTest {
     private static final String ENDLESS = """
         ringsim: 1
@@ -49,6 +48,7 @@ class InterruptTest {
         Files.writeString(folder.resolve("endless.yaml"), ENDLESS);
     }
 
+    @Tag("full")
     @Test
     void ctrlCSavesThePartialRun() throws Exception {
         var process = start("--seed", "7");
@@ -70,6 +70,7 @@ class InterruptTest {
         assertInterrupted(process.terminate(), "8");
     }
 
+    @Tag("full")
     @Test
     void anInterruptedSweepStartsNoMoreSeedsAndSavesTheRunningOnes() throws Exception {
         var process = start("--seeds", "1..500", "--jobs", "2");
@@ -84,6 +85,7 @@ class InterruptTest {
                 .isEqualTo("interrupted");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "INT"})
     void aSignalledHostDrainsAndExitsGracefully(String signal) throws Exception {
@@ -103,6 +105,7 @@ class InterruptTest {
         assertThat(process.awaitExit()).isZero();
     }
 
+    @Tag("full")
     @Test
     void aFatalErrorOnAnAkkaThreadDoesNotExitWithZero() throws Exception {
         assertThat(exitCodeAfterErrorOn("stack", "ringsim-akka.actor", "up", "--nodes", "1", "--port", "0"))
@@ -114,6 +117,7 @@ class InterruptTest {
         assertThat(exitCodeAfterErrorOn("stack", "ringsim-http", "serve")).isEqualTo(70);
     }
 
+    @Tag("full")
     @Test
     void anExhaustedHeapOnAnAkkaThreadIsOneSentence() throws Exception {
         var process = java(FailingCommand.class, "heap", "ringsim-akka.actor", "up", "--nodes", "1", "--port", "0");

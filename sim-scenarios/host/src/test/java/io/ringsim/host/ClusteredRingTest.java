@@ -112,7 +112,6 @@ class ClusteredRingTest {
         assertThat(Ring.get(alone).notReadyReason().orElseThrow()).contains("the application must join");
     }
 
-    @Tag("full")
     @Test
     void aLateHostJoinsTheExistingRingAlthoughItCouldFoundOne() {
         startRing();
@@ -289,7 +288,6 @@ class ClusteredRingTest {
         assertThat(members.await(orders(web).get("alice", ALL))).contains("tea");
     }
 
-    @Tag("full")
     @Test
     void aFailedBootstrapIsReportedAndCanBeCancelled() {
         startRing();

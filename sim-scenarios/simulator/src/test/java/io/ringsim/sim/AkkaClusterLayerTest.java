@@ -53,7 +53,6 @@ class AkkaClusterLayerTest {
         }
     }
 
-    @Tag("full")
     @Test
     void aDownedNodeRestartsAndRejoins() {
         try (var ring = ring(3)) {

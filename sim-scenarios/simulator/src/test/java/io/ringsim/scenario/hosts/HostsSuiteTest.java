@@ -109,7 +109,6 @@ class HostsSuiteTest {
         assertThat(check(run, Check.NO_WRITE_IS_LOST).examined()).isPositive();
     }
 
-    @Tag("full")
     @Test
     void aRingThatReplacesAHostPassesEveryCheckAndReplaysFromItsLockFile() {
         var scenario = parse("""
@@ -173,6 +172,7 @@ class HostsSuiteTest {
         assertThat(check(run, Check.HINTS_ARE_DELIVERED).status()).isEqualTo(CheckResult.Status.SKIPPED);
     }
 
+    @Tag("full")
     @Test
     void aRollingRestartOfHostsIsOneStepAndLosesNoRow() {
         var scenario = parse("""

@@ -28,8 +28,8 @@ class SuitesTest {
             Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");
 
     @ParameterizedTest
-    @ValueSource(strings = {"bootstrap", "decommission"})
-    void theMainSuitesPassWithTheDefaultSeed(String suite) {
+    @ValueSource(strings = {"bootstrap", "decommission", "cassandra-pitfalls/empty-seed-ignored"})
+    void passesWithTheDefaultSeed(String suite) {
         check(suite, 42, List.of());
     }
 
