@@ -40,7 +40,7 @@ public final class HostLogs
                 LifecycleMethodExecutionExceptionHandler {
     private static final int LINES_PER_FILE = 60;
 
-    /** More than of a file, because all hosts in this JVM share the log. */
+    /** Larger than the tail of a file, because all hosts in this JVM share the log. */
     private static final int EVENTS = 200;
 
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);

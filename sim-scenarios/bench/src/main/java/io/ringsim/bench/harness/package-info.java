@@ -1,4 +1,4 @@
-/** Measurement rounds, results, which all benchmarks share. */
+/** Measurement rounds and results, which all benchmarks share. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package io.ringsim.bench.harness;
