@@ -119,11 +119,16 @@ class ReplaceHostTest {
         hosts.put(name, TestHosts.start(file));
     }
 
-    /** First waits until all hosts vote, because two voters lose their majority with either directory. */
+    /**
+     * First waits until exactly the running hosts vote. With only two voters, or while a replaced node still votes, the
+     * loss of a directory would leave no majority.
+     */
     private void loseDirectory(String name) throws IOException {
-        Wait.until(
-                "all hosts vote",
-                () -> hosts.keySet().stream().allMatch(host -> voters(host).containsAll(nodes())));
+        for (var host : hosts.keySet()) {
+            Wait.untilAsserted(
+                    "exactly the running hosts vote",
+                    () -> assertThat(voters(host)).containsExactlyInAnyOrderElementsOf(nodes()));
+        }
         stop(name);
         try (var files = Files.walk(folder.resolve(name))) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
