@@ -48,7 +48,7 @@ final class PeerProcess implements AutoCloseable {
     record Settings(List<String> java, long outbound, Duration hostTimeout) {
         /** The settings for benchmarks, with unlimited throughput. */
         static final Settings MEASURED =
-                new Settings(List.of("-Xmx1g", "-XX:+UseParallelGC"), 0, Duration.ofSeconds(5));
+                new Settings(List.of("-Xmx1g", "-XX:+UseParallelGC"), 0, StreamingHost.Settings.HOST_TIMEOUT);
 
         Settings {
             java = List.copyOf(java);

@@ -66,12 +66,11 @@ public final class StreamingHost implements AutoCloseable {
             StreamingSettings streaming,
             HostNetworkSettings network,
             DataChannelSettings content) {
-        /**
-         * Network settings with short timeouts, because in these runs an unresponsive peer is a process that has
-         * exited.
-         */
+        /** The default host timeout. On a busy machine, a JVM that has just started can be silent for many seconds. */
+        static final Duration HOST_TIMEOUT = Duration.ofMinutes(1);
+
         private static final HostNetworkSettings NETWORK =
-                new HostNetworkSettings(Duration.ofSeconds(1), Duration.ofSeconds(5), 1024, 256L << 20);
+                new HostNetworkSettings(Duration.ofSeconds(1), HOST_TIMEOUT, 1024, 256L << 20);
 
         private static final int HEARTBEATS_PER_TIMEOUT = 5;
 
