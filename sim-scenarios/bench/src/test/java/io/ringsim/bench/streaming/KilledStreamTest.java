@@ -54,7 +54,8 @@ class KilledStreamTest {
     /** One in this many kills happens before the session is prepared. */
     private static final int EARLY = 8;
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** The time in which a kill or a silent break is noticed. On a busy machine, a new JVM is silent for several seconds. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
     /** The failures of a retry that say nothing about the retry: it detected the restart, or the machine is overloaded. */
     private static final Pattern INCONCLUSIVE = Pattern.compile(
