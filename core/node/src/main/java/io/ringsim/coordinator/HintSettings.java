@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
  *
  * @param window how long hints are stored for new writes after a replica goes down; zero disables hints
  *     ({@code max_hint_window}, default 3 h)
- * @param bytesPerSecond the delivery rate, which is divided by the number of other nodes in the ring
+ * @param bytesPerSecond the delivery rate, which is divided by the number of other nodes in the ring; zero for no limit
  *     ({@code hinted_handoff_throttle}, default 1024 KiB/s)
  * @param period the interval between checks for replicas that are up again (default 10 s)
  * @param maxHints the maximum number of stored hints; when it is reached, the replica with the most hints loses its oldest (default
@@ -31,6 +31,15 @@ public record HintSettings(Duration window, long bytesPerSecond, Duration period
      */
     public HintSettings withWindow(Duration other) {
         return new HintSettings(other, bytesPerSecond, period, maxHints);
+    }
+
+    /**
+     * {@return a copy with the given throttle}
+     *
+     * @param other the new delivery rate in bytes per second; zero for no limit
+     */
+    public HintSettings withThrottle(long other) {
+        return new HintSettings(window, other, period, maxHints);
     }
 
     boolean isEnabled() {

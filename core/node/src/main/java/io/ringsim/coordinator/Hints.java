@@ -389,7 +389,8 @@ final class Hints extends AbstractBehavior<Hints.Command> {
             return deliver(replica); // the hint was discarded or transferred while it was in flight
         }
         int others = Math.max(1, ring.view().ring().nodes().size() - 1);
-        double seconds = (double) WireSizes.of(hint.mutation()) * others / settings.bytesPerSecond();
+        long throttle = settings.bytesPerSecond();
+        double seconds = throttle == 0 ? 0 : (double) WireSizes.of(hint.mutation()) * others / throttle;
         long pauseNanos = (long) (seconds * 1e9);
         if (delivered.outcome() instanceof WriteOutcome.Written) {
             remove(replica, hintsFor(replica).removeFirst());

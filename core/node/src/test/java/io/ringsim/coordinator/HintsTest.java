@@ -167,4 +167,19 @@ class HintsTest {
             assertThat(heldBy(ring, "n3")).isBetween(1L, WRITES / 2L);
         }
     }
+
+    @Test
+    void aThrottleOfZeroIsNoLimit() {
+        try (var ring = new SmallRing(1, 3)) {
+            ring.requests = ring.requests.with(HintSettings.defaults().withThrottle(0));
+            ring.members(3);
+            ring.crash("n3");
+            ring.runFor(MINUTE);
+            write(ring);
+            ring.start("n3");
+            ring.runFor(Duration.ofSeconds(20));
+
+            assertThat(heldBy(ring, "n3")).isEqualTo(WRITES);
+        }
+    }
 }
