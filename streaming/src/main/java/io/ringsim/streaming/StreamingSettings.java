@@ -243,6 +243,12 @@ public record StreamingSettings(
                 protocol, maxStreamingRetries, resumeRetries, throughput, sessions, timeouts, chunks);
     }
 
+    /** {@return the socket timeout, or zero if there is none} */
+    public Duration socketTimeout() {
+        var timeout = timeouts.streamingSocketTimeout();
+        return timeout.equals(Timeouts.NO_TIMEOUT) ? Duration.ZERO : timeout;
+    }
+
     /**
      * Returns a copy with the given socket timeout. The keep-alive period is shortened to at most half of the timeout.
      *

@@ -58,6 +58,24 @@ public record CoordinatorSettings(
         return new CoordinatorSettings(timeout, timeout, timeout, hints, readRepair, acknowledgements);
     }
 
+    /** {@return a copy with the given timeout for writes, which must be positive} */
+    public CoordinatorSettings withWriteTimeout(Duration timeout) {
+        return new CoordinatorSettings(
+                timeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, acknowledgements);
+    }
+
+    /** {@return a copy with the given timeout for reads, which must be positive} */
+    public CoordinatorSettings withReadTimeout(Duration timeout) {
+        return new CoordinatorSettings(
+                writeRequestTimeout, timeout, rangeRequestTimeout, hints, readRepair, acknowledgements);
+    }
+
+    /** {@return a copy with the given timeout for range reads, which must be positive} */
+    public CoordinatorSettings withRangeTimeout(Duration timeout) {
+        return new CoordinatorSettings(
+                writeRequestTimeout, readRequestTimeout, timeout, hints, readRepair, acknowledgements);
+    }
+
     /** {@return a copy with the given hinted handoff settings} */
     public CoordinatorSettings with(HintSettings other) {
         return new CoordinatorSettings(

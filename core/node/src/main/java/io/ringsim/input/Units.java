@@ -59,6 +59,16 @@ public final class Units {
         return amount(text, SIZES, 1, "size", "420GiB, 24MiB, 1.5TB or 512B");
     }
 
+    /** Parses a size from {@code min} to {@code max} bytes, both inclusive. */
+    public static long size(String text, long min, long max) {
+        long size = size(text);
+        if (size < min || size > max) {
+            throw new MalformedText(
+                    "'" + text + "' is out of range", "use a size from " + formatSize(min) + " to " + formatSize(max));
+        }
+        return size;
+    }
+
     /**
      * Parses a rate such as {@code 24MiB/s} or {@code 200Mbit/s}, and returns bytes per second; 0 for
      * {@code unlimited}.
@@ -106,6 +116,23 @@ public final class Units {
     /** Parses a count such as {@code 60}, {@code 20k} or {@code 50M}. */
     public static long count(String text) {
         return amount(text, COUNTS, 1, "number", "60, 20k or 50M");
+    }
+
+    /** Parses a count from {@code min} to {@code max}, both inclusive. */
+    public static int count(String text, int min, int max) {
+        long count = count(text);
+        if (count < min || count > max) {
+            throw new MalformedText("'" + text + "' is out of range", "use a number from " + min + " to " + max);
+        }
+        return (int) count;
+    }
+
+    /** Parses {@code true} or {@code false}. */
+    public static boolean flag(String text) {
+        if (!text.equals("true") && !text.equals("false")) {
+            throw new MalformedText("'" + text + "' is neither true nor false", "use true or false");
+        }
+        return text.equals("true");
     }
 
     /** Parses a fraction between 0 and 1, such as {@code 0.01%} or {@code 0.0001}. */

@@ -8,7 +8,6 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
-import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.Passwords;
 import io.ringsim.data.TableId;
@@ -16,11 +15,12 @@ import io.ringsim.data.TableMetadata;
 import io.ringsim.host.HostSettings.DiskWarnings;
 import io.ringsim.host.HostSettings.Joining;
 import io.ringsim.host.HostSettings.RingSettings;
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.cluster.SeedList;
+import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;
-import io.ringsim.operation.OperationSettings;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -31,7 +31,6 @@ import io.ringsim.storage.commitlog.CommitLogSettings;
 import io.ringsim.storage.commitlog.ReplayPolicy;
 import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.engine.SyncMode;
-import io.ringsim.streaming.StreamingSettings;
 import io.ringsim.streaming.channel.DataChannelSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,7 +54,8 @@ public final class HostKeys {
 
     /** All valid keys, with their defaults. */
     public static final Config KNOWN = ConfigFactory.parseResources(HostKeys.class.getClassLoader(), "reference.conf")
-            .getConfig(ROOT);
+            .getConfig(ROOT)
+            .withFallback(keysOf(defaults(Profile.RINGSIM)));
 
     private static final List<String> KEYSPACE_KEYS = List.of("replication", "tables");
 
@@ -110,6 +110,8 @@ public final class HostKeys {
             var names = new TreeSet<>(defaults.keySet());
             checkNames(path, section, names);
             names.forEach(name -> checkKeys(path + "." + name, section.get(name), defaults.get(name)));
+        } else if (given != null && known instanceof ConfigObject defaults && !defaults.isEmpty()) {
+            report(given.origin(), false, path + " is not a section", "use the form " + path + " { KEY = VALUE }");
         }
     }
 
@@ -171,13 +173,17 @@ public final class HostKeys {
     private <T> T read(String key, T placeholder, Function<Config, T> reader, String remedy) {
         try {
             return reader.apply(keys);
+        } catch (MalformedText invalid) {
+            invalid(key, invalid.description(), invalid.remedy());
+        } catch (Setting.NoEffect unused) {
+            report(keys.getValue(key).origin(), false, unused.description(key), unused.remedy());
         } catch (ConfigException | IllegalArgumentException invalid) {
             var what = invalid instanceof ConfigException
                     ? "has the wrong type or format"
                     : String.valueOf(invalid.getMessage());
             invalid(key, what, remedy);
-            return placeholder;
         }
+        return placeholder;
     }
 
     void invalid(String key, String what, String remedy) {
@@ -313,10 +319,7 @@ public final class HostKeys {
                         : settings.with(new HostSettings.ClientPorts(bindAddress(), clients, admission)))
                 .withTokens(tokens(ring.partitioner()))
                 .with(joining())
-                .with(engine())
-                .with(streaming())
-                .with(operations())
-                .with(requests(settings.tuning().requests()))
+                .with(tuning())
                 .with(warnings())
                 .withRole(text("role"));
         // An application has not secured or opened a port that it did not ask for.
@@ -472,6 +475,49 @@ public final class HostKeys {
                 "use the form replace { NODE = DEAD-NODE }");
     }
 
+    /** Returns the settings of a configuration without keys. The profile selects only the streaming protocol. */
+    private static Tuning defaults(Profile profile) {
+        var usual = Tuning.defaults();
+        return usual.with(profile.streaming().with(usual.streaming().throughput()));
+    }
+
+    /** Returns the values of the {@link SettingTable} as keys of {@code ringsim.host}. */
+    public static Config keysOf(Tuning tuning) {
+        return ConfigFactory.parseMap(SettingTable.ofRealNodes().stream()
+                .collect(Collectors.toMap(Setting::hostKey, setting -> setting.text(tuning))));
+    }
+
+    private Tuning tuning() {
+        var profile = profile();
+        var tuning = defaults(profile).with(engine());
+        for (var setting : SettingTable.ofRealNodes()) {
+            tuning = read(setting, tuning, profile);
+            if (setting.equals(SettingTable.STREAM_THROUGHPUT)) {
+                // The default of the next setting would otherwise undo a higher throttle between datacenters.
+                tuning = SettingTable.INTER_DC_THROUGHPUT.with(tuning, SettingTable.STREAM_THROUGHPUT.get(tuning));
+            }
+        }
+        return tuning;
+    }
+
+    private Tuning read(Setting<?> setting, Tuning tuning, Profile profile) {
+        return read(
+                setting.hostKey(),
+                tuning,
+                config -> setting.read(config, tuning, profile),
+                "use a value such as " + setting.text(tuning));
+    }
+
+    private Profile profile() {
+        var name = text("profile");
+        var profile = Profile.of(name);
+        if (profile.isEmpty()) {
+            invalid("profile", "'" + name + "' is not a known profile", "use one of " + Profile.names());
+        }
+        return profile.orElse(Profile.RINGSIM);
+    }
+
+    /** Reads the settings of the storage engine that scenarios lack, or spell differently. */
     private EngineSettings engine() {
         var engine = EngineSettings.defaults();
         return engine.with(read("commitlog-sync", engine.sync(), this::sync, "use periodic, batch or group"))
@@ -480,12 +526,7 @@ public final class HostKeys {
                         "memtable-space",
                         engine.memory(),
                         config -> config.getBytes("memtable-space"),
-                        "use a size such as 64MiB"))
-                .withEntireSSTables(read(
-                        "stream-entire-sstables",
-                        true,
-                        config -> config.getBoolean("stream-entire-sstables"),
-                        "use on or off"));
+                        "use a size such as 64MiB"));
     }
 
     private CommitLogSettings commitLog(Config config) {
@@ -515,63 +556,6 @@ public final class HostKeys {
             case "group" -> new SyncMode.Group(config.getDuration("commitlog-sync-group-window"));
             default -> throw new IllegalArgumentException("'" + mode + "' is not a valid sync mode");
         };
-    }
-
-    private StreamingSettings streaming() {
-        var name = text("profile");
-        var profile = Profile.of(name);
-        if (profile.isEmpty()) {
-            invalid("profile", "'" + name + "' is not a known profile", "use one of " + Profile.names());
-        }
-        long rate = read(
-                "stream-throughput-outbound",
-                0L,
-                config -> config.getBytes("stream-throughput-outbound"),
-                "specify a rate in bytes per second, such as 24MiB, or 0 for no limit");
-        var settings = profile.orElse(Profile.RINGSIM).streaming().withThroughput(rate, rate);
-        return read(
-                "streaming-connections-per-host",
-                settings,
-                config -> settings.withConnectionsPerHost(config.getInt("streaming-connections-per-host")),
-                "specify the number of sessions per peer, at least 1");
-    }
-
-    private OperationSettings operations() {
-        var settings = OperationSettings.defaults();
-        return settings.withRingDelay(read(
-                        "ring-delay",
-                        settings.ringDelay(),
-                        config -> config.getDuration("ring-delay"),
-                        "use a duration such as 30s"))
-                .withReplaceDelay(read(
-                        "replace-delay",
-                        settings.replaceDelay(),
-                        config -> config.getDuration("replace-delay"),
-                        "use a duration such as 60s"));
-    }
-
-    private CoordinatorSettings requests(CoordinatorSettings defaults) {
-        return new CoordinatorSettings(
-                timeout("write-request-timeout"),
-                timeout("read-request-timeout"),
-                timeout("range-request-timeout"),
-                defaults.hints(),
-                defaults.readRepair(),
-                defaults.acknowledgements());
-    }
-
-    private Duration timeout(String key) {
-        return read(
-                key,
-                KNOWN.getDuration(key),
-                config -> {
-                    var timeout = config.getDuration(key);
-                    if (timeout.isNegative() || timeout.isZero()) {
-                        throw new IllegalArgumentException("is not positive");
-                    }
-                    return timeout;
-                },
-                "use a positive duration such as 5s");
     }
 
     private DataChannelSettings channels() {

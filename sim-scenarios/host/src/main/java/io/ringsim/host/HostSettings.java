@@ -162,7 +162,7 @@ public record HostSettings(
     }
 
     /**
-     * The settings of each node's subsystems. Immutable.
+     * The settings of each node's subsystems, on a host or in a simulated ring. Immutable.
      *
      * @param engine the commit log, memtables and compaction
      * @param streaming the streaming protocol and throttle
@@ -181,6 +181,26 @@ public record HostSettings(
                     Profile.RINGSIM.streaming(),
                     Profile.RINGSIM.operations(),
                     Profile.RINGSIM.requests());
+        }
+
+        /** {@return a copy with other storage engine settings} */
+        public Tuning with(EngineSettings changed) {
+            return new Tuning(changed, streaming, operations, requests);
+        }
+
+        /** {@return a copy with other streaming settings} */
+        public Tuning with(StreamingSettings changed) {
+            return new Tuning(engine, changed, operations, requests);
+        }
+
+        /** {@return a copy with other settings for topology operations} */
+        public Tuning with(OperationSettings changed) {
+            return new Tuning(engine, streaming, changed, requests);
+        }
+
+        /** {@return a copy with other settings for client requests} */
+        public Tuning with(CoordinatorSettings changed) {
+            return new Tuning(engine, streaming, operations, changed);
         }
     }
 
@@ -361,22 +381,22 @@ public record HostSettings(
 
     /** {@return a copy with other storage engine settings} */
     public HostSettings with(EngineSettings changed) {
-        return with(new Tuning(changed, tuning.streaming, tuning.operations, tuning.requests));
+        return with(tuning.with(changed));
     }
 
     /** {@return a copy with other streaming settings} */
     public HostSettings with(StreamingSettings changed) {
-        return with(new Tuning(tuning.engine, changed, tuning.operations, tuning.requests));
+        return with(tuning.with(changed));
     }
 
     /** {@return a copy with other settings for topology operations} */
     public HostSettings with(OperationSettings changed) {
-        return with(new Tuning(tuning.engine, tuning.streaming, changed, tuning.requests));
+        return with(tuning.with(changed));
     }
 
     /** {@return a copy with other settings for client requests} */
     public HostSettings with(CoordinatorSettings changed) {
-        return with(new Tuning(tuning.engine, tuning.streaming, tuning.operations, changed));
+        return with(tuning.with(changed));
     }
 
     /** {@return a copy with other thresholds for disk warnings} */

@@ -4,6 +4,7 @@ import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
+import io.ringsim.input.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -129,14 +130,7 @@ public final class Keys {
     }
 
     public Optional<Boolean> bool(String key) {
-        return read(key, Keys::parseBoolean);
-    }
-
-    private static Boolean parseBoolean(String text) {
-        if (!text.equals("true") && !text.equals("false")) {
-            throw new MalformedText("'" + text + "' is neither true nor false", "use true or false");
-        }
-        return text.equals("true");
+        return read(key, Units::flag);
     }
 
     /** Returns a reader for the nested mapping under the key. */

@@ -93,21 +93,22 @@ public class SimulatedHosts implements AutoCloseable {
         }
         var host = host(number);
         host.disks.processDied(false);
-        var engine = EngineSettings.simulated()
-                .with(host.config.settings().tuning().engine().sync())
-                .with(CommitLogSettings.simulated()
-                        .onCorruption(host.config
-                                .settings()
-                                .tuning()
-                                .engine()
-                                .commitLog()
-                                .onCorruption()))
-                .withMemory(MEMORY);
-        var settings = host.config.settings().with(engine);
+        var settings = host.config
+                .settings()
+                .with(withSmallBuffers(host.config.settings().tuning().engine()));
         var system = simulation.start(
                 HostConfig.SYSTEM, HostParts.of(host.disks, host.requests).host(settings), host.config.akka());
         HostParts.drainOnShutdown(system);
         host.system = Optional.of(system);
+    }
+
+    /** Reduces the memory of an engine. A commit log whose sizes are configured keeps them. */
+    private static EngineSettings withSmallBuffers(EngineSettings engine) {
+        var policy = engine.commitLog().onCorruption();
+        boolean hasDefaultSizes =
+                engine.commitLog().equals(CommitLogSettings.defaults().onCorruption(policy));
+        return engine.with(hasDefaultSizes ? CommitLogSettings.simulated().onCorruption(policy) : engine.commitLog())
+                .withMemory(MEMORY);
     }
 
     /** Returns the disks of a stopped host: see {@link SimulatedHostDisks#byName}. */

@@ -2,11 +2,14 @@ package io.ringsim.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.HostMetrics;
+import io.ringsim.host.config.HostConfig;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.SimulationSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -25,15 +28,19 @@ class DataChannelFaultsTest {
             .seed(1)
             .strict(true)
             .recorder(event -> resent += event.what().contains("SendAgain") ? 1 : 0);
-    private final DrivenHosts hosts = DrivenHosts.of(world, 2, number -> """
+    private final DrivenHosts hosts = DrivenHosts.of(world, 2, DataChannelFaultsTest::configuration);
+    private final AcknowledgedWrites writes = new AcknowledgedWrites(hosts);
+
+    private static String configuration(int number) {
+        return """
                 ringsim.host {
                   name = host%1$d, listen-address = "10.0.0.%1$d", seeds = ["10.0.0.1:25520"]
                   keyspaces.shop { replication { class = SimpleStrategy, replication_factor = 1 }, tables = [orders] }
                   commitlog-sync = batch, ring-delay = 2s, bootstrap-retry = 5s
                   stream-port = %2$d, stream-throughput-outbound = 200B
                 }
-                """.formatted(number, STREAM_PORT));
-    private final AcknowledgedWrites writes = new AcknowledgedWrites(hosts);
+                """.formatted(number, STREAM_PORT);
+    }
 
     @AfterEach
     void stopSimulation() {
@@ -89,6 +96,17 @@ class DataChannelFaultsTest {
         assertThat(streams.failed()).isZero();
         assertThat(streams.completed()).isEqualTo(1);
         assertThat(resent).isEqualTo(1);
+    }
+
+    @Test
+    void aCorruptFileFailsItsSessionIfTheHostAllowsNoRetry() {
+        var keys = ConfigFactory.parseString(configuration(2) + "ringsim.host.max-streaming-retries = 0");
+        hosts.configure(2, HostConfig.of(Path.of("host2.conf"), keys, () -> LibraryConfig.DEFAULTS));
+        streamPartOfAFile();
+
+        hosts.simulation().network().corrupt(hosts.address(2), STREAM_PORT, 10);
+
+        assertThat(joinWithAllRows().failed()).isEqualTo(1);
     }
 
     @Test

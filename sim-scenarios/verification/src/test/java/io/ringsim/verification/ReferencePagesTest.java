@@ -8,6 +8,8 @@ import com.typesafe.config.ConfigRenderOptions;
 import io.ringsim.cli.Commands;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.cli.terminal.Terminal;
+import io.ringsim.host.HostKeys;
+import io.ringsim.host.SettingTable;
 import io.ringsim.scenario.run.RingRunner;
 import java.io.IOException;
 import java.util.Comparator;
@@ -44,7 +46,7 @@ class ReferencePagesTest {
         var page = new StringBuilder("""
             # Host configuration
 
-            <!-- Generated from the host's reference.conf by ReferencePagesTest. -->
+            <!-- Generated from the host's reference.conf and SettingTable by ReferencePagesTest. -->
 
             A host reads these keys from `ringsim.host` in a HOCON file: `ringsim node --config host.conf`. It needs at least `name`, `seeds` and `keyspaces`.
             The same file can contain any Akka settings. `--check` prints the effective values. [Deploy a ring](../guides/deploy.md) has a complete example.
@@ -55,6 +57,21 @@ class ReferencePagesTest {
         var defaults =
                 ConfigFactory.parseString(Repository.read("sim-scenarios/host/src/main/resources/reference.conf"));
         addKeys("", defaults.getObject("ringsim.host"), page);
+        page.append("""
+
+            ## Settings shared with scenarios
+
+            These are also keys of a scenario's [`model`](scenario.md#model), with `-` for `_`. A value has the syntax of scenarios or of HOCON.
+            In HOCON's syntax, a rate is a size per second, such as `24MiB`, and 0 means unlimited.
+
+            | key | default | description |
+            |---|---|---|
+            """);
+        for (var setting : SettingTable.ofRealNodes()) {
+            var key = setting.hostKey();
+            page.append(
+                    "| `" + key + "` | `" + HostKeys.KNOWN.getString(key) + "` | " + setting.description() + " |\n");
+        }
 
         Repository.assertGenerated("docs/reference/host-configuration.md", page);
     }

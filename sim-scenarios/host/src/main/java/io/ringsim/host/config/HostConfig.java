@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /**
  * The configuration of a host, read from a HOCON file with {@code ringsim.host} and any Akka settings. This module's
- * {@code reference.conf} lists all keys with their defaults.
+ * {@code reference.conf} and {@link io.ringsim.host.SettingTable} list all keys with their defaults.
  *
  * @param name the name of the host
  * @param settings the settings of its nodes
@@ -164,7 +164,8 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
 
     /** Returns the effective settings as JSON, with passwords masked. */
     public String rendered() {
-        return ConfigSecrets.masked(akka.getConfig(ROOT).root(), HostKeys.KNOWN.root())
+        var effective = HostKeys.keysOf(settings.tuning()).withFallback(akka.getConfig(ROOT));
+        return ConfigSecrets.masked(effective.root(), HostKeys.KNOWN.root())
                 .render(ConfigRenderOptions.concise().setFormatted(true));
     }
 

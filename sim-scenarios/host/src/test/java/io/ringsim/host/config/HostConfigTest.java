@@ -16,6 +16,7 @@ import io.ringsim.storage.NodeRecordFile;
 import io.ringsim.storage.commitlog.ReplayPolicy;
 import io.ringsim.storage.disk.RealDisk;
 import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.streaming.Throughput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Valid and invalid host configurations. */
 class HostConfigTest {
@@ -168,6 +171,63 @@ class HostConfigTest {
         assertThatExceptionOfType(BadInput.class)
                 .isThrownBy(() -> read(text.formatted("read-request-timeout = 0s")))
                 .withMessageContaining("read-request-timeout: is not positive");
+    }
+
+    private HostConfig withKeys(String keys) throws IOException {
+        return read("ringsim.host {\n name = h1, seeds = [\"127.0.0.1:1\"]\n" + keys + "\n}");
+    }
+
+    @Test
+    void aHostHasTheSettingsOfScenarios() throws IOException {
+        var config = withKeys("compaction-throughput = 16MiB, max-hint-window = 1h, max-streaming-retries = 5");
+
+        var tuning = config.settings().tuning();
+        assertThat(config.warnings()).isEmpty();
+        assertThat(tuning.engine().compaction().throughput()).isEqualTo(16 << 20);
+        assertThat(tuning.requests().hints().window()).isEqualTo(Duration.ofHours(1));
+        assertThat(tuning.streaming().maxStreamingRetries()).isEqualTo(5);
+        assertThat(config.rendered()).contains("\"max-hint-window\" : \"1h\"", "\"ring-delay\" : \"30s\"");
+    }
+
+    @Test
+    void aValueMayHaveTheSyntaxOfHoconOrOfScenarios() throws IOException {
+        var hocon = withKeys(
+                "ring-delay = 90 seconds, compaction-throughput = 0, stream-entire-sstables = off, storage.memtable = 1M");
+        var scenario = withKeys(
+                "ring-delay = 1m30s, compaction-throughput = unlimited, stream-entire-sstables = false, storage.memtable = 1MiB");
+
+        assertThat(hocon.settings().tuning())
+                .isEqualTo(scenario.settings().tuning())
+                .isNotEqualTo(withKeys("").settings().tuning());
+    }
+
+    @Test
+    void theThrottleBetweenDatacentersFollowsTheStreamingThrottleUnlessItIsSet() throws IOException {
+        var keys = "stream-throughput-outbound = 100MiB";
+
+        assertThat(withKeys(keys).settings().tuning().streaming().throughput())
+                .isEqualTo(Throughput.of(100 << 20, 100 << 20));
+        assertThat(withKeys(keys + ", inter-dc-stream-throughput-outbound = 24MiB")
+                        .settings()
+                        .tuning()
+                        .streaming()
+                        .throughput())
+                .isEqualTo(Throughput.of(100 << 20, 24 << 20));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        max-streaming-retries = 5000               | max-streaming-retries: '5000' is out of range; use a number from 0 to 1000
+        ring-delay = -5s                           | ring-delay: '-5s' is not a valid duration; use a value such as
+        compaction-throughput = -1                 | compaction-throughput: '-1' is not a valid rate; use a value such as
+        ring-delay = [5s]                          | ring-delay: has the wrong type or format; use a value such as 30s
+        storage = 5                                | ringsim.host.storage is not a section; use the form
+        profile = "4.1", max-streaming-retries = 5 | max-streaming-retries has no effect with profile 4.1
+        """)
+    void anInvalidSettingIsRejectedWithItsLineAndARemedy(String keys, String error) {
+        assertThatExceptionOfType(BadInput.class)
+                .isThrownBy(() -> withKeys(keys))
+                .withMessageContaining("host.conf:3:1: " + error);
     }
 
     @Test

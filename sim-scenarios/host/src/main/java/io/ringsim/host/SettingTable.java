@@ -1,0 +1,323 @@
+package io.ringsim.host;
+
+import static io.ringsim.host.SettingType.FLAG;
+import static io.ringsim.host.SettingType.FRACTION;
+import static io.ringsim.host.SettingType.RATE;
+import static io.ringsim.host.SettingType.RATE_OR_SHARED;
+import static io.ringsim.host.SettingType.SYNC_MODE;
+import static io.ringsim.host.SettingType.TIME;
+import static io.ringsim.host.SettingType.TIMEOUT;
+import static io.ringsim.host.SettingType.count;
+import static io.ringsim.host.SettingType.size;
+
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.storage.engine.SyncMode;
+import io.ringsim.storage.table.CompactionSettings;
+import io.ringsim.storage.table.MemtableLimits;
+import io.ringsim.storage.table.SizeTiered;
+import io.ringsim.streaming.Throughput;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apiguardian.api.API;
+
+/**
+ * The settings of a node that users can set by key. Scenario files, lock files, the JSON Schema, plans, host
+ * configurations, the import of {@code cassandra.yaml} and the reference pages all iterate over this table.
+ *
+ * <p>A setting has its name in {@code cassandra.yaml} if Cassandra has it. Its default is the value that its getter
+ * finds in the settings of a {@link Profile}. Settings are applied in the order of their declarations.
+ */
+@API(status = API.Status.INTERNAL)
+public final class SettingTable {
+    private static final List<Setting<?>> ALL = new ArrayList<>();
+
+    public static final Setting<Long> STREAM_THROUGHPUT = add(
+            "stream_throughput_outbound",
+            RATE,
+            "The streaming throttle of each node.",
+            tuning -> limits(tuning).outbound(),
+            (tuning, rate) -> with(
+                    tuning,
+                    new Throughput(
+                            rate, limits(tuning).interDc(), limits(tuning).entire())));
+
+    public static final Setting<Long> INTER_DC_THROUGHPUT = add(
+            "inter_dc_stream_throughput_outbound",
+            RATE,
+            "The throttle for streams to other datacenters. On a host, it follows the streaming throttle unless it is set.",
+            tuning -> limits(tuning).interDc(),
+            (tuning, rate) -> with(
+                    tuning,
+                    new Throughput(
+                            limits(tuning).outbound(), rate, limits(tuning).entire())));
+
+    public static final Setting<Boolean> STREAM_ENTIRE_SSTABLES = add(
+            "stream_entire_sstables",
+            FLAG,
+            "Whether an SSTable is sent entirely if one receiver requests all of its ranges.",
+            tuning -> tuning.engine().streamEntireSSTables(),
+            (tuning, entire) -> tuning.with(tuning.engine().withEntireSSTables(entire)),
+            SettingTable::checkEntireSSTables);
+
+    public static final Setting<Optional<Long>> ENTIRE_THROUGHPUT = add(
+            "entire_sstable_stream_throughput_outbound",
+            RATE_OR_SHARED,
+            "The separate throttle for entire SSTables. With `shared`, they count against the streaming throttle.",
+            tuning -> limits(tuning).entire().map(Throughput::outbound),
+            (tuning, rate) -> withEntire(tuning, rate, limits(tuning).entire().map(Throughput::interDc)),
+            SettingTable::checkEntireLimit);
+
+    public static final Setting<Optional<Long>> ENTIRE_INTER_DC_THROUGHPUT = add(
+            "entire_sstable_inter_dc_stream_throughput_outbound",
+            RATE_OR_SHARED,
+            "The throttle for entire SSTables to other datacenters.",
+            tuning -> limits(tuning).entire().map(Throughput::interDc),
+            (tuning, rate) -> withEntire(tuning, ENTIRE_THROUGHPUT.get(tuning), rate),
+            SettingTable::checkEntireLimit);
+
+    public static final Setting<Integer> MAX_STREAMING_RETRIES = add(
+            "max_streaming_retries",
+            count(0, 1_000),
+            "How often a session may request a file again. Profiles 3.11 and later never retry, and accept only 0.",
+            tuning -> tuning.streaming().maxStreamingRetries(),
+            (tuning, retries) -> tuning.with(tuning.streaming().withRetries(retries)),
+            (profile, retries) -> checkRetries(profile));
+
+    public static final Setting<Boolean> RESUME_STREAMING_RETRIES = add(
+            "resume_streaming_retries",
+            FLAG,
+            "Whether a retried file resumes at the offset where it failed. Cassandra has no such setting.",
+            tuning -> tuning.streaming().resumeRetries(),
+            (tuning, resume) -> tuning.with(tuning.streaming().withResumedRetries(resume)),
+            (profile, resume) -> checkRetries(profile));
+
+    public static final Setting<Integer> STREAMING_CONNECTIONS = add(
+            "streaming_connections_per_host",
+            count(1, 100),
+            "The number of stream sessions with each peer.",
+            tuning -> tuning.streaming().streamingConnectionsPerHost(),
+            (tuning, sessions) -> tuning.with(tuning.streaming().withConnectionsPerHost(sessions)));
+
+    public static final Setting<Duration> STREAMING_SOCKET_TIMEOUT = add(
+            "streaming_socket_timeout",
+            TIME,
+            "The timeout after which a session with a silent peer fails. `0s` disables it.",
+            tuning -> tuning.streaming().socketTimeout(),
+            (tuning, timeout) -> tuning.with(tuning.streaming().withSocketTimeout(timeout)));
+
+    public static final Setting<Duration> RING_DELAY = add(
+            "ring_delay",
+            TIME,
+            "How long a node waits for its new state to reach the other nodes, before it streams. Unlike in Cassandra, the eviction and quarantine of a silent joining node do not scale with it.",
+            tuning -> tuning.operations().ringDelay(),
+            (tuning, delay) -> tuning.with(tuning.operations().withRingDelay(delay)));
+
+    public static final Setting<Duration> REPLACE_DELAY = add(
+            "replace_delay",
+            TIME,
+            "How long a replacement with a new name waits to verify that the replaced node is dead.",
+            tuning -> tuning.operations().replaceDelay(),
+            (tuning, delay) -> tuning.with(tuning.operations().withReplaceDelay(delay)));
+
+    public static final Setting<Boolean> CONSISTENT_RANGE_MOVEMENT = add(
+            "consistent_range_movement",
+            FLAG,
+            "Whether a joining node streams each range from the replica that loses it.",
+            tuning -> tuning.operations().consistentRangeMovement(),
+            (tuning, strict) -> tuning.with(tuning.operations().withConsistentRangeMovement(strict)));
+
+    public static final Setting<Duration> WRITE_REQUEST_TIMEOUT = add(
+            "write_request_timeout",
+            TIMEOUT,
+            "How long a coordinator waits for the replicas of a write.",
+            tuning -> tuning.requests().writeRequestTimeout(),
+            (tuning, timeout) -> tuning.with(tuning.requests().withWriteTimeout(timeout)));
+
+    public static final Setting<Duration> READ_REQUEST_TIMEOUT = add(
+            "read_request_timeout",
+            TIMEOUT,
+            "How long a coordinator waits for the replicas of a read.",
+            tuning -> tuning.requests().readRequestTimeout(),
+            (tuning, timeout) -> tuning.with(tuning.requests().withReadTimeout(timeout)));
+
+    public static final Setting<Duration> RANGE_REQUEST_TIMEOUT = add(
+            "range_request_timeout",
+            TIMEOUT,
+            "How long a coordinator waits for the replicas of one page of a range read.",
+            tuning -> tuning.requests().rangeRequestTimeout(),
+            (tuning, timeout) -> tuning.with(tuning.requests().withRangeTimeout(timeout)));
+
+    public static final Setting<Duration> MAX_HINT_WINDOW = add(
+            "max_hint_window",
+            TIME,
+            "How long hints are stored for a node that is down. `0s` disables hints.",
+            tuning -> tuning.requests().hints().window(),
+            (tuning, window) ->
+                    tuning.with(tuning.requests().with(tuning.requests().hints().withWindow(window))));
+
+    public static final Setting<Long> HINTED_HANDOFF_THROTTLE = add(
+            "hinted_handoff_throttle",
+            RATE,
+            "The throttle for hint delivery. Each node divides it by the number of other nodes.",
+            tuning -> tuning.requests().hints().bytesPerSecond(),
+            (tuning, rate) ->
+                    tuning.with(tuning.requests().with(tuning.requests().hints().withThrottle(rate))));
+
+    public static final Setting<Double> READ_REPAIR_CHANCE = add(
+            "read_repair_chance",
+            FRACTION,
+            "The probability that a read also compares the replicas that it did not need. Except in profile 0.6, only those in the coordinator's datacenter are compared.",
+            tuning -> tuning.requests().readRepair().probability(),
+            (tuning, probability) -> tuning.with(
+                    tuning.requests().with(tuning.requests().readRepair().withProbability(probability))));
+
+    public static final Setting<SyncMode> COMMITLOG_SYNC = add(
+            "commitlog_sync",
+            SYNC_MODE,
+            "When the commit log is fsynced. With `periodic(10s)`, a crash loses the writes since the last fsync. `batch` and `group(15ms)` fsync before they acknowledge.",
+            tuning -> tuning.engine().sync(),
+            (tuning, mode) -> tuning.with(tuning.engine().with(mode)));
+
+    public static final Setting<Long> COMPACTION_THROUGHPUT = add(
+            "compaction_throughput",
+            RATE,
+            "The throttle for compaction and cleanup on each node.",
+            tuning -> tuning.engine().compaction().throughput(),
+            (tuning, rate) -> withCompaction(tuning, tiers(tuning), rate));
+
+    public static final Setting<Long> MEMTABLE = add(
+            "storage.memtable",
+            size(1, Long.MAX_VALUE),
+            "The size of a table's memtable that triggers a flush.",
+            tuning -> tuning.engine().memtables().bytes(),
+            SettingTable::withMemtable);
+
+    public static final Setting<Long> COMMITLOG_SEGMENT = add(
+            "storage.commitlog_segment",
+            size(4 << 10, 1 << 30),
+            "The size of a commit log segment. A mutation may take up to half of it.",
+            tuning -> (long) tuning.engine().commitLog().segmentSize(),
+            (tuning, bytes) ->
+                    tuning.with(tuning.engine().with(tuning.engine().commitLog().withSegmentSize(bytes.intValue()))));
+
+    public static final Setting<Duration> COMMITLOG_APPEND_DELAY = add(
+            "storage.commitlog_append_delay",
+            TIME,
+            "The time that each write waits between the commit log and the memtable. With a delay, a flush can find running writes, and waits for them.",
+            tuning -> tuning.engine().commitLog().appendDelay(),
+            (tuning, delay) ->
+                    tuning.with(tuning.engine().with(tuning.engine().commitLog().withAppendDelay(delay))));
+
+    public static final Setting<Integer> MIN_THRESHOLD = add(
+            "storage.min_threshold",
+            count(2, 32),
+            "The number of similar SSTables that triggers a compaction.",
+            tuning -> tiers(tuning).minThreshold(),
+            (tuning, sstables) -> withTiers(tuning, sstables, tiers(tuning).minSSTableSize()));
+
+    private SettingTable() {}
+
+    /** Returns all settings, in the order in which they are applied. */
+    public static List<Setting<?>> all() {
+        return List.copyOf(ALL);
+    }
+
+    /**
+     * Returns the settings that have one key in the configuration file of a real node. The sync mode has three keys there,
+     * and only a simulated write can be delayed.
+     */
+    public static List<Setting<?>> ofRealNodes() {
+        var settings = new ArrayList<>(ALL);
+        settings.removeAll(List.of(COMMITLOG_SYNC, COMMITLOG_APPEND_DELAY));
+        return settings;
+    }
+
+    private static <T> Setting<T> add(
+            String name,
+            SettingType<T> type,
+            String description,
+            Function<Tuning, T> getter,
+            BiFunction<Tuning, T, Tuning> wither) {
+        return add(name, type, description, getter, wither, (profile, value) -> {});
+    }
+
+    private static <T> Setting<T> add(
+            String name,
+            SettingType<T> type,
+            String description,
+            Function<Tuning, T> getter,
+            BiFunction<Tuning, T, Tuning> wither,
+            BiConsumer<Profile, T> check) {
+        var setting = new Setting<>(name, type, description, getter, wither, check);
+        ALL.add(setting);
+        return setting;
+    }
+
+    private static void checkRetries(Profile profile) {
+        if (profile.streaming().maxStreamingRetries() == 0) {
+            throw new Setting.NoEffect(profile, "never retries a file", "use profile: ringsim or \"2.1\"");
+        }
+    }
+
+    private static void checkEntireSSTables(Profile profile, boolean entire) {
+        if (entire && !profile.streamsEntireSSTables()) {
+            throw new Setting.NoEffect(profile, "streams only sections", "use profile 4.0 or later");
+        }
+    }
+
+    private static void checkEntireLimit(Profile profile, Optional<Long> rate) {
+        boolean isSeparate = profile.streaming().throughput().entire().isPresent();
+        if (profile != Profile.RINGSIM && rate.isPresent() != isSeparate) {
+            throw new Setting.NoEffect(
+                    profile,
+                    (isSeparate ? "always has a" : "has no") + " separate limit for entire SSTables",
+                    isSeparate ? "use a rate" : "use profile 4.1 or later");
+        }
+    }
+
+    private static Throughput limits(Tuning tuning) {
+        return tuning.streaming().throughput();
+    }
+
+    private static Tuning with(Tuning tuning, Throughput limits) {
+        return tuning.with(tuning.streaming().with(limits));
+    }
+
+    /** If only one limit of entire SSTables is set, the other equals its counterpart for sections. */
+    private static Tuning withEntire(Tuning tuning, Optional<Long> outbound, Optional<Long> interDc) {
+        var sections = limits(tuning);
+        var entire = outbound.or(() -> interDc)
+                .map(any -> Throughput.of(outbound.orElse(sections.outbound()), interDc.orElse(sections.interDc())));
+        return with(tuning, new Throughput(sections.outbound(), sections.interDc(), entire));
+    }
+
+    /** Also lowers the smallest tier, because the SSTables of small memtables would otherwise all fall into it. */
+    private static Tuning withMemtable(Tuning tuning, long bytes) {
+        var old = tuning.engine().memtables();
+        return withTiers(
+                tuning.with(tuning.engine().with(new MemtableLimits(bytes, old.operations(), old.age()))),
+                tiers(tuning).minThreshold(),
+                Math.min(SizeTiered.defaults().minSSTableSize(), bytes));
+    }
+
+    private static SizeTiered tiers(Tuning tuning) {
+        return tuning.engine().compaction().strategy();
+    }
+
+    private static Tuning withTiers(Tuning tuning, int minThreshold, long minSize) {
+        var old = tiers(tuning);
+        var tiers = new SizeTiered(minThreshold, old.maxThreshold(), old.bucketLow(), old.bucketHigh(), minSize);
+        return withCompaction(tuning, tiers, COMPACTION_THROUGHPUT.get(tuning));
+    }
+
+    private static Tuning withCompaction(Tuning tuning, SizeTiered tiers, long rate) {
+        var engine = tuning.engine();
+        return tuning.with(
+                engine.with(new CompactionSettings(tiers, engine.compaction().automatic(), rate)));
+    }
+}
