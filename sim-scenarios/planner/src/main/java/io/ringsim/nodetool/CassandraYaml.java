@@ -10,32 +10,53 @@ import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Reads the keys of a {@code cassandra.yaml} from Cassandra 0.7 to 5 that a scenario has too, and lists the others. */
 public final class CassandraYaml {
     /** Up to version 4.0, Cassandra counted a megabit as 1024 * 1024 bits. */
     private static final long BYTES_PER_MEGABIT = 1024 * 1024 / 8;
 
-    /** An upper bound far above the bandwidth of any network card. */
-    private static final int MAX_MEGABITS = 100_000_000;
+    private static final String HINT_WINDOW = "max_hint_window";
+    private static final String HINT_THROTTLE = "hinted_handoff_throttle";
+
+    /** The settings whose names in scenarios are not Cassandra's. */
+    private static final Map<String, String> RENAMED = Map.of("storage.commitlog_segment", "commitlog_segment_size");
+
+    /** Before version 4.1, the unit of a setting was a suffix of its key, and the value a plain number. */
+    private record Suffix(String text, UnaryOperator<String> withUnit) {}
+
+    private static final List<Suffix> SUFFIXES = List.of(
+            new Suffix("_in_ms", millis -> millis + "ms"),
+            new Suffix("_in_kb", kib -> Units.count(kib) + "KiB"),
+            new Suffix("_in_mb", mib -> Units.count(mib) + "MiB"),
+            new Suffix("_mb_per_sec", mib -> Units.count(mib) + "MiB/s"),
+            new Suffix(
+                    "_megabits_per_sec",
+                    megabits -> Units.formatRate(Units.count(megabits, 0, Integer.MAX_VALUE) * BYTES_PER_MEGABIT)));
 
     private CassandraYaml() {}
 
     /**
      * Parses the file.
      *
+     * @param settings the node settings to read, by their names in scenarios. Each has a check of a value in the syntax of
+     *     scenarios, which throws {@link MalformedText}
      * @throws io.ringsim.input.BadInput with all errors in the file
      */
-    public static NodeConfig read(Source source) {
+    public static NodeConfig read(Source source, Map<String, Consumer<String>> settings) {
         var problems = new Problems();
         Optional<Keys> keys = Yaml.read(source, problems).flatMap(root -> Keys.of(root, "", problems));
         problems.throwIfAny();
-        NodeConfig config = config(keys.orElseThrow(), problems);
+        NodeConfig config = config(keys.orElseThrow(), settings, problems);
         problems.throwIfAny();
         return config;
     }
@@ -50,7 +71,7 @@ public final class CassandraYaml {
                 .toList();
     }
 
-    private static NodeConfig config(Keys keys, Problems problems) {
+    private static NodeConfig config(Keys keys, Map<String, Consumer<String>> settings, Problems problems) {
         List<String> names = keys.unread();
         return new NodeConfig(
                 optional(keys, "cluster_name").orElse(""),
@@ -62,61 +83,65 @@ public final class CassandraYaml {
                                 .toList())
                         .orElse(List.of()),
                 seeds(keys, problems),
-                rate(keys, "stream_throughput_outbound"),
-                rate(keys, "inter_dc_stream_throughput_outbound"),
+                settings(keys, settings),
                 phi(keys),
-                number(keys, "max_streaming_retries", 0, 1_000),
-                number(keys, "streaming_connections_per_host", 1, 100),
-                millis(keys, "streaming_socket_timeout_in_ms"),
+                sync(keys),
+                Optional.empty(),
                 List.of(),
                 new NodeConfig.Topology(
                         names,
                         number(keys, "allocate_tokens_for_local_replication_factor", 1, 100),
                         optional(keys, "allocate_tokens_for_keyspace").orElse(""),
-                        optional(keys, "stream_entire_sstables")
-                                .flatMap(any -> keys.read("stream_entire_sstables", CassandraYaml::flag)),
-                        rate(keys, "entire_sstable_stream_throughput_outbound"),
-                        rate(keys, "entire_sstable_inter_dc_stream_throughput_outbound"),
                         keys.peek("default_compaction")
                                 .filter(Yaml.Mapping.class::isInstance)
                                 .flatMap(any -> keys.map("default_compaction"))
                                 .flatMap(map -> map.text("class_name"))
                                 .orElse("")
                                 .replaceFirst(".*\\.", "")),
-                new NodeConfig.WritePath(
-                        hintWindow(keys),
-                        OptionalDouble.empty(),
-                        sync(keys),
-                        segment(keys),
-                        OptionalLong.empty(),
-                        compactionThroughput(keys),
-                        Optional.empty()),
                 keys.unread());
     }
 
-    private static Optional<Duration> hintWindow(Keys keys) {
-        var window = time(keys, "max_hint_window");
-        boolean isEnabled = optional(keys, "hinted_handoff_enabled").isEmpty()
-                || keys.read("hinted_handoff_enabled", CassandraYaml::flag).orElse(true);
-        return isEnabled ? window : Optional.of(Duration.ZERO);
-    }
-
-    /** Parses a boolean of YAML 1.1, which Cassandra uses. */
-    private static boolean flag(String text) {
-        if (!text.matches("(?i)true|yes|on|false|no|off")) {
-            throw new MalformedText("'" + text + "' is neither true nor false", "use true or false");
+    private static Map<String, String> settings(Keys keys, Map<String, Consumer<String>> checks) {
+        var settings = new LinkedHashMap<String, String>();
+        checks.forEach((name, check) -> value(keys, RENAMED.getOrDefault(name, name), text -> {
+                    check.accept(text);
+                    return text;
+                })
+                .ifPresent(text -> settings.put(name, text)));
+        if (!value(keys, "hinted_handoff_enabled", Units::flag).orElse(true)) {
+            settings.put(HINT_WINDOW, "0s");
         }
-        return text.matches("(?i)true|yes|on");
+        return settings;
     }
 
-    /** Returns a time that has a unit from Cassandra 4.1 on, and the suffix {@code _in_ms} before. */
-    private static Optional<Duration> time(Keys keys, String name) {
-        return optional(keys, name).isPresent() ? keys.read(name, Units::time) : millis(keys, name + "_in_ms");
+    /** Reads a setting under its current or its older key. The parser gets the value in the syntax of scenarios. */
+    private static <T> Optional<T> value(Keys keys, String name, Function<String, T> parser) {
+        Function<String, T> translating = text -> parser.apply(translated(name, text));
+        if (optional(keys, name).isPresent()) {
+            return keys.read(name, translating);
+        }
+        for (var suffix : SUFFIXES) {
+            if (optional(keys, name + suffix.text()).isPresent()) {
+                return keys.read(
+                        name + suffix.text(),
+                        text -> translating.apply(suffix.withUnit().apply(text)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Cassandra uses the booleans of YAML 1.1, a rate of zero for no limit, and a size for the throttle of hints. */
+    private static String translated(String name, String text) {
+        if (text.matches("(?i)true|yes|on|false|no|off")) {
+            return Boolean.toString(text.matches("(?i)true|yes|on"));
+        }
+        String value = name.equals(HINT_THROTTLE) && text.endsWith("B") ? text + "/s" : text;
+        return value.matches("0+(\\.0+)?\\s*[A-Za-z]+/s") ? "unlimited" : value;
     }
 
     private static Optional<SyncMode> sync(Keys keys) {
-        var period = time(keys, "commitlog_sync_period");
-        var window = time(keys, "commitlog_sync_group_window");
+        var period = value(keys, "commitlog_sync_period", Units::time);
+        var window = value(keys, "commitlog_sync_group_window", Units::time);
         if (optional(keys, "commitlog_sync").isEmpty()) {
             if (period.filter(Duration::isZero).isPresent()) {
                 keys.error(
@@ -137,30 +162,6 @@ public final class CassandraYaml {
         });
     }
 
-    private static OptionalInt segment(Keys keys) {
-        if (optional(keys, "commitlog_segment_size").isEmpty()) {
-            return number(keys, "commitlog_segment_size_in_mb", 1, 1024).stream()
-                    .map(mib -> mib << 20)
-                    .findFirst();
-        }
-        return keys.read("commitlog_segment_size", text -> {
-                    long bytes = Units.size(text);
-                    if (bytes < 1 << 20 || bytes > 1 << 30) {
-                        throw new MalformedText("'" + text + "' is out of range", "use a size from 1MiB to 1GiB");
-                    }
-                    return OptionalInt.of((int) bytes);
-                })
-                .orElse(OptionalInt.empty());
-    }
-
-    private static OptionalLong compactionThroughput(Keys keys) {
-        return optional(keys, "compaction_throughput").isPresent()
-                ? of(keys.read("compaction_throughput", CassandraYaml::newRate))
-                : number(keys, "compaction_throughput_mb_per_sec", 0, MAX_MEGABITS).stream()
-                        .mapToLong(mib -> (long) mib << 20)
-                        .findFirst();
-    }
-
     /** Returns a key's value, treating a blank value as absent, because many files list keys without a value. */
     private static Optional<String> optional(Keys keys, String key) {
         boolean blank = keys.value(key)
@@ -171,47 +172,13 @@ public final class CassandraYaml {
     }
 
     private static OptionalInt number(Keys keys, String key, int min, int max) {
-        if (optional(keys, key).isEmpty()) {
-            return OptionalInt.empty();
-        }
-        Optional<Integer> number = keys.read(key, text -> {
-            long count = Units.count(text);
-            if (count < min || count > max) {
-                throw new MalformedText("'" + text + "' is out of range", "use a number from " + min + " to " + max);
-            }
-            return (int) count;
-        });
-        return number.map(OptionalInt::of).orElse(OptionalInt.empty());
-    }
-
-    private static OptionalLong rate(Keys keys, String name) {
-        if (optional(keys, name).isPresent()) {
-            return of(keys.read(name, CassandraYaml::newRate));
-        }
-        OptionalInt megabits = number(keys, name + "_megabits_per_sec", 0, MAX_MEGABITS);
-        return megabits.isPresent() ? OptionalLong.of(megabits.getAsInt() * BYTES_PER_MEGABIT) : OptionalLong.empty();
-    }
-
-    private static OptionalLong of(Optional<Long> value) {
-        return value.map(OptionalLong::of).orElse(OptionalLong.empty());
-    }
-
-    /** Parses a rate with a unit. In cassandra.yaml, zero means unlimited. */
-    private static long newRate(String text) {
-        return text.matches("0+(\\.0+)?\\s*[A-Za-z]+/s") ? 0 : Units.rate(text);
+        return value(keys, key, text -> OptionalInt.of(Units.count(text, min, max)))
+                .orElse(OptionalInt.empty());
     }
 
     private static OptionalDouble phi(Keys keys) {
-        if (optional(keys, "phi_convict_threshold").isEmpty()) {
-            return OptionalDouble.empty();
-        }
-        return keys.read("phi_convict_threshold", NodeConfig::phi)
-                .map(OptionalDouble::of)
+        return value(keys, "phi_convict_threshold", text -> OptionalDouble.of(NodeConfig.phi(text)))
                 .orElse(OptionalDouble.empty());
-    }
-
-    private static Optional<Duration> millis(Keys keys, String key) {
-        return optional(keys, key).isPresent() ? keys.read(key, text -> Units.time(text + "ms")) : Optional.empty();
     }
 
     /** Reads the seeds from {@code seed_provider: [{class_name: ..., parameters: [{seeds: "a,b"}]}]}. */

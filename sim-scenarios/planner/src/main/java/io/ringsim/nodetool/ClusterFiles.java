@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,15 +44,17 @@ public final class ClusterFiles {
      * Detects the type of each file and reads it. A file may contain several outputs.
      *
      * @param selected the keyspaces to read, or an empty list for all
+     * @param settings the node settings to read from a cassandra.yaml: see {@link CassandraYaml#read}
      * @throws BadInput with the errors of all files
      */
-    public static ClusterFiles read(List<Source> sources, ImportedRing ring, List<String> selected) {
+    public static ClusterFiles read(
+            List<Source> sources, ImportedRing ring, List<String> selected, Map<String, Consumer<String>> settings) {
         var files = new ClusterFiles();
         var problems = new Problems();
         List<Source> plain = sources.stream().map(PastedOutput::unquoted).toList();
         for (Source source : plain) {
             try {
-                files.add(source, ring, selected);
+                files.add(source, ring, selected, settings);
             } catch (BadInput bad) {
                 bad.problems().forEach(problems::add);
             }
@@ -67,14 +70,14 @@ public final class ClusterFiles {
         return files;
     }
 
-    private void add(Source source, ImportedRing ring, List<String> selected) {
+    private void add(Source source, ImportedRing ring, List<String> selected, Map<String, Consumer<String>> settings) {
         var facts = new ArrayList<String>();
         InputFileType type = InputFileType.of(source);
         if (type == InputFileType.CASSANDRA_YAML) {
             if (config.isPresent()) {
                 throw BadInput.in(source.name(), "is a second cassandra.yaml", "provide one; it applies to every node");
             }
-            config = Optional.of(CassandraYaml.read(PastedOutput.withoutCommands(source)));
+            config = Optional.of(CassandraYaml.read(PastedOutput.withoutCommands(source), settings));
             dataDirectories = CassandraYaml.dataDirectories(PastedOutput.withoutCommands(source));
             facts.add(config.get().summary());
         } else if (InputFileType.SCHEMA.isIn(source)) {

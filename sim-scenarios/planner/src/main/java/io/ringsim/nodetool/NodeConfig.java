@@ -1,22 +1,24 @@
 package io.ringsim.nodetool;
 
-import io.ringsim.data.Amounts;
 import io.ringsim.input.MalformedText;
 import io.ringsim.storage.engine.SyncMode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 
 /**
- * The ring-related settings of a Cassandra configuration file. Rates are in bytes per second, and 0 means unlimited.
+ * The ring-related settings of a Cassandra configuration file. Where one is absent, the default of the profile applies.
  *
  * @param partitioner the class name, or an empty string if the file does not set it
  * @param initialTokens the node's initial tokens, unparsed
+ * @param settings the values of node settings, with the names and in the syntax of a scenario's {@code model}
  * @param withoutEffect the settings of the file for which a scenario has no key
  */
 public record NodeConfig(
@@ -25,17 +27,18 @@ public record NodeConfig(
         OptionalInt numTokens,
         List<String> initialTokens,
         List<String> seeds,
-        OptionalLong streamThroughput,
-        OptionalLong interDcStreamThroughput,
+        Map<String, String> settings,
         OptionalDouble phiConvictThreshold,
-        OptionalInt maxStreamingRetries,
-        OptionalInt streamingConnectionsPerHost,
-        Optional<Duration> streamingSocketTimeout,
+        Optional<SyncMode> commitLogSync,
+        Optional<Duration> gcGrace,
         List<KeyspaceConfig> keyspaces,
         Topology topology,
-        WritePath writePath,
         List<String> withoutEffect) {
+    /** The settings that affect a plan. */
+    private static final Pattern PLANNED = Pattern.compile(".*throughput.*|stream_entire_sstables");
+
     public NodeConfig {
+        settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
         initialTokens = List.copyOf(initialTokens);
         seeds = List.copyOf(seeds);
         keyspaces = List.copyOf(keyspaces);
@@ -77,15 +80,8 @@ public record NodeConfig(
      * @param defaultCompaction the simple class name in {@code default_compaction}, or an empty string
      */
     public record Topology(
-            List<String> keys,
-            OptionalInt allocationFactor,
-            String allocationKeyspace,
-            Optional<Boolean> streamsEntireSSTables,
-            OptionalLong entireThroughput,
-            OptionalLong entireInterDcThroughput,
-            String defaultCompaction) {
-        static final Topology NONE = new Topology(
-                List.of(), OptionalInt.empty(), "", Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), "");
+            List<String> keys, OptionalInt allocationFactor, String allocationKeyspace, String defaultCompaction) {
+        static final Topology NONE = new Topology(List.of(), OptionalInt.empty(), "", "");
 
         public Topology {
             keys = List.copyOf(keys);
@@ -111,14 +107,11 @@ public record NodeConfig(
         if (hasRandomTokens()) {
             parts.add("random tokens (no allocate_tokens key)");
         }
-        BiConsumer<String, OptionalLong> rate = (key, value) -> value.ifPresent(
-                bytes -> parts.add(key + " " + (bytes == 0 ? "unlimited" : Amounts.bytes(bytes) + "/s")));
-        rate.accept("stream_throughput_outbound", streamThroughput);
-        rate.accept("inter_dc_stream_throughput_outbound", interDcStreamThroughput);
-        rate.accept("entire_sstable_stream_throughput_outbound", topology.entireThroughput);
-        rate.accept("entire_sstable_inter_dc_stream_throughput_outbound", topology.entireInterDcThroughput);
-        rate.accept("compaction_throughput", writePath.compactionThroughput);
-        topology.streamsEntireSSTables.ifPresent(enabled -> parts.add("stream_entire_sstables " + enabled));
+        settings.forEach((name, value) -> {
+            if (PLANNED.matcher(name).matches()) {
+                parts.add(name + " " + value);
+            }
+        });
         if (!topology.defaultCompaction.isEmpty()) {
             parts.add("default_compaction " + topology.defaultCompaction);
         }
@@ -132,19 +125,4 @@ public record NodeConfig(
             tables = List.copyOf(tables);
         }
     }
-
-    /**
-     * The settings of coordinators and storage. Where one is empty, the default of the profile applies. Sizes are in bytes.
-     *
-     * @param hintWindow how long hints are stored for a node that is down; zero if hinted handoff is disabled
-     * @param memtable the memtable size that triggers a flush
-     */
-    public record WritePath(
-            Optional<Duration> hintWindow,
-            OptionalDouble readRepairChance,
-            Optional<SyncMode> commitLogSync,
-            OptionalInt commitLogSegment,
-            OptionalLong memtable,
-            OptionalLong compactionThroughput,
-            Optional<Duration> gcGrace) {}
 }

@@ -15,10 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -409,12 +410,10 @@ public final class StorageConf {
                 OptionalInt.of(1),
                 isSet(StorageConfElement.INITIAL_TOKEN) ? List.of(text(StorageConfElement.INITIAL_TOKEN)) : List.of(),
                 seeds.stream().map(Value::text).toList(),
-                OptionalLong.empty(),
-                OptionalLong.empty(),
+                settings(),
                 OptionalDouble.of(decimal(StorageConfElement.PHI)),
-                OptionalInt.empty(),
-                OptionalInt.empty(),
-                Optional.empty(),
+                Optional.of(sync()),
+                Optional.of(Duration.ofSeconds(integer(StorageConfElement.GC_GRACE))),
                 keyspaces.stream()
                         .map(keyspace -> new NodeConfig.KeyspaceConfig(
                                 keyspace.name(),
@@ -425,14 +424,17 @@ public final class StorageConf {
                                         .toList()))
                         .toList(),
                 NodeConfig.Topology.NONE,
-                new NodeConfig.WritePath(
-                        flag(StorageConfElement.HINTED_HANDOFF) ? Optional.empty() : Optional.of(Duration.ZERO),
-                        OptionalDouble.of(flag(StorageConfElement.CONSISTENCY_CHECKS) ? 1 : 0),
-                        Optional.of(sync()),
-                        OptionalInt.of(segmentSize()),
-                        OptionalLong.of((long) integer(StorageConfElement.MEMTABLE_THROUGHPUT) * MIB),
-                        OptionalLong.empty(),
-                        Optional.of(Duration.ofSeconds(integer(StorageConfElement.GC_GRACE)))),
                 leftOut.toList());
+    }
+
+    private Map<String, String> settings() {
+        var settings = new TreeMap<String, String>();
+        if (!flag(StorageConfElement.HINTED_HANDOFF)) {
+            settings.put("max_hint_window", "0s");
+        }
+        settings.put("read_repair_chance", flag(StorageConfElement.CONSISTENCY_CHECKS) ? "1" : "0");
+        settings.put("storage.commitlog_segment", segmentSize() + "B");
+        settings.put("storage.memtable", integer(StorageConfElement.MEMTABLE_THROUGHPUT) + "MiB");
+        return settings;
     }
 }

@@ -8,8 +8,9 @@ import io.ringsim.fixtures.Golden;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import java.time.Duration;
+import io.ringsim.input.Units;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,43 +21,55 @@ class ConfigTest {
         return Source.read(Golden.resource("config").resolve(name));
     }
 
+    private static NodeConfig cassandraYaml(Source source) {
+        return CassandraYaml.read(
+                source,
+                Map.of(
+                        "stream_throughput_outbound",
+                        Units::rate,
+                        "inter_dc_stream_throughput_outbound",
+                        Units::rate,
+                        "streaming_socket_timeout",
+                        Units::time));
+    }
+
     @Test
     void readsCassandraYamlBeforeUnits() {
-        NodeConfig config = CassandraYaml.read(file("cassandra-2.1.yaml"));
+        NodeConfig config = cassandraYaml(file("cassandra-2.1.yaml"));
 
         assertThat(config.clusterName()).isEqualTo("Test Cluster");
         assertThat(config.numTokens()).hasValue(256);
         assertThat(config.initialTokens()).isEmpty();
         assertThat(config.seeds()).containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4");
-        assertThat(config.streamThroughput()).hasValue(200L * 1024 * 1024 / 8);
-        assertThat(config.interDcStreamThroughput()).hasValue(0);
+        assertThat(config.settings()).containsEntry("stream_throughput_outbound", "25MiB/s");
+        assertThat(config.settings()).containsEntry("inter_dc_stream_throughput_outbound", "unlimited");
         assertThat(config.phiConvictThreshold()).hasValue(12);
-        assertThat(config.streamingSocketTimeout()).contains(Duration.ofHours(1));
+        assertThat(config.settings()).containsEntry("streaming_socket_timeout", "3600000ms");
         assertThat(CassandraVersion.of(config).profile()).isEqualTo("2.1");
     }
 
     @Test
     void readsCassandraYamlWithUnits() {
-        NodeConfig config = CassandraYaml.read(file("cassandra-4.1.yaml"));
+        NodeConfig config = cassandraYaml(file("cassandra-4.1.yaml"));
 
-        assertThat(config.streamThroughput()).hasValue(24L << 20);
-        assertThat(config.interDcStreamThroughput()).hasValue(0);
+        assertThat(config.settings()).containsEntry("stream_throughput_outbound", "24MiB/s");
+        assertThat(config.settings()).containsEntry("inter_dc_stream_throughput_outbound", "unlimited");
         assertThat(config.numTokens()).hasValue(16);
         assertThat(CassandraVersion.of(config).profile()).isEqualTo("4.1");
     }
 
     @Test
     void reportsErrorsInCassandraYaml() {
-        assertThatThrownBy(() -> CassandraYaml.read(Source.of(
+        assertThatThrownBy(() -> cassandraYaml(Source.of(
                         "cassandra.yaml",
                         "num_tokens: lots\nphi_convict_threshold: 50\nstream_throughput_outbound: fast\n")))
                 .isInstanceOf(BadInput.class)
                 .hasMessageContaining("cassandra.yaml:1:13: num_tokens: 'lots' is not a valid number")
                 .hasMessageContaining("cassandra.yaml:2:24: phi_convict_threshold: '50' is out of range")
                 .hasMessageContaining("cassandra.yaml:3:29: stream_throughput_outbound: 'fast' is not a valid rate");
-        assertThatThrownBy(() -> CassandraYaml.read(Source.of("cassandra.yaml", "- a\n- b\n")))
+        assertThatThrownBy(() -> cassandraYaml(Source.of("cassandra.yaml", "- a\n- b\n")))
                 .isInstanceOf(BadInput.class);
-        assertThatThrownBy(() -> CassandraYaml.read(Source.of("cassandra.yaml", "a: [")))
+        assertThatThrownBy(() -> cassandraYaml(Source.of("cassandra.yaml", "a: [")))
                 .isInstanceOf(BadInput.class);
     }
 

@@ -1,78 +1,36 @@
 package io.ringsim.scenario;
 
 import io.ringsim.data.TableOptions;
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
+import io.ringsim.host.SettingTable;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.ring.NodeId;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.ServiceCosts;
-import io.ringsim.storage.engine.EngineSettings;
-import io.ringsim.storage.engine.SyncMode;
-import io.ringsim.streaming.Throughput;
+import io.ringsim.streaming.StreamingSettings;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The simulated network and disks, and the settings that all nodes share. Settings are named as in cassandra.yaml.
+ * The {@code model} of a scenario: the settings that a host has too, and those that only a simulation has.
  *
- * @param readRepairChance the probability that a read also compares the replicas that its consistency level does not
- *     need
+ * @param tuning the values of the {@link SettingTable}
+ * @param gcGrace the minimum time for which the tables with rows keep tombstones
+ * @param hasRandomStorage whether the storage settings of the tuning are yet to be generated from the seed
  */
 public record Model(
-        Streaming streaming,
-        Duration ringDelay,
+        Tuning tuning,
         Duration gossipInterval,
         double phiConvictThreshold,
-        boolean consistentRangeMovement,
-        Duration hintWindow,
-        double readRepairChance,
-        SyncMode commitLogSync,
         Network network,
         Disk disk,
         ServiceCosts costs,
-        Rate compactionThroughput,
-        Storage storage,
+        Duration gcGrace,
+        boolean hasRandomStorage,
         ModelPlugins plugins) {
-    /**
-     * The streaming settings.
-     *
-     * @param throughput the outbound limit of each node
-     * @param interDcThroughput the part of that limit that may go to other datacenters
-     * @param retries the number of file retries after which a session fails
-     * @param resumesRetries whether a retried file resumes after its last valid byte instead of restarting; Cassandra
-     *     has no such option
-     * @param connectionsPerHost the number of sessions per peer
-     * @param socketTimeout the time without a message from the peer after which a session fails
-     */
-    public record Streaming(
-            Rate throughput,
-            Rate interDcThroughput,
-            EntireSSTables entire,
-            int retries,
-            boolean resumesRetries,
-            int connectionsPerHost,
-            Duration socketTimeout) {
-        /** Returns the throttles. If only one limit of entire SSTables is set, the other equals its counterpart for sections. */
-        public Throughput limits() {
-            var separate = Throughput.of(
-                    entire.throughput().orElse(throughput).bytesPerSecond(),
-                    entire.interDcThroughput().orElse(interDcThroughput).bytesPerSecond());
-            boolean isSeparate = entire.enabled()
-                    && (entire.throughput().isPresent()
-                            || entire.interDcThroughput().isPresent());
-            return new Throughput(
-                    throughput.bytesPerSecond(),
-                    interDcThroughput.bytesPerSecond(),
-                    isSeparate ? Optional.of(separate) : Optional.empty());
-        }
-    }
-
-    /** The settings for streaming entire SSTables. Without limits of their own, they share those of SSTable sections. */
-    public record EntireSSTables(boolean enabled, Optional<Rate> throughput, Optional<Rate> interDcThroughput) {}
-
     /**
      * The network between the nodes.
      *
@@ -104,105 +62,48 @@ public record Model(
         }
     }
 
-    /**
-     * The storage engine settings. Small values cause frequent flushes and compactions.
-     *
-     * @param memtable the memtable size that triggers a flush, in bytes
-     * @param segment the commit log segment size, in bytes
-     * @param compaction the number of similarly sized SSTables that triggers a compaction
-     * @param gcGrace the minimum time for which tombstones are kept
-     * @param appendDelay the time that a write waits between the commit log and the memtable
-     */
-    public record Storage(long memtable, int segment, int compaction, Duration gcGrace, Duration appendDelay) {
-        public static final Storage DEFAULTS = of(EngineSettings.simulated());
+    public Duration ringDelay() {
+        return tuning.operations().ringDelay();
+    }
 
-        /** A placeholder for storage settings that are generated from the seed. */
-        public static final Storage RANDOM = new Storage(0, 0, 0, Duration.ZERO, Duration.ZERO);
+    /** Returns the streaming settings in effect. Limits for entire SSTables apply only if those are streamed. */
+    public StreamingSettings streaming() {
+        var streaming = tuning.streaming();
+        var limits = streaming.throughput();
+        return tuning.engine().streamEntireSSTables()
+                ? streaming
+                : streaming.withThroughput(limits.outbound(), limits.interDc());
+    }
 
-        private static Storage of(EngineSettings engine) {
-            return new Storage(
-                    engine.memtables().bytes(),
-                    engine.commitLog().segmentSize(),
-                    engine.compaction().strategy().minThreshold(),
-                    TableOptions.defaults().gcGrace(),
-                    engine.commitLog().appendDelay());
-        }
+    /** Returns a copy with the given tuning, whose storage settings are final. */
+    public Model with(Tuning other) {
+        return new Model(other, gossipInterval, phiConvictThreshold, network, disk, costs, gcGrace, false, plugins);
+    }
 
-        public boolean isRandom() {
-            return equals(RANDOM);
-        }
+    public Model with(Network other) {
+        return new Model(
+                tuning, gossipInterval, phiConvictThreshold, other, disk, costs, gcGrace, hasRandomStorage, plugins);
     }
 
     public Model with(Disk other) {
-        return copy(other, storage);
+        return new Model(
+                tuning, gossipInterval, phiConvictThreshold, network, other, costs, gcGrace, hasRandomStorage, plugins);
     }
 
     public Model with(ModelPlugins other) {
         return new Model(
-                streaming,
-                ringDelay,
-                gossipInterval,
-                phiConvictThreshold,
-                consistentRangeMovement,
-                hintWindow,
-                readRepairChance,
-                commitLogSync,
-                network,
-                disk,
-                costs,
-                compactionThroughput,
-                storage,
-                other);
-    }
-
-    public Model with(Storage other) {
-        return copy(disk, other);
-    }
-
-    private Model copy(Disk disk, Storage storage) {
-        return new Model(
-                streaming,
-                ringDelay,
-                gossipInterval,
-                phiConvictThreshold,
-                consistentRangeMovement,
-                hintWindow,
-                readRepairChance,
-                commitLogSync,
-                network,
-                disk,
-                costs,
-                compactionThroughput,
-                storage,
-                plugins);
+                tuning, gossipInterval, phiConvictThreshold, network, disk, costs, gcGrace, hasRandomStorage, other);
     }
 
     /** Returns the default model of the profile, which describes {@link RingSettings#of}. */
     public static Model defaults(Profile profile) {
         var settings = RingSettings.of(profile);
-        var streaming = settings.streaming();
         var network = settings.network();
         var disk = settings.storage();
-        var entire = streaming.throughput().entire();
         return new Model(
-                new Streaming(
-                        new Rate(streaming.throughput().outbound()),
-                        new Rate(streaming.throughput().interDc()),
-                        new EntireSSTables(
-                                disk.model().entireSSTables(),
-                                entire.map(limits -> new Rate(limits.outbound())),
-                                entire.map(limits -> new Rate(limits.interDc()))),
-                        streaming.maxStreamingRetries(),
-                        streaming.resumeRetries(),
-                        streaming.streamingConnectionsPerHost(),
-                        streaming.timeouts().streamingSocketTimeout()),
-                settings.operations().ringDelay(),
+                settings.tuning(),
                 settings.gossip().interval(),
                 settings.gossip().failureDetection().threshold(),
-                settings.operations().consistentRangeMovement(),
-                settings.requests().hints().window(),
-                settings.requests().readRepair().probability(),
-                settings.engine().sync(),
                 new Network(
                         network.sameRack().latency(),
                         network.betweenDatacenters().latency(),
@@ -210,8 +111,8 @@ public record Model(
                         network.sameRack().loss()),
                 new Disk(new Rate(disk.readBytesPerSecond()), new Rate(disk.writeBytesPerSecond()), disk.capacity()),
                 settings.costs(),
-                new Rate(settings.engine().compaction().throughput()),
-                Storage.DEFAULTS,
+                TableOptions.defaults().gcGrace(),
+                false,
                 ModelPlugins.NONE);
     }
 }

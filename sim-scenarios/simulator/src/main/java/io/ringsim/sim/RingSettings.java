@@ -4,6 +4,7 @@ import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.gossip.cassandra.GossipSettings;
 import io.ringsim.gossip.cassandra.WireFormat;
 import io.ringsim.gossip.simulated.ClusterSettings;
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
 import io.ringsim.network.simulated.NetworkSettings;
 import io.ringsim.operation.OperationSettings;
@@ -19,27 +20,22 @@ import java.util.List;
  * {@code with} methods. Immutable and thread-safe.
  *
  * @param policy the order in which the simulation runs actors that are ready at the same time
- * @param operations the settings of topology operations, such as the ring delay
- * @param requests the coordinator settings for client requests, such as timeouts and hints
+ * @param tuning the settings of each node's subsystems, which a host has too. A crash can lose acknowledged writes unless
+ *     the commit log is fsynced before the acknowledgement
  * @param membership the membership protocol
  * @param cluster the settings of the Akka Cluster model; used only with {@link MembershipKind#CLUSTER}
  * @param gossip the gossip settings; used only with {@link MembershipKind#GOSSIP}
  * @param storage the speed and capacity of the disks, and the size model of size-only tables
- * @param engine the storage engine settings for row tables; a crash can lose acknowledged writes unless the commit log
- *     is fsynced before the acknowledgement
  * @param network the latency, loss and bandwidth of the network
  * @param costs the CPU of each node, and the cost of requests and streams
  */
 public record RingSettings(
         SchedulingPolicy policy,
-        OperationSettings operations,
-        CoordinatorSettings requests,
+        Tuning tuning,
         MembershipKind membership,
         ClusterSettings cluster,
         GossipSettings gossip,
-        StreamingSettings streaming,
         StorageSettings storage,
-        EngineSettings engine,
         NetworkSettings network,
         ServiceCosts costs) {
     /** {@return the default settings, which are those of {@link Profile#RINGSIM} and of a scenario file} */
@@ -64,87 +60,102 @@ public record RingSettings(
         var disks = StorageSettings.defaults();
         return new RingSettings(
                 SchedulingPolicy.SEEDED,
-                profile.operations(),
-                profile.requests(),
+                new Tuning(
+                        EngineSettings.simulated().withEntireSSTables(profile.streamsEntireSSTables()),
+                        profile.streaming(),
+                        profile.operations(),
+                        profile.requests()),
                 profile == Profile.RINGSIM ? MembershipKind.CLUSTER : MembershipKind.GOSSIP,
                 ClusterSettings.defaults(List.of()),
                 gossip,
-                profile.streaming(),
                 disks.with(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
                         .withStreamSpaceCheck(profile.isAtLeast(Profile.V5_0)),
-                EngineSettings.simulated(),
                 NetworkSettings.defaults(),
                 ServiceCosts.DEFAULTS);
     }
 
+    /** {@return the settings of topology operations, such as the ring delay} */
+    public OperationSettings operations() {
+        return tuning.operations();
+    }
+
+    /** {@return the coordinator settings for client requests, such as timeouts and hints} */
+    public CoordinatorSettings requests() {
+        return tuning.requests();
+    }
+
+    /** {@return the streaming settings} */
+    public StreamingSettings streaming() {
+        return tuning.streaming();
+    }
+
+    /** {@return the storage engine settings for row tables} */
+    public EngineSettings engine() {
+        return tuning.engine();
+    }
+
+    /** {@return a copy with the given settings of each node's subsystems} */
+    public RingSettings with(Tuning other) {
+        return new RingSettings(policy, other, membership, cluster, gossip, storage, network, costs);
+    }
+
     /** {@return a copy with the given scheduling policy} */
     public RingSettings with(SchedulingPolicy other) {
-        return new RingSettings(
-                other, operations, requests, membership, cluster, gossip, streaming, storage, engine, network, costs);
+        return new RingSettings(other, tuning, membership, cluster, gossip, storage, network, costs);
     }
 
     /** {@return a copy with the given operation settings} */
     public RingSettings with(OperationSettings other) {
-        return new RingSettings(
-                policy, other, requests, membership, cluster, gossip, streaming, storage, engine, network, costs);
+        return with(tuning.with(other));
     }
 
     /** {@return a copy with the given coordinator settings} */
     public RingSettings with(CoordinatorSettings other) {
-        return new RingSettings(
-                policy, operations, other, membership, cluster, gossip, streaming, storage, engine, network, costs);
+        return with(tuning.with(other));
     }
 
     /** {@return a copy with the given settings of the Akka Cluster model} */
     public RingSettings with(ClusterSettings other) {
-        return new RingSettings(
-                policy, operations, requests, membership, other, gossip, streaming, storage, engine, network, costs);
+        return new RingSettings(policy, tuning, membership, other, gossip, storage, network, costs);
     }
 
     /** {@return a copy with the given membership protocol} */
     public RingSettings with(MembershipKind other) {
-        return new RingSettings(
-                policy, operations, requests, other, cluster, gossip, streaming, storage, engine, network, costs);
+        return new RingSettings(policy, tuning, other, cluster, gossip, storage, network, costs);
     }
 
     /** {@return a copy with the given gossip settings} */
     public RingSettings with(GossipSettings other) {
-        return new RingSettings(
-                policy, operations, requests, membership, cluster, other, streaming, storage, engine, network, costs);
+        return new RingSettings(policy, tuning, membership, cluster, other, storage, network, costs);
     }
 
     /** {@return a copy with the given streaming settings} */
     public RingSettings with(StreamingSettings other) {
-        return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, other, storage, engine, network, costs);
+        return with(tuning.with(other));
     }
 
     /** {@return a copy with the given disk settings} */
     public RingSettings with(StorageSettings other) {
-        return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, streaming, other, engine, network, costs);
+        return new RingSettings(policy, tuning, membership, cluster, gossip, other, network, costs);
     }
 
     /** {@return a copy whose storage engine uses the given commit log sync mode} */
     public RingSettings with(SyncMode other) {
-        return with(engine.with(other));
+        return with(engine().with(other));
     }
 
     /** {@return a copy with the given storage engine settings} */
     public RingSettings with(EngineSettings other) {
-        return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, streaming, storage, other, network, costs);
+        return with(tuning.with(other));
     }
 
     /** {@return a copy with the given network settings} */
     public RingSettings with(NetworkSettings other) {
-        return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, streaming, storage, engine, other, costs);
+        return new RingSettings(policy, tuning, membership, cluster, gossip, storage, other, costs);
     }
 
     /** {@return a copy with the given CPU and service costs} */
     public RingSettings with(ServiceCosts other) {
-        return new RingSettings(
-                policy, operations, requests, membership, cluster, gossip, streaming, storage, engine, network, other);
+        return new RingSettings(policy, tuning, membership, cluster, gossip, storage, network, other);
     }
 }

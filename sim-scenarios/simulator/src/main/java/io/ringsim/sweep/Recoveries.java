@@ -1,12 +1,12 @@
 package io.ringsim.sweep;
 
+import io.ringsim.data.TableOptions;
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Assassinate;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Repair;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
@@ -108,7 +108,7 @@ final class Recoveries {
      */
     private static boolean needsRepairs(Scenario scenario) {
         return scenario.expect().stream().anyMatch(any -> any instanceof ReplicasAgree || any instanceof WritesLost)
-                || scenario.model().storage().gcGrace().compareTo(Model.Storage.DEFAULTS.gcGrace()) < 0
+                || scenario.model().gcGrace().compareTo(TableOptions.defaults().gcGrace()) < 0
                 || scenario.timeline().stream()
                                 .flatMap(step -> dead(step).stream())
                                 .distinct()

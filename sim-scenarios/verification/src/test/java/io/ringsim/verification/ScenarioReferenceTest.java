@@ -26,7 +26,7 @@ class ScenarioReferenceTest {
     private final StringBuilder page = new StringBuilder("""
         # Scenario keys
 
-        <!-- Generated from the JSON Schema by ScenarioReferenceTest. Edit descriptions.properties instead. -->
+        <!-- Generated from the JSON Schema by ScenarioReferenceTest. Edit descriptions.properties or SettingTable instead. -->
 
         A scenario is a YAML file. An unknown key is an error. [Write a scenario](../guides/write-a-scenario.md) has complete examples, and `./ringsim validate --schema` prints the JSON Schema for your editor.
 
@@ -132,7 +132,7 @@ class ScenarioReferenceTest {
     private static String type(JsonNode schema) {
         if (schema.has("$ref")) {
             var name = schema.get("$ref").asText().replace("#/$defs/", "");
-            return SECTIONS.contains(name) ? "[" + name + "](#" + name + ")" : name;
+            return SECTIONS.contains(name) ? "[" + name + "](#" + name + ")" : name + range(schema);
         }
         if (schema.has("enum")) {
             return schema.get("enum")
@@ -167,9 +167,12 @@ class ScenarioReferenceTest {
         var type = schema.path("type").isArray()
                 ? schema.get("type").get(0).asText()
                 : schema.path("type").asText();
-        var range = schema.has("maximum") && schema.get("maximum").asLong() < Integer.MAX_VALUE
-                ? " " + schema.get("minimum") + " to " + schema.get("maximum")
+        return type.replace("object", "mapping").replace("boolean", "flag") + range(schema);
+    }
+
+    private static String range(JsonNode schema) {
+        return schema.has("maximum") && schema.get("maximum").asLong() < Integer.MAX_VALUE
+                ? " " + schema.path("minimum").asText("0") + " to " + schema.get("maximum")
                 : "";
-        return type.replace("object", "mapping").replace("boolean", "flag") + range;
     }
 }

@@ -20,7 +20,6 @@ import io.ringsim.scenario.file.ScenarioWriter;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.storage.engine.SyncMode;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -115,7 +114,7 @@ public final class ImportCommand implements Callable<Integer> {
                 return fromNodetool();
             }
             case "cassandra.yaml" -> {
-                NodeConfig config = CassandraYaml.read(shell.read(file));
+                NodeConfig config = CassandraYaml.read(shell.read(file), Imports.settings());
                 var version = CassandraVersion.of(config);
                 if (ring.profile().isEmpty()) {
                     shell.printErr("Assumed: " + version.describe() + ".");
@@ -175,14 +174,11 @@ public final class ImportCommand implements Callable<Integer> {
             shell.printErr(
                     "Note: n1 has the initial tokens; those of the other nodes will be generated from the seed.");
         }
-        if (fallback == Profile.V0_6 && scenario.model().commitLogSync() instanceof SyncMode.Group) {
+        if (fallback == Profile.V0_6 && scenario.model().tuning().engine().sync() instanceof SyncMode.Group) {
             shell.printErr(
                     "Note: CommitLogSync batch with a window is written as group(WINDOW), its name since Cassandra 4.0.");
         }
-        if (config.streamingSocketTimeout().filter(Duration::isZero).isPresent()) {
-            shell.printErr(
-                    "Note: a scenario cannot disable streaming_socket_timeout, so it has the profile's default.");
-        }
+        Imports.withoutEffect(config, scenario.profile()).forEach(warning -> shell.printErr("Warning: " + warning));
         if (!config.withoutEffect().isEmpty()) {
             shell.printErr("Note: a scenario has no key for these settings: "
                     + String.join(", ", config.withoutEffect()) + ".");

@@ -1,6 +1,9 @@
 package io.ringsim.cli.plan;
 
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
 import io.ringsim.input.BadInput;
 import io.ringsim.nodetool.ClusterTable;
 import io.ringsim.nodetool.DiskSpace;
@@ -14,7 +17,6 @@ import io.ringsim.ring.Token;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
-import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ImportReader;
@@ -23,11 +25,13 @@ import io.ringsim.sim.RingSettings;
 import io.ringsim.storage.sized.Compaction;
 import io.ringsim.storage.sized.SizedTable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Builds scenarios from imported rings and node configurations. */
@@ -40,6 +44,15 @@ final class Imports {
     private static final int MAX_SSTABLES = 100;
 
     private Imports() {}
+
+    /** Returns the settings that a cassandra.yaml can have, each with the check of its value. */
+    static Map<String, Consumer<String>> settings() {
+        var checks = new LinkedHashMap<String, Consumer<String>>();
+        SettingTable.ofRealNodes()
+                .forEach(setting ->
+                        checks.put(setting.name(), text -> setting.read(text, Tuning.defaults(), Profile.RINGSIM)));
+        return checks;
+    }
 
     /**
      * Returns a scenario that reproduces the imported ring. The reported loads become the data sizes of the keyspaces.
@@ -94,13 +107,12 @@ final class Imports {
      * other files occupy the rest of its disk. A new node gets the smallest disk.
      */
     static Model model(LoadedRing loaded) {
-        Model defaults = defaults(loaded.profile());
         Model model = loaded.config()
                 .map(config -> model(
                         config,
-                        defaults,
+                        loaded.profile(),
                         loaded.keyspaces().stream().map(Keyspace::name).toList()))
-                .orElse(defaults);
+                .orElseGet(() -> defaults(loaded.profile()));
         List<ClusterTable> tables = loaded.tables();
         var capacities = new TreeMap<NodeId, Long>();
         loaded.disks().forEach((node, disk) -> {
@@ -144,13 +156,8 @@ final class Imports {
                 warnings.add("allocate_tokens_for_keyspace has no effect, because keyspace " + name
                         + " is unknown. Add --keyspace " + name + ".");
             }
-            if ((topology.entireThroughput().isPresent()
-                            || topology.entireInterDcThroughput().isPresent())
-                    && loaded.model().streaming().entire().throughput().isEmpty()) {
-                warnings.add("Profile " + loaded.profile()
-                        + " has no separate limits for entire SSTables, so those of cassandra.yaml have no effect.");
-            }
         });
+        loaded.config().ifPresent(config -> warnings.addAll(withoutEffect(config, loaded.profile())));
         return warnings;
     }
 
@@ -185,7 +192,7 @@ final class Imports {
                 Scenario.DEFAULT_SEED,
                 ring,
                 keyspaces,
-                model(config, defaults(profile), List.of()),
+                model(config, profile, List.of()),
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -224,49 +231,22 @@ final class Imports {
                 .toList();
     }
 
-    private static Model model(NodeConfig config, Model model, List<String> keyspaces) {
+    private static Model model(NodeConfig config, Profile profile, List<String> keyspaces) {
+        var model = defaults(profile);
         var topology = config.topology();
-        var entire = model.streaming().entire();
         var allocationKeyspace = Optional.of(topology.allocationKeyspace()).filter(keyspaces::contains);
         boolean setsAllocator = config.hasRandomTokens()
                 || allocationKeyspace.isPresent()
                 || topology.allocationFactor().isPresent();
-        var streaming = model.streaming();
-        var storage = model.storage();
-        var writes = config.writePath();
         return new Model(
-                new Model.Streaming(
-                        rate(config.streamThroughput(), streaming.throughput()),
-                        rate(config.interDcStreamThroughput(), streaming.interDcThroughput()),
-                        new Model.EntireSSTables(
-                                entire.enabled()
-                                        && topology.streamsEntireSSTables().orElse(true),
-                                entire.throughput().map(limit -> rate(topology.entireThroughput(), limit)),
-                                entire.interDcThroughput()
-                                        .map(limit -> rate(topology.entireInterDcThroughput(), limit))),
-                        config.maxStreamingRetries().orElse(streaming.retries()),
-                        streaming.resumesRetries(),
-                        config.streamingConnectionsPerHost().orElse(streaming.connectionsPerHost()),
-                        config.streamingSocketTimeout()
-                                .filter(timeout -> !timeout.isZero())
-                                .orElse(streaming.socketTimeout())),
-                model.ringDelay(),
+                tuning(config, profile, reportedSeparately -> {}),
                 model.gossipInterval(),
                 config.phiConvictThreshold().orElse(model.phiConvictThreshold()),
-                model.consistentRangeMovement(),
-                writes.hintWindow().orElse(model.hintWindow()),
-                writes.readRepairChance().orElse(model.readRepairChance()),
-                writes.commitLogSync().orElse(model.commitLogSync()),
                 model.network(),
                 model.disk(),
                 model.costs(),
-                rate(writes.compactionThroughput(), model.compactionThroughput()),
-                new Model.Storage(
-                        writes.memtable().orElse(storage.memtable()),
-                        writes.commitLogSegment().orElse(storage.segment()),
-                        storage.compaction(),
-                        writes.gcGrace().orElse(storage.gcGrace()),
-                        storage.appendDelay()),
+                config.gcGrace().orElse(model.gcGrace()),
+                false,
                 setsAllocator
                         ? model.plugins()
                                 .allocatingFor(
@@ -277,7 +257,26 @@ final class Imports {
                         : model.plugins());
     }
 
-    private static Rate rate(OptionalLong given, Rate fallback) {
-        return given.isPresent() ? new Rate(given.getAsLong()) : fallback;
+    /** Returns a warning for each setting of the file that the profile cannot use. */
+    static List<String> withoutEffect(NodeConfig config, Profile profile) {
+        var warnings = new ArrayList<String>();
+        tuning(config, profile, warnings::add);
+        return warnings;
+    }
+
+    private static Tuning tuning(NodeConfig config, Profile profile, Consumer<String> warnings) {
+        var defaults = RingSettings.of(profile).tuning();
+        var tuning = config.commitLogSync()
+                .map(mode -> SettingTable.COMMITLOG_SYNC.with(defaults, mode))
+                .orElse(defaults);
+        for (var setting : SettingTable.all()) {
+            var text = config.settings().get(setting.name());
+            try {
+                tuning = text == null ? tuning : setting.read(text, tuning, profile);
+            } catch (Setting.NoEffect unused) {
+                warnings.accept(unused.description(setting.name()) + ".");
+            }
+        }
+        return tuning;
     }
 }

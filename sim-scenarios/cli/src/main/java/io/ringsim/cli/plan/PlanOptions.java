@@ -1,11 +1,20 @@
 package io.ringsim.cli.plan;
 
+import static io.ringsim.host.SettingTable.CONSISTENT_RANGE_MOVEMENT;
+import static io.ringsim.host.SettingTable.ENTIRE_INTER_DC_THROUGHPUT;
+import static io.ringsim.host.SettingTable.ENTIRE_THROUGHPUT;
+import static io.ringsim.host.SettingTable.INTER_DC_THROUGHPUT;
+import static io.ringsim.host.SettingTable.RING_DELAY;
+import static io.ringsim.host.SettingTable.STREAM_THROUGHPUT;
+
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.Shell;
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
@@ -148,6 +157,12 @@ final class PlanOptions {
             description = "The ring delay, as set by cassandra.ring_delay_ms (default: 30s).")
     private String ringDelay = "";
 
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Overrides a value of the scenario's model, for example model.compaction_throughput=16MiB/s.")
+    private List<String> overrides = new ArrayList<>();
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -258,14 +273,15 @@ final class PlanOptions {
         return loaded.unknowns().stream()
                 .filter(what -> free.stream().allMatch(value -> value.contains("=")) || !what.startsWith("free space"))
                 .filter(what -> compaction.isEmpty() || !what.startsWith("compaction"))
-                .filter(what -> throughput.isEmpty() || !what.startsWith("throughput"))
+                .filter(what -> !setsThroughput() || !what.startsWith("throughput"))
                 .toList();
     }
 
     private Scenario base(LoadedRing loaded) {
         Scenario written = loaded.toScenario("plan");
         long seed = ring.seedOr(written.seed());
-        Scenario scenario = ScenarioGenerator.of(written, seed).withSeed(seed);
+        Scenario scenario = ScenarioGenerator.of(withOverrides(written.withProfileFor(seed)), seed)
+                .withSeed(seed);
         return Change.withDown(
                 scenario.with(model(scenario.model())).withKeyspaces(keyspaces(loaded, scenario)),
                 down.stream()
@@ -273,61 +289,72 @@ final class PlanOptions {
                         .toList());
     }
 
+    private boolean setsThroughput() {
+        return !throughput.isEmpty()
+                || overrides.stream().anyMatch(set -> set.startsWith("model." + STREAM_THROUGHPUT.name() + "="));
+    }
+
+    /** Applies {@code --set} with the reader of scenarios, so that a plan accepts and rejects the same values as a run. */
+    private Scenario withOverrides(Scenario scenario) {
+        if (overrides.isEmpty()) {
+            return scenario;
+        }
+        for (String override : overrides) {
+            if (!override.startsWith("model.")) {
+                throw BadInput.in(
+                        "--set " + override,
+                        "a plan can override only the keys of model",
+                        "use for example --set model.ring_delay=10s");
+            }
+        }
+        var source = Source.of("the scenario of the plan", ScenarioWriter.write(scenario));
+        return scenario.with(ScenarioReader.read(source, Path.of("."), overrides, new Problems())
+                .model());
+    }
+
+    /** Applies the options that are short forms of {@code --set}. */
     private Model model(Model model) {
-        var streaming = model.streaming();
-        var entire = streaming.entire();
+        var tuning = with(model.tuning(), STREAM_THROUGHPUT, "--throughput", throughput);
+        tuning = with(tuning, INTER_DC_THROUGHPUT, "--inter-dc-throughput", interDcThroughput);
+        tuning = withEntire(tuning, ENTIRE_THROUGHPUT, "--entire-sstable-throughput", entireThroughput);
+        tuning = withEntire(
+                tuning, ENTIRE_INTER_DC_THROUGHPUT, "--entire-sstable-inter-dc-throughput", entireInterDcThroughput);
+        tuning = with(tuning, RING_DELAY, "--ring-delay", ringDelay);
+        tuning = CONSISTENT_RANGE_MOVEMENT.with(tuning, strict.orElse(CONSISTENT_RANGE_MOVEMENT.get(tuning)));
         var network = model.network();
         var disk = model.disk();
-        return new Model(
-                new Model.Streaming(
-                        rate("--throughput", throughput, streaming.throughput()),
-                        rate("--inter-dc-throughput", interDcThroughput, streaming.interDcThroughput()),
-                        new Model.EntireSSTables(
-                                entire.enabled(),
-                                entireRate("--entire-sstable-throughput", entireThroughput, entire.throughput()),
-                                entireRate(
-                                        "--entire-sstable-inter-dc-throughput",
-                                        entireInterDcThroughput,
-                                        entire.interDcThroughput())),
-                        streaming.retries(),
-                        streaming.resumesRetries(),
-                        streaming.connectionsPerHost(),
-                        streaming.socketTimeout()),
-                ringDelay.isEmpty() ? model.ringDelay() : Arguments.read("--ring-delay", ringDelay, Units::time),
-                model.gossipInterval(),
-                model.phiConvictThreshold(),
-                strict.orElse(model.consistentRangeMovement()),
-                model.hintWindow(),
-                model.readRepairChance(),
-                model.commitLogSync(),
-                new Model.Network(
+        return model.with(tuning)
+                .with(new Model.Network(
                         network.latency(),
                         network.interDcLatency(),
                         rate("--bandwidth", bandwidth, network.bandwidth()),
-                        network.loss()),
-                new Model.Disk(
+                        network.loss()))
+                .with(new Model.Disk(
                         rate("--disk-read", diskRead, disk.read()),
                         rate("--disk-write", diskWrite, disk.write()),
                         disk.capacity(),
-                        disk.capacities()),
-                model.costs(),
-                model.compactionThroughput(),
-                model.storage(),
-                model.plugins());
+                        disk.capacities()));
     }
 
-    private static Rate rate(String option, String text, Rate fallback) {
-        return text.isEmpty() ? fallback : new Rate(Arguments.read(option, text, Units::rate));
+    private static <T> Tuning with(Tuning tuning, Setting<T> setting, String option, String text) {
+        return text.isEmpty() ? tuning : setting.with(tuning, Arguments.read(option, text, setting::parse));
     }
 
-    private static Optional<Rate> entireRate(String option, String text, Optional<Rate> fallback) {
-        if (!text.isEmpty() && fallback.isEmpty()) {
+    private static Tuning withEntire(Tuning tuning, Setting<Optional<Long>> limit, String option, String text) {
+        if (text.isEmpty()) {
+            return tuning;
+        }
+        if (limit.get(tuning).isEmpty()) {
             throw BadInput.in(
                     option,
                     "entire SSTables have no limit of their own in this profile",
                     "use --throughput, or --profile 4.1 or 5.0");
         }
-        return fallback.map(usual -> rate(option, text, usual));
+        return limit.with(tuning, Optional.of(Arguments.read(option, text, Units::rate)));
+    }
+
+    private static Rate rate(String option, String text, Rate fallback) {
+        return text.isEmpty() ? fallback : new Rate(Arguments.read(option, text, Units::rate));
     }
 
     /** Returns the selected keyspaces and the system keyspaces, with the sizes and compaction that the options give. */

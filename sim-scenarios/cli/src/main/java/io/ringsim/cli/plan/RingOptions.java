@@ -215,7 +215,7 @@ final class RingOptions {
                 ? RingFiles.read(second.orElseThrow(), Optional.of(source), partitioner())
                 : RingFiles.read(source, second, partitioner());
         shell.warn(reported.warnings());
-        var files = ClusterFiles.read(others, reported, keyspaces);
+        var files = ClusterFiles.read(others, reported, keyspaces, Imports.settings());
         var detected = CassandraVersion.of(reported, files);
         Profile chosen = profile().or(() -> Profile.of(detected.profile())).orElseThrow();
         try {

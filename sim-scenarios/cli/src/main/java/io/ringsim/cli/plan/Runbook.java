@@ -249,7 +249,7 @@ final class Runbook {
         }
         if (!streams) {
             lines.add("auto_bootstrap: false");
-        } else if (!forecast.change().scenario().model().consistentRangeMovement()) {
+        } else if (!forecast.change().scenario().model().tuning().operations().consistentRangeMovement()) {
             lines.addAll(
                     List.of("# cassandra-env.sh", "JVM_OPTS=\"$JVM_OPTS -Dcassandra.consistent.rangemovement=false\""));
         }

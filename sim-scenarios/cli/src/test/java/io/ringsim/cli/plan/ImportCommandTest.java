@@ -108,9 +108,9 @@ class ImportCommandTest {
         assertThat(old.ring().nodes()).hasSize(5).allMatch(node -> node.numTokens() == 1);
         assertThat(middle.profile()).isEqualTo(Profile.V2_1);
         assertThat(middle.ring().nodes()).hasSize(4).allMatch(node -> node.numTokens() == 256);
-        assertThat(middle.model().streaming().throughput().bytesPerSecond()).isEqualTo(25L << 20);
+        assertThat(middle.model().streaming().throughput().outbound()).isEqualTo(25L << 20);
         assertThat(recent.profile()).isEqualTo(Profile.V4_1);
-        assertThat(recent.model().streaming().interDcThroughput().isUnlimited()).isTrue();
+        assertThat(recent.model().streaming().throughput().interDc()).isZero();
     }
 
     @Test
@@ -131,13 +131,13 @@ class ImportCommandTest {
         Scenario scenario = imported("storage-conf", conf);
 
         var model = scenario.model();
-        assertThat(model.commitLogSync()).isEqualTo(new SyncMode.Group(Duration.ofMillis(2)));
-        assertThat(model.hintWindow()).isZero();
-        assertThat(model.readRepairChance()).isZero();
+        assertThat(model.tuning().engine().sync()).isEqualTo(new SyncMode.Group(Duration.ofMillis(2)));
+        assertThat(model.tuning().requests().hints().window()).isZero();
+        assertThat(model.tuning().requests().readRepair().probability()).isZero();
         assertThat(model.phiConvictThreshold()).isEqualTo(10);
-        assertThat(model.storage().segment()).isEqualTo(16 << 20);
-        assertThat(model.storage().memtable()).isEqualTo(8 << 20);
-        assertThat(model.storage().gcGrace()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(model.tuning().engine().commitLog().segmentSize()).isEqualTo(16 << 20);
+        assertThat(model.tuning().engine().memtables().bytes()).isEqualTo(8 << 20);
+        assertThat(model.gcGrace()).isEqualTo(Duration.ofMinutes(1));
         assertThat(scenario.ring().nodes().get(0).tokens()).containsExactly(Partitioner.RANDOM.parse("42"));
         assertThat(CommandResult.with("import", "storage-conf", conf).err())
                 .containsPattern("no key for these settings: .*RpcTimeoutInMillis")
@@ -147,8 +147,8 @@ class ImportCommandTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "max_hint_window_in_ms: 60000, commitlog_sync_period_in_ms: 5000, commitlog_segment_size_in_mb: 16, compaction_throughput_mb_per_sec: 7",
-                "max_hint_window: 1m, commitlog_sync_period: 5s, commitlog_segment_size: 16MiB, compaction_throughput: 7MiB/s"
+                "max_hint_window_in_ms: 60000, commitlog_sync_period_in_ms: 5000, commitlog_segment_size_in_mb: 16, compaction_throughput_mb_per_sec: 7, hinted_handoff_throttle_in_kb: 512, write_request_timeout_in_ms: 3000",
+                "max_hint_window: 1m, commitlog_sync_period: 5s, commitlog_segment_size: 16MiB, compaction_throughput: 7MiB/s, hinted_handoff_throttle: 512KiB, write_request_timeout: 3000ms"
             })
     void carriesOverTheSettingsOfCassandraYamlAndNamesTheOthers(String keys) throws IOException {
         String yaml = Files.writeString(
@@ -157,10 +157,12 @@ class ImportCommandTest {
 
         var model = imported("cassandra.yaml", yaml).model();
 
-        assertThat(model.hintWindow()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(model.commitLogSync()).isEqualTo(new SyncMode.Periodic(Duration.ofSeconds(5)));
-        assertThat(model.storage().segment()).isEqualTo(16 << 20);
-        assertThat(model.compactionThroughput().bytesPerSecond()).isEqualTo(7 << 20);
+        assertThat(model.tuning().requests().hints().window()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(model.tuning().engine().sync()).isEqualTo(new SyncMode.Periodic(Duration.ofSeconds(5)));
+        assertThat(model.tuning().engine().commitLog().segmentSize()).isEqualTo(16 << 20);
+        assertThat(model.tuning().engine().compaction().throughput()).isEqualTo(7 << 20);
+        assertThat(model.tuning().requests().hints().bytesPerSecond()).isEqualTo(512 << 10);
+        assertThat(model.tuning().requests().writeRequestTimeout()).isEqualTo(Duration.ofSeconds(3));
         assertThat(CommandResult.with("import", "cassandra.yaml", yaml).err())
                 .contains("no key for these settings: rpc_port.");
     }
@@ -180,6 +182,21 @@ class ImportCommandTest {
         assertThat(CommandResult.with("import", "cassandra.yaml", yaml.toString())
                         .exitCode())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void aSettingThatTheProfileCannotUseIsLeftOutWithAWarning() throws IOException {
+        String yaml = Files.writeString(folder.resolve("cassandra.yaml"), "max_streaming_retries: 5")
+                .toString();
+
+        assertThat(imported("cassandra.yaml", yaml, "--profile", "4.1")
+                        .model()
+                        .streaming()
+                        .maxStreamingRetries())
+                .isZero();
+        assertThat(CommandResult.with("import", "cassandra.yaml", yaml, "--profile", "4.1")
+                        .err())
+                .contains("max_streaming_retries has no effect with profile 4.1");
     }
 
     private static String pasted(String name) {

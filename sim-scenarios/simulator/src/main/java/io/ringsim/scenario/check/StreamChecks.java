@@ -15,7 +15,7 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
     public void check() {
         var sessions = log.sessions();
         var settings = scenario.model().streaming();
-        var limit = totalLimit(settings.limits());
+        var limit = totalLimit(settings.throughput());
         var ended = sessions.ended();
         var causes = new ArrayList<>(log.faults());
         ring.operations().stream()

@@ -69,7 +69,7 @@ public final class ImportReader {
             var cluster = new ImportedCluster(
                     source.name(),
                     imported,
-                    ClusterFiles.read(List.of(), imported, List.of()),
+                    ClusterFiles.read(List.of(), imported, List.of(), Map.of()),
                     new ImportedCluster.Choices(
                             List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
             known.problems()

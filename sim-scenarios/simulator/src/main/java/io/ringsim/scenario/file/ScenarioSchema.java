@@ -3,19 +3,26 @@ package io.ringsim.scenario.file;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.fault.Faults;
+import io.ringsim.sim.RingSettings;
 import io.ringsim.yaml.MappingSchema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,12 +72,30 @@ public final class ScenarioSchema {
                             .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")"));
             var descriptions = new Properties();
             descriptions.load(texts);
+            SettingTable.all()
+                    .forEach(setting ->
+                            descriptions.put("model." + setting.name(), setting.description() + defaults(setting)));
             describe(schema, "scenario", descriptions);
             schema.path("$defs").properties().forEach(type -> describe(type.getValue(), type.getKey(), descriptions));
             return schema.toPrettyString() + "\n";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns a sentence such as {@code Default: 3; 0 in profiles 4.0, 4.1.} */
+    private static String defaults(Setting<?> setting) {
+        var profiles = new LinkedHashMap<String, List<String>>();
+        for (var profile : Profile.values()) {
+            profiles.computeIfAbsent(setting.text(RingSettings.of(profile).tuning()), any -> new ArrayList<>())
+                    .add(profile.toString());
+        }
+        var parts = new StringJoiner("; ", " Default: ", ".");
+        profiles.forEach((value, names) -> parts.add(
+                names.contains(Profile.RINGSIM.toString())
+                        ? value
+                        : value + (names.size() == 1 ? " in profile " : " in profiles ") + String.join(", ", names)));
+        return parts.toString();
     }
 
     private static InputStream open(String resource) {

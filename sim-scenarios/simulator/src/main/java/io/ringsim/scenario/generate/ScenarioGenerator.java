@@ -53,8 +53,8 @@ public final class ScenarioGenerator {
                 .mapToInt(Workload::valueBytes)
                 .max()
                 .orElse(0);
-        return model.storage().isRandom()
-                ? scenario.with(model.with(StorageSettingsGenerator.generate(largest, random)))
+        return model.hasRandomStorage()
+                ? scenario.with(model.with(StorageSettingsGenerator.generate(model.tuning(), largest, random)))
                 : scenario;
     }
 

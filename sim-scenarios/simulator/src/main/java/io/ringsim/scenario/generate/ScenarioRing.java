@@ -17,11 +17,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.TokenAllocation;
-import io.ringsim.storage.engine.EngineSettings;
 import io.ringsim.storage.sized.StorageSettings;
-import io.ringsim.storage.table.CompactionSettings;
-import io.ringsim.storage.table.MemtableLimits;
-import io.ringsim.storage.table.SizeTiered;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,7 +167,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                         new TableId(keyspace.name(), table.name()),
                         table.rows(),
                         table.rowBytes(),
-                        scenario.model().storage().gcGrace()));
+                        scenario.model().gcGrace()));
             }
         }
         return tables;
@@ -181,30 +177,19 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
         var model = scenario.model();
         var profile = scenario.profile();
         var defaults = RingSettings.of(profile);
-        var operations = defaults.operations()
-                .withRingDelay(model.ringDelay())
+        var operations = model.tuning()
+                .operations()
                 .withSources(model.plugins().newSourcePolicy())
                 .withConsistentRangeMovement(isStrict(profile, model));
-        var requests = defaults.requests();
-        var streaming = defaults.streaming()
-                .with(model.streaming().limits())
-                .withRetries(model.streaming().retries())
-                .withResumedRetries(model.streaming().resumesRetries())
-                .withConnectionsPerHost(model.streaming().connectionsPerHost())
-                .withSocketTimeout(model.streaming().socketTimeout());
-        var settings = defaults.with(operations)
-                .with(requests.with(requests.hints().withWindow(model.hintWindow()))
-                        .with(requests.readRepair().withProbability(model.readRepairChance())))
+        var settings = defaults.with(model.tuning().with(operations).with(model.streaming()))
                 .with(scenario.membership())
                 .with(cluster(defaults.cluster(), model))
                 .with(defaults.gossip()
                         .withPartitioner(scenario.ring().partitioner().name())
                         .withInterval(model.gossipInterval())
                         .withThreshold(model.phiConvictThreshold()))
-                .with(streaming)
                 .with(model.costs())
                 .with(storage(defaults.storage(), model))
-                .with(engine(defaults.engine(), model))
                 .with(network(defaults.network(), model.network()));
         return model.plugins()
                 .failureDetector()
@@ -233,42 +218,20 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                         usual.custom()));
     }
 
-    private static EngineSettings engine(EngineSettings usual, Model model) {
-        var storage = model.storage();
-        var memtables = new MemtableLimits(
-                storage.memtable(),
-                usual.memtables().operations(),
-                usual.memtables().age());
-        var tiers = usual.compaction().strategy();
-        var compaction = new SizeTiered(
-                storage.compaction(),
-                tiers.maxThreshold(),
-                tiers.bucketLow(),
-                tiers.bucketHigh(),
-                Math.min(
-                        tiers.minSSTableSize(),
-                        storage.memtable())); // otherwise the SSTables of small memtables would all fall into one tier
-
-        return usual.with(model.commitLogSync())
-                .with(memtables)
-                .with(usual.commitLog().withSegmentSize(storage.segment()).withAppendDelay(storage.appendDelay()))
-                .with(new CompactionSettings(
-                        compaction, true, model.compactionThroughput().bytesPerSecond()));
-    }
-
     private static StorageSettings storage(StorageSettings defaults, Model model) {
         var disk = model.disk();
+        var engine = model.tuning().engine();
         return defaults.withSpeed(disk.read().bytesPerSecond(), disk.write().bytesPerSecond())
                 .withCapacity(disk.capacity())
                 .withCapacities(disk.capacities())
-                .withCleanupThroughput(model.compactionThroughput().bytesPerSecond())
-                .with(defaults.model()
-                        .withEntireSSTables(model.streaming().entire().enabled()));
+                .withCleanupThroughput(engine.compaction().throughput())
+                .with(defaults.model().withEntireSSTables(engine.streamEntireSSTables()));
     }
 
     /** Returns whether a joining node must stream each range from the replica that loses it. */
     public static boolean isStrict(Profile profile, Model model) {
-        return profile.operations().consistentRangeMovement() && model.consistentRangeMovement();
+        return profile.operations().consistentRangeMovement()
+                && model.tuning().operations().consistentRangeMovement();
     }
 
     private static NetworkSettings network(NetworkSettings defaults, Model.Network network) {

@@ -1,7 +1,8 @@
 package io.ringsim.scenario.generate;
 
+import io.ringsim.host.HostSettings.Tuning;
+import io.ringsim.host.SettingTable;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.scenario.Model;
 
 /**
  * Generates random storage settings. Most runs get such small memtables and segments that nodes constantly flush,
@@ -21,16 +22,14 @@ final class StorageSettingsGenerator {
      *
      * @param value the size of the largest value that clients write, in bytes
      */
-    static Model.Storage generate(int value, Randomness random) {
+    static Tuning generate(Tuning defaults, int value, Randomness random) {
         if (random.withProbability(DEFAULTS_PROBABILITY)) {
-            return Model.Storage.DEFAULTS;
+            return defaults;
         }
-        return new Model.Storage(
-                (long) MEMTABLE_MIN << random.nextInt(DOUBLINGS),
-                // Half a segment must hold the batchlog entry of the largest batch.
-                Math.max(SEGMENT_MIN, Integer.highestOneBit(value) << 6) << random.nextInt(DOUBLINGS),
-                2 + random.nextInt(COMPACTION_MAX - 1),
-                Model.Storage.DEFAULTS.gcGrace(),
-                Model.Storage.DEFAULTS.appendDelay());
+        var tuning = SettingTable.MEMTABLE.with(defaults, (long) MEMTABLE_MIN << random.nextInt(DOUBLINGS));
+        // Half a segment must hold the batchlog entry of the largest batch.
+        long segment = (long) Math.max(SEGMENT_MIN, Integer.highestOneBit(value) << 6) << random.nextInt(DOUBLINGS);
+        tuning = SettingTable.COMMITLOG_SEGMENT.with(tuning, segment);
+        return SettingTable.MIN_THRESHOLD.with(tuning, 2 + random.nextInt(COMPACTION_MAX - 1));
     }
 }

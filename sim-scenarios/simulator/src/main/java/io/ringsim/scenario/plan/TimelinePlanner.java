@@ -94,7 +94,7 @@ final class TimelinePlanner {
                         .toList()),
                 seed);
         order = new StepOrder(scenario.timeline());
-        var limits = scenario.model().streaming().limits();
+        var limits = scenario.model().streaming().throughput();
         planner = new Planner(
                 ring.settings().operations(),
                 ring.settings().storage(),

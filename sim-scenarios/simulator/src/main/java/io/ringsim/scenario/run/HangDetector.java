@@ -58,7 +58,8 @@ final class HangDetector {
         this.log = log;
         this.settling = settling;
         this.invariants = invariants;
-        this.silenceMax = FIXED_WAITS
+        var replaceDelay = scenario.model().tuning().operations().replaceDelay();
+        this.silenceMax = (replaceDelay.compareTo(FIXED_WAITS) > 0 ? replaceDelay : FIXED_WAITS)
                 .plus(scenario.model().ringDelay().multipliedBy(RING_DELAYS))
                 .plus(RingHealth.detectionTime(scenario.model()).multipliedBy(2));
     }

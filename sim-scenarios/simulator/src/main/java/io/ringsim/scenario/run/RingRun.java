@@ -2,6 +2,7 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
+import io.ringsim.coordinator.HintSettings;
 import io.ringsim.data.Amounts;
 import io.ringsim.input.Units;
 import io.ringsim.node.Launch;
@@ -644,7 +645,8 @@ final class RingRun implements AutoCloseable {
      * interrupted.
      */
     private boolean awaitHints(RingClients workloadClients) {
-        if (scenario.model().hintWindow().isZero() || settling.faultFreeSince().isEmpty()) {
+        var hints = scenario.model().tuning().requests().hints();
+        if (hints.window().isZero() || settling.faultFreeSince().isEmpty()) {
             var reason = settling.faultFreeSince().isEmpty() ? FAULT_AT_END : "hinted handoff is disabled";
             invariants.skip(Check.WRITES_REACH_REPLICAS, reason);
             if (workloadClients.workload().mix().batches() > 0) {
@@ -653,7 +655,10 @@ final class RingRun implements AutoCloseable {
             return true;
         }
 
-        var end = ring.now().plus(HINTS_MAX);
+        // Delivery takes longer in proportion to a lower throttle.
+        long slowdown =
+                hints.bytesPerSecond() == 0 ? 1 : HintSettings.defaults().bytesPerSecond() / hints.bytesPerSecond();
+        var end = ring.now().plus(HINTS_MAX.multipliedBy(Math.max(1, slowdown)));
         var firstFault = operations.hasStoppedNodes() ? Optional.of(Duration.ZERO) : RunClients.firstFault(scenario);
         var arrive = Invariant.replicasGetEveryWrite(workloadClients, firstFault, RunClients.hasOnlyCrashes(scenario));
         var whole = Invariant.batchesAreAtomic(workloadClients);

@@ -2,7 +2,11 @@ package io.ringsim.scenario.file;
 
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.TableId;
+import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.host.Profile;
+import io.ringsim.host.Setting;
+import io.ringsim.host.SettingTable;
+import io.ringsim.input.Units;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -52,7 +56,6 @@ import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.sim.TableTraffic;
-import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
@@ -184,31 +187,15 @@ final class AnyScenario {
     }
 
     private Model model(Profile profile, boolean mayTuneDetection) {
-        boolean mayRetry = profile.streaming().maxStreamingRetries() > 0;
-        var entire = Model.defaults(profile).streaming().entire();
+        boolean hasRandomStorage = random.withProbability(0.3);
         List<Latency> latencies = List.of(
                 new Latency.Constant(time()),
                 new Latency.LogNormal(Duration.ofMillis(1), Duration.ofMillis(1 + random.nextInt(9))),
                 new Latency.Uniform(Duration.ZERO, time()));
         return new Model(
-                new Model.Streaming(
-                        rate(),
-                        rate(),
-                        new Model.EntireSSTables(
-                                entire.enabled() && random.withProbability(0.5),
-                                entire.throughput().map(any -> rate()),
-                                entire.interDcThroughput()),
-                        mayRetry ? random.nextInt(10) : 0,
-                        mayRetry && random.withProbability(0.5),
-                        1 + random.nextInt(4),
-                        time()),
-                time(),
+                tuning(profile, hasRandomStorage),
                 mayTuneDetection ? time().plusMillis(1) : Duration.ofSeconds(1),
                 mayTuneDetection ? 5 + random.nextDouble() * 11 : 8,
-                random.withProbability(0.5),
-                random.pick(List.of(Duration.ZERO, time())),
-                random.nextDouble(),
-                random.pick(List.of(SyncMode.batch(), SyncMode.periodic(), new SyncMode.Group(time()))),
                 new Model.Network(random.pick(latencies), random.pick(latencies), rate(), random.nextDouble()),
                 new Model.Disk(finite(), finite(), 1L << 50),
                 new ServiceCosts(
@@ -217,16 +204,35 @@ final class AnyScenario {
                         Duration.ofMillis(random.nextInt(50)),
                         1 + random.nextInt(100_000),
                         random.nextInt(1 << 16)),
-                finite(),
-                random.withProbability(0.3)
-                        ? Model.Storage.RANDOM
-                        : new Model.Storage(
-                                1 + random.nextLong(1L << 38),
-                                4096 + random.nextInt(1 << 20),
-                                2 + random.nextInt(9),
-                                time(),
-                                time()),
+                hasRandomStorage ? Model.defaults(profile).gcGrace() : time(),
+                hasRandomStorage,
                 ModelPlugins.NONE);
+    }
+
+    /** Gives each setting the first of some random values that it accepts with the profile. */
+    private Tuning tuning(Profile profile, boolean hasRandomStorage) {
+        var tuning = Model.defaults(profile).tuning();
+        for (var setting : SettingTable.all()) {
+            if (hasRandomStorage && setting.name().startsWith("storage.")) {
+                continue;
+            }
+            for (var text : List.of(
+                    Units.formatDuration(random.withProbability(0.1) ? Duration.ZERO : time()),
+                    Units.formatRate(rate().bytesPerSecond()),
+                    Units.formatSize(1 + random.nextLong(1L << (12 + random.nextInt(26)))),
+                    Integer.toString(2 + random.nextInt(9)),
+                    Units.formatFraction(random.nextDouble()),
+                    Boolean.toString(random.withProbability(0.5)),
+                    random.pick(List.of("batch", "periodic", "group(" + Units.formatDuration(time()) + ")")))) {
+                try {
+                    tuning = setting.read(text, tuning, profile);
+                    break;
+                } catch (IllegalArgumentException | Setting.NoEffect unsuitable) {
+                    // The next value may have the right unit.
+                }
+            }
+        }
+        return tuning;
     }
 
     private List<Workload> workload(List<KeyspaceSpec> keyspaces, RingSpec ring) {

@@ -18,7 +18,6 @@ import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.NodeState;
 import io.ringsim.scenario.OperatorAction;
-import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.InState;
@@ -62,7 +61,7 @@ class ScenarioReaderTest {
                 .containsExactly("n1 dc1:r1", "n2 dc1:r2", "n3 dc1:r3", "n4 dc1:r1", "n5 dc1:r2", "n6 dc1:r3");
         assertThat(scenario.keyspaces().get(0).tables().get(0).dataOn(new NodeId("n3")))
                 .isEqualTo(420L << 30);
-        assertThat(scenario.model().streaming().throughput()).isEqualTo(new Rate(24L << 20));
+        assertThat(scenario.model().streaming().throughput().outbound()).isEqualTo(24L << 20);
         assertThat(scenario.model().network().latency())
                 .isEqualTo(new Latency.LogNormal(Duration.ofNanos(300_000), Duration.ofMillis(4)));
         assertThat(scenario.timeline())

@@ -30,6 +30,11 @@ class ScenarioRingTest {
               streaming_connections_per_host: 2
               streaming_socket_timeout: 1m
               stream_throughput_outbound: 1MiB/s
+              write_request_timeout: 3s
+              read_request_timeout: 4s
+              range_request_timeout: 6s
+              hinted_handoff_throttle: 2KiB/s
+              compaction_throughput: 3MiB/s
               network: { latency: 5ms, bandwidth: 1Gbit/s, loss: 1% }
               disk: { read: 10MiB/s, write: 20MiB/s, capacity: 1TiB }
             """);
@@ -43,6 +48,12 @@ class ScenarioRingTest {
         assertThat(settings.streaming().streamingConnectionsPerHost()).isEqualTo(2);
         assertThat(settings.streaming().timeouts().streamingSocketTimeout()).isEqualTo(Duration.ofMinutes(1));
         assertThat(settings.streaming().throughput().outbound()).isEqualTo(1 << 20);
+        assertThat(settings.requests().writeRequestTimeout()).isEqualTo(Duration.ofSeconds(3));
+        assertThat(settings.requests().readRequestTimeout()).isEqualTo(Duration.ofSeconds(4));
+        assertThat(settings.requests().rangeRequestTimeout()).isEqualTo(Duration.ofSeconds(6));
+        assertThat(settings.requests().hints().bytesPerSecond()).isEqualTo(2 << 10);
+        assertThat(settings.engine().compaction().throughput()).isEqualTo(3 << 20);
+        assertThat(settings.storage().cleanupBytesPerSecond()).isEqualTo(3 << 20);
         assertThat(settings.network().egress()).isEqualTo(125_000_000);
         assertThat(settings.network().sameRack().loss()).isEqualTo(0.01);
         assertThat(settings.storage().readBytesPerSecond()).isEqualTo(10 << 20);
