@@ -137,7 +137,7 @@ final class StoreStreamingHandlers implements Closeable {
 
     private Behavior<LocalStore.Command> onSelectionFailed(SelectionFailed failed) {
         if (pendingSelections.remove(failed.select().selection())) {
-            failed.select().replyTo().tell(new StreamStore.IoFailed(DiskOutcomes.messageOf(failed.reason())));
+            failed.select().replyTo().tell(StreamStore.IoFailed.reading(failed.reason()));
         }
         return Behaviors.same();
     }
@@ -159,12 +159,11 @@ final class StoreStreamingHandlers implements Closeable {
             io.run(
                     Io.TaskQueue.READ,
                     () -> source.read(read.offset(), read.length()),
-                    DiskOutcomes.replyingTo(
-                            read.replyTo(),
-                            bytes -> new StreamStore.ChunkRead(false, bytes),
-                            StreamStore.IoFailed::new));
+                    Io.Outcome.of(
+                            bytes -> read.replyTo().tell(new StreamStore.ChunkRead(false, bytes)),
+                            failed -> read.replyTo().tell(StreamStore.IoFailed.reading(failed))));
         } catch (IOException gone) {
-            read.replyTo().tell(new StreamStore.IoFailed(DiskOutcomes.messageOf(gone)));
+            read.replyTo().tell(StreamStore.IoFailed.reading(gone));
         }
         return Behaviors.same();
     }
@@ -247,10 +246,9 @@ final class StoreStreamingHandlers implements Closeable {
         io.run(
                 Io.TaskQueue.FLUSH,
                 () -> incoming.commit(commit.id()),
-                DiskOutcomes.replyingTo(
-                        commit.replyTo(),
-                        sstables -> new StreamStore.Committed(commit.id(), sstables),
-                        StreamStore.IoFailed::new));
+                Io.Outcome.of(
+                        sstables -> commit.replyTo().tell(new StreamStore.Committed(commit.id(), sstables)),
+                        failed -> commit.replyTo().tell(StreamStore.IoFailed.storing(failed))));
         return Behaviors.same();
     }
 

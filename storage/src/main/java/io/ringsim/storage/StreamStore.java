@@ -7,6 +7,9 @@ import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.RangeStreamer.FailureCause;
+import io.ringsim.storage.disk.CorruptFile;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,7 +45,7 @@ public interface StreamStore {
         public Optional<IoFailed> refusalBy(NodeRecord node) {
             return requests.isEmpty()
                     ? Optional.empty()
-                    : node.readRejectionReason().map(IoFailed::new);
+                    : node.readRejectionReason().map(reason -> new IoFailed(FailureCause.NOT_A_REPLICA, reason));
         }
     }
 
@@ -82,7 +85,7 @@ public interface StreamStore {
     record ChunkRead(boolean corrupt, Bytes content) implements ReadOutcome {}
 
     /** The reply when a disk operation failed. Retrying does not help. */
-    record IoFailed(String reason)
+    record IoFailed(FailureCause cause, String reason)
             implements SelectOutcome,
                     ReadOutcome,
                     OpenOutcome,
@@ -90,7 +93,23 @@ public interface StreamStore {
                     ReceiveOutcome,
                     RewindOutcome,
                     SealOutcome,
-                    CommitOutcome {}
+                    CommitOutcome {
+        public IoFailed(String reason) {
+            this(FailureCause.OTHER, reason);
+        }
+
+        /** Returns the failure to read a file of this node. */
+        public static IoFailed reading(IOException failed) {
+            var cause = failed instanceof CorruptFile ? FailureCause.CORRUPT_FILE : FailureCause.OTHER;
+            return new IoFailed(cause, DiskOutcomes.messageOf(failed));
+        }
+
+        /** Returns the failure to store a received file. */
+        static IoFailed storing(IOException failed) {
+            var cause = failed instanceof CorruptFile ? FailureCause.CORRUPT_TRANSFER : FailureCause.OTHER;
+            return new IoFailed(cause, DiskOutcomes.messageOf(failed));
+        }
+    }
 
     /**
      * Requests direct access to the selected files, for a caller that transfers the bytes itself. A store that models

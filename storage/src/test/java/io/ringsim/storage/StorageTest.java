@@ -25,6 +25,7 @@ import io.ringsim.schema.Schema;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.disk.SimulatedDiskSettings;
 import io.ringsim.storage.engine.EngineSettings;
@@ -168,8 +169,9 @@ class StorageTest {
         assertThat(world.ask(store, replyTo -> new LocalStore.Read(PartitionQuery.all(TABLE, key(1)), replyTo)))
                 .isInstanceOf(LocalStore.Refused.class);
         assertThat(world.ask(store, replyTo -> new StreamStore.Select("s", ranges, replyTo)))
-                .isEqualTo(
-                        new StreamStore.IoFailed("the node has not joined the ring yet, and does not have its data"));
+                .isEqualTo(new StreamStore.IoFailed(
+                        FailureCause.NOT_A_REPLICA,
+                        "the node has not joined the ring yet, and does not have its data"));
 
         store.tell(new LocalStore.SaveRecord(joining.with(NodeRecord.Stage.COMPLETED)));
         assertThat(world.count(store, 0, ROWS)).isEqualTo(ROWS);

@@ -112,7 +112,7 @@ final class DataChannelSink
                 content = opened.content();
                 begin();
             } else if (outcome instanceof IoFailed failed) {
-                session.accept(new StreamSession.ContentFailed("cannot read: " + failed.reason()));
+                session.accept(StreamSession.ContentFailed.cannot("read", failed));
             }
         }
 
@@ -133,9 +133,11 @@ final class DataChannelSink
                     file.transfer(piece.offset(), piece.length(), channel);
                 }
             } catch (IOException failed) {
-                session.accept(new StreamSession.ContentFailed("cannot send "
-                        + out.file().sstable() + " of " + out.table() + " at offset " + piece.offset() + ": "
-                        + DataChannelContent.describe(failed)));
+                session.accept(new StreamSession.ContentFailed(
+                        IoFailed.reading(failed).cause(),
+                        "cannot send "
+                                + out.file().sstable() + " of " + out.table() + " at offset " + piece.offset() + ": "
+                                + DataChannelContent.describe(failed)));
                 return;
             }
             if (progress.shouldReport(piece.end(), out.file().bytes())) {

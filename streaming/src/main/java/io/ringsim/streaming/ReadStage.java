@@ -86,7 +86,7 @@ final class ReadStage extends GraphStage<FlowShape<Piece, Piece>> {
             if (outcome instanceof ChunkRead read) {
                 push(out, piece.read(read.content(), read.corrupt()));
             } else if (outcome instanceof IoFailed failed) {
-                session.tell(new StreamSession.ContentFailed("cannot read: " + failed.reason()));
+                session.tell(StreamSession.ContentFailed.cannot("read", failed));
             }
         }
     }

@@ -39,7 +39,7 @@ final class ReceiveTask {
     record Visible(int sstables) implements Command {}
 
     /** Signals that the store failed to sync a file or to make the files visible. */
-    record NotStored(String reason) implements Command {}
+    record NotStored(IoFailed failure) implements Command {}
 
     private final ReceiveId id;
     private final ActorRef<LocalStore.Command> store;
@@ -61,16 +61,14 @@ final class ReceiveTask {
                 CommitOutcome.class,
                 outcome -> outcome instanceof Committed done
                         ? new Visible(done.sstables())
-                        : new NotStored(((IoFailed) outcome).reason()));
+                        : new NotStored((IoFailed) outcome));
     }
 
     private static Command commandOf(SealOutcome outcome) {
         if (outcome instanceof Corrupt file) {
             return new Rejected(file.sequence(), file.reason());
         }
-        return outcome instanceof Sealed file
-                ? new Durable(file.sequence())
-                : new NotStored(((IoFailed) outcome).reason());
+        return outcome instanceof Sealed file ? new Durable(file.sequence()) : new NotStored((IoFailed) outcome);
     }
 
     /**
@@ -139,7 +137,7 @@ final class ReceiveTask {
     }
 
     private Behavior<Command> onNotStored(NotStored failed) {
-        session.tell(new StreamSession.ContentFailed("cannot store " + id.table() + ": " + failed.reason()));
+        session.tell(StreamSession.ContentFailed.cannot("store " + id.table(), failed.failure()));
         return Behaviors.same();
     }
 

@@ -2,6 +2,7 @@ package io.ringsim.streaming;
 
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.movement.Transfer;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.StreamMessage.FileHeader;
@@ -45,18 +46,19 @@ record SessionCounters(
     }
 
     SessionResult completed(NodeId peer, List<Transfer> done) {
-        return result(peer, true, "", done);
+        return result(peer, FailureCause.NONE, "", done);
     }
 
-    SessionResult failed(NodeId peer, String reason) {
-        return result(peer, false, reason, List.of());
+    SessionResult failed(NodeId peer, FailureCause cause, String reason) {
+        return result(peer, cause, reason, List.of());
     }
 
-    private SessionResult result(NodeId peer, boolean completed, String failure, List<Transfer> done) {
+    private SessionResult result(NodeId peer, FailureCause cause, String failure, List<Transfer> done) {
         return new SessionResult(
                 peer,
-                completed,
+                cause == FailureCause.NONE,
                 failure,
+                cause,
                 filesSent,
                 filesReceived,
                 bytesSent,

@@ -10,6 +10,7 @@ import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.Direction;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.Prepared;
 import io.ringsim.spi.RangeStreamer.Progress;
 import io.ringsim.spi.RangeStreamer.SessionResult;
@@ -77,9 +78,11 @@ final class SessionLifecycle {
                 .onMessage(
                         ConnectionLost.class,
                         lost -> failed("connection with " + setup.peer() + " lost: " + lost.reason(), tally, false))
-                .onMessage(ContentFailed.class, content -> failed(content.reason(), tally, true))
+                .onMessage(ContentFailed.class, content -> failed(content.cause(), content.reason(), tally, true))
                 .onMessage(ProtocolViolated.class, peer -> failed(setup.peer() + " " + peer.description(), tally, true))
-                .onMessage(Cancel.class, cancel -> failed("cancelled: " + cancel.reason(), tally, true))
+                .onMessage(
+                        Cancel.class,
+                        cancel -> failed(FailureCause.CANCELLED, "cancelled: " + cancel.reason(), tally, true))
                 .onSignal(PostStop.class, stop -> failed(setup.wire().self() + " is shutting down", tally, true));
     }
 
@@ -136,18 +139,22 @@ final class SessionLifecycle {
         return ended(tally.completed(setup.peer(), transfers));
     }
 
-    Behavior<Command> failed(String reason, SessionCounters tally, boolean tellPeer) {
+    private Behavior<Command> failed(String reason, SessionCounters tally, boolean tellPeer) {
+        return failed(FailureCause.OTHER, reason, tally, tellPeer);
+    }
+
+    Behavior<Command> failed(FailureCause cause, String reason, SessionCounters tally, boolean tellPeer) {
         if (tellPeer) {
             setup.wire().send(new SessionFailed(setup.id(), reason));
         }
-        return ended(tally.failed(setup.peer(), reason));
+        return ended(tally.failed(setup.peer(), cause, reason));
     }
 
     /** Fails the session because the peer requested or sent ranges that this node does not own. */
     Behavior<Command> rejectUnowned(String what, List<KeyspaceRanges> unowned, SessionCounters tally) {
         var reason = setup.wire().self() + " received " + what + " from " + setup.peer()
                 + " for ranges outside its owned ranges: " + unowned;
-        return failed(reason, tally, true);
+        return failed(FailureCause.NOT_A_REPLICA, reason, tally, true);
     }
 
     private Behavior<Command> ended(SessionResult result) {

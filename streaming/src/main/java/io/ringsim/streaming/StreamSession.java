@@ -12,6 +12,7 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.SessionResult;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.StreamStore;
@@ -82,7 +83,16 @@ final class StreamSession implements Handshake.Session {
     record FileCorrupt(TableId table, int sequence, String description, long validBytes) implements Local {}
 
     /** Signals that content could not be read, written or parsed. */
-    record ContentFailed(String reason) implements Local {}
+    record ContentFailed(FailureCause cause, String reason) implements Local {
+        ContentFailed(String reason) {
+            this(FailureCause.OTHER, reason);
+        }
+
+        /** Returns the signal for a failure of the store during an action, such as {@code read}. */
+        static ContentFailed cannot(String action, StreamStore.IoFailed failed) {
+            return new ContentFailed(failed.cause(), "cannot " + action + ": " + failed.reason());
+        }
+    }
 
     /** Signals a protocol violation by the peer. */
     record ProtocolViolated(String description) implements Local {}
@@ -407,14 +417,14 @@ final class StreamSession implements Handshake.Session {
         lifecycle.report(SessionStep.Type.FILE_CORRUPT, file.table() + " file " + file.sequence());
         if (!protocol().retries()) {
             var reason = "file " + file.sequence() + " of " + file.table() + " is corrupt: " + file.description();
-            return lifecycle.failed(reason, work.tally(), true);
+            return lifecycle.failed(FailureCause.CORRUPT_TRANSFER, reason, work.tally(), true);
         }
         int retries = work.tally().askedAgain() + 1;
         int max = setup.settings().maxStreamingRetries();
         if (retries > max) {
             var reason = "too many retries: file " + file.sequence() + " of " + file.table() + " is corrupt ("
                     + file.description() + "); max_streaming_retries is " + max;
-            return lifecycle.failed(reason, work.tally(), true);
+            return lifecycle.failed(FailureCause.CORRUPT_TRANSFER, reason, work.tally(), true);
         }
         setup.wire().send(protocol().retry(setup.id(), file.table(), file.sequence(), file.validBytes()));
         return busy(work.with(work.tally().retryRequested()), peerComplete);
@@ -443,7 +453,7 @@ final class StreamSession implements Handshake.Session {
                 StreamStore.SelectOutcome.class,
                 outcome -> outcome instanceof StreamStore.Selected selected
                         ? new FilesSelected(selected.files())
-                        : new ContentFailed("cannot select files: " + ((StreamStore.IoFailed) outcome).reason()));
+                        : ContentFailed.cannot("select files", (StreamStore.IoFailed) outcome));
         setup.store().tell(new StreamStore.Select(selection, ranges, chosen));
     }
 }

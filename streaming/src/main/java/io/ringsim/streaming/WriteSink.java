@@ -114,7 +114,7 @@ final class WriteSink extends GraphStage<SinkShape<ReceivedChunk>> {
                 reception.discarded(arrival.file(), rewound.offset());
                 pull(in);
             } else if (outcome instanceof IoFailed failed) {
-                session.tell(new StreamSession.ContentFailed("cannot write: " + failed.reason()));
+                session.tell(StreamSession.ContentFailed.cannot("write", failed));
             }
         }
 

@@ -92,6 +92,25 @@ public interface RangeStreamer {
         }
     }
 
+    /** The cause of a session's failure, as far as the reporting node found it itself. */
+    @API(status = API.Status.EXPERIMENTAL)
+    enum FailureCause {
+        /** The session did not fail. */
+        NONE,
+        /** A file arrived corrupt, and no retry was left. */
+        CORRUPT_TRANSFER,
+        /** A file on this node's disk is corrupt. */
+        CORRUPT_FILE,
+        /** A size-only store has reached its capacity. */
+        NO_SPACE,
+        /** The peer requested or sent ranges of which this node is not a replica. */
+        NOT_A_REPLICA,
+        /** The plan was cancelled. */
+        CANCELLED,
+        /** Any other cause, such as a timeout, a lost connection, or a failure that the peer reported. */
+        OTHER
+    }
+
     /**
      * The result of a stream session. Immutable.
      *
@@ -105,6 +124,7 @@ public interface RangeStreamer {
             NodeId peer,
             boolean completed,
             String failure,
+            FailureCause cause,
             int filesSent,
             int filesReceived,
             long bytesSent,

@@ -56,8 +56,9 @@ public final class FakeStreamer {
         var results = new ArrayList<SessionResult>();
         byPeer(self, stream.transfers()).forEach((peer, transfers) -> {
             boolean fails = control.failing().contains(peer);
+            var cause = fails ? RangeStreamer.FailureCause.OTHER : RangeStreamer.FailureCause.NONE;
             var result = new SessionResult(
-                    peer, !fails, fails ? "told to fail" : "", 0, 0, 0, 0, 0, fails ? List.of() : transfers);
+                    peer, !fails, fails ? "told to fail" : "", cause, 0, 0, 0, 0, 0, fails ? List.of() : transfers);
             results.add(result);
             stream.replyTo().tell(new SessionEnded(stream.plan(), result));
         });

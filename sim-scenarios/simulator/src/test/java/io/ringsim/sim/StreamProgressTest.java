@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.spi.RangeStreamer.Event;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.spi.RangeStreamer.Prepared;
 import io.ringsim.spi.RangeStreamer.Progress;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
@@ -50,6 +51,7 @@ class StreamProgressTest {
     }
 
     private static Event ended(long bytes) {
-        return new SessionEnded("plan", new SessionResult(PEER, true, "", 0, 1, 0, bytes, 0, List.of()));
+        return new SessionEnded(
+                "plan", new SessionResult(PEER, true, "", FailureCause.NONE, 0, 1, 0, bytes, 0, List.of()));
     }
 }

@@ -14,12 +14,14 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.disk.DiskQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +55,8 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     /** The bytes that a cleanup copies at a time, so that it shares the disk with other work. */
     private static final long CLEANUP_SLICE = 16 << 20;
 
-    private static final String NO_SPACE = "No space left on device";
+    private static final StreamStore.IoFailed NO_SPACE =
+            new StreamStore.IoFailed(FailureCause.NO_SPACE, "No space left on device");
 
     private final SizedDisk disk;
     private final StorageSettings settings;
@@ -134,9 +137,9 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onWrite(StreamStore.Write write) {
-        var refusal = writeRejectionReason(write);
-        if (!refusal.isEmpty()) {
-            write.replyTo().tell(new StreamStore.IoFailed(refusal));
+        var refusal = rejection(write);
+        if (refusal.isPresent()) {
+            write.replyTo().tell(refusal.get());
             return this;
         }
         boolean corrupt = disk.faults().corruptsWrite(write.offset());
@@ -161,15 +164,18 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         return this;
     }
 
-    private String writeRejectionReason(StreamStore.Write write) {
-        if (!disk.isReceiving(write.id())) {
-            return "no incoming stream is open for " + write.id().table() + " from "
-                    + write.id().peer();
+    private Optional<StreamStore.IoFailed> rejection(StreamStore.Write write) {
+        var id = write.id();
+        if (!disk.isReceiving(id)) {
+            return Optional.of(
+                    new StreamStore.IoFailed("no incoming stream is open for " + id.table() + " from " + id.peer()));
         }
         if (disk.faults().isReadOnly()) {
-            return "Read-only file system";
+            return Optional.of(new StreamStore.IoFailed("Read-only file system"));
         }
-        return disk.rejection(write.id()).orElse(hasRoomFor(write.length()) ? "" : NO_SPACE);
+        return disk.rejection(id)
+                .map(reason -> new StreamStore.IoFailed(FailureCause.NO_SPACE, reason))
+                .or(() -> hasRoomFor(write.length()) ? Optional.empty() : Optional.of(NO_SPACE));
     }
 
     private boolean hasRoomFor(long bytes) {
@@ -243,7 +249,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         }
         // the receiver builds the components that were not sent
         if (!hasRoomFor(seal.stored() - disk.received(seal.id(), seal.sequence()))) {
-            seal.replyTo().tell(new StreamStore.IoFailed(NO_SPACE));
+            seal.replyTo().tell(NO_SPACE);
         } else {
             disk.seal(seal.id(), seal.sequence(), seal.coverage(), seal.stored());
             replyAfter(sync(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));

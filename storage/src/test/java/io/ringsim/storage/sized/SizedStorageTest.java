@@ -17,6 +17,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.NodeRecord.Stage;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.StreamStore;
@@ -190,7 +191,7 @@ class SizedStorageTest {
         assertThat(answers)
                 .containsExactly(
                         new StreamStore.ChunkWritten(),
-                        new StreamStore.IoFailed("No space left on device"),
+                        new StreamStore.IoFailed(FailureCause.NO_SPACE, "No space left on device"),
                         new StreamStore.ChunkWritten());
     }
 
