@@ -6,6 +6,9 @@ import io.ringsim.report.LiveSnapshot;
 import io.ringsim.report.RunRecord;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.NodeRun;
@@ -121,8 +124,14 @@ final class ObservedRingHistory {
     private void writeLiveness(NodeId node, boolean isUp) {
         write(
                 isUp
-                        ? new RunEvent.FaultEnded(elapsed(), "down", node.value(), node.value())
-                        : new RunEvent.FaultStarted(elapsed(), "down", node.value(), node.value()));
+                        ? new RunEvent.FaultEnded(elapsed(), "down", node.value(), FaultTarget.of(node))
+                        : new RunEvent.FaultStarted(
+                                elapsed(),
+                                "down",
+                                node.value(),
+                                FaultTarget.of(node),
+                                Impact.DOWN,
+                                Fault.Injection.LASTING));
     }
 
     private Duration elapsed() {

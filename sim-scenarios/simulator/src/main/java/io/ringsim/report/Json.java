@@ -40,6 +40,7 @@ import io.ringsim.input.Source;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.scenario.FaultTarget;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -53,7 +54,7 @@ import java.util.function.Function;
  * Binds records to the JSON of all commands and run folders. Thread-safe.
  *
  * <p>A record is an object with its components in declaration order. An empty {@code Optional} is omitted. Durations
- * (ISO-8601), node names and tokens are strings, enum constants are lower-case strings, and a token range is the array
+ * (ISO-8601), node names, fault targets and tokens are strings, enum constants are lower-case strings, and a token range is the array
  * {@code [left, right]}.
  *
  * <p>Writing must work with Jackson 2.11, because JUnit tests write reports with the Jackson of their Akka application.
@@ -184,6 +185,8 @@ public final class Json {
         return new SimpleModule()
                 .addSerializer(Duration.class, ToStringSerializer.instance)
                 .addSerializer(NodeId.class, ToStringSerializer.instance)
+                .addSerializer(FaultTarget.class, ToStringSerializer.instance)
+                .addDeserializer(FaultTarget.class, new FromString<>(FaultTarget.class, FaultTarget::parse))
                 .addSerializer(Token.class, ToStringSerializer.instance)
                 .addSerializer(Enum.class, new LowerCase())
                 .addSerializer(CheckResult.Status.class, ToStringSerializer.instance)

@@ -138,6 +138,10 @@ final class RunFolderReader {
         switch (entry.path("kind").asText()) {
             case EventJson.AT_START -> before.add(EventJson.node(place, entry));
             case EventJson.AT_END -> after.add(EventJson.node(place, entry));
+            case "fault" -> {
+                RunJson.upgradeFault(entry);
+                record.onEvent(EventJson.event(place, entry));
+            }
             default -> record.onEvent(EventJson.event(place, entry));
         }
     }

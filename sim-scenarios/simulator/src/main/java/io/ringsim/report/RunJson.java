@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ringsim.check.CheckResult;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.explain.Offender;
 import io.ringsim.scenario.log.RunResult;
 import java.util.List;
@@ -51,6 +53,7 @@ public final class RunJson {
         run.path("operations").forEach(RunJson::upgrade);
         run.path("invariants").forEach(RunJson::upgradeInvariant);
         run.path("expectations").forEach(RunJson::upgradeExpectation);
+        run.path("faults").forEach(RunJson::upgradeFault);
         if (run.path("clients") instanceof ObjectNode clients) { // older run folders have no rows per kind of request
             clients.withArrayProperty("requests");
             clients.withArrayProperty("latencies");
@@ -59,7 +62,7 @@ public final class RunJson {
         return Json.bind(file, run, RunResult.class);
     }
 
-    /** Adds the two fields that the earliest run folders lack: {@code expected}, and the node of each session. */
+    /** Adds the fields that older run folders lack: {@code expected}, and the node and plan of each session. */
     private static void upgrade(JsonNode stored) {
         if (stored instanceof ObjectNode operation) {
             boolean completed = operation.path("outcome").asText().equals("completed");
@@ -67,6 +70,7 @@ public final class RunJson {
             for (JsonNode each : operation.path("sessions")) {
                 if (each instanceof ObjectNode session && operation.has("node")) {
                     session.putIfAbsent("node", operation.get("node"));
+                    session.putIfAbsent("plan", session.textNode(""));
                 }
             }
         }
@@ -88,6 +92,27 @@ public final class RunJson {
         if (stored instanceof ObjectNode expectation && !expectation.has("status")) {
             var status = expectation.path("passed").asBoolean() ? CheckResult.Status.PASSED : CheckResult.Status.FAILED;
             expectation.put("status", status.toString());
+        }
+    }
+
+    /**
+     * Adds the fields that the faults of version 0.1.0 lack, in the verdict or in an event. The names are those of that
+     * version which the player draws specially, so a new fault needs no entry.
+     */
+    static void upgradeFault(JsonNode stored) {
+        if (stored instanceof ObjectNode fault && !fault.has("impact")) {
+            var impact = switch (fault.path("fault").asText()) {
+                case "crash" -> Impact.STOPPED;
+                case "down" -> Impact.DOWN;
+                case "pause" -> Impact.PAUSED;
+                case "partition" -> Impact.PARTITION;
+                case "hold" -> Impact.HOLD;
+                case "slow-disk", "stuck-disk", "hung-disk", "disk-full" -> Impact.DISK;
+                case "corrupt-file" -> Impact.FILES;
+                default -> Impact.NONE;
+            };
+            var injection = impact == Impact.FILES ? Fault.Injection.INSTANT : Fault.Injection.LASTING;
+            fault.put("target", "").put("impact", impact.name()).put("injection", injection.name());
         }
     }
 

@@ -12,18 +12,35 @@ import java.util.Optional;
  * {@link io.ringsim.scenario.fault.Faults} lists the kinds.
  */
 public non-sealed interface Fault extends Step.Action, FaultPlugin {
+    /** How the injection of a fault went. */
+    enum Injection {
+        /** The fault is active until it ends. */
+        LASTING,
+        /** The fault has no duration. */
+        INSTANT,
+        /** The target did not exist, or was in no state to be affected. */
+        NO_TARGET,
+        /** A fault on a type of message has ended without matching one. */
+        NO_MATCH
+    }
+
     /** Writes the YAML keys of this fault, except {@code fault:}. */
     void write(InlineYaml step);
 
-    /**
-     * Returns the target of the fault as text: {@code n4} for a node, {@code n1 n2 | n7} for the links between groups,
-     * {@code n1 -> n7} for one direction, or {@code *} for all links.
-     */
-    String target();
+    /** Returns the nodes or links into which the fault is injected. */
+    FaultTarget target();
 
-    /** Returns the part of the ring that the fault makes unhealthy. The default is every link. */
-    default Impact impact() {
-        return Impact.Network.impaired(LinkSet.all());
+    /** Returns what the fault does to its target. */
+    Impact impact();
+
+    /** Returns the directed links on which a network fault acts. */
+    default LinkSet linkSet() {
+        return target().links();
+    }
+
+    /** Returns the time by which a network fault delays a message. */
+    default Duration delay() {
+        return Duration.ZERO;
     }
 
     /** Returns whether this fault can crash the node. */

@@ -54,14 +54,14 @@ public interface FaultContext {
     default Optional<SimulatedNode> find(Fault fault, NodeId node) {
         var found = ring().nodes().stream().filter(any -> any.id().equals(node)).findFirst();
         if (found.isEmpty()) {
-            recordInstant(fault, node + " did not exist yet");
+            recordInstant(fault, node + " did not exist yet", Fault.Injection.NO_TARGET);
         }
         return found;
     }
 
     /** Records an impact that begins later than its fault, and returns the action that ends it. */
     @API(status = API.Status.INTERNAL)
-    Runnable recordImpact(Impact impact);
+    Runnable recordImpact(Impact impact, FaultTarget target);
 
     /**
      * Records that a fault has dropped or delayed a message of a client request.
@@ -71,9 +71,9 @@ public interface FaultContext {
     @API(status = API.Status.INTERNAL)
     void recordDisturbedMessage(NodeId from, NodeId to, Duration lasting);
 
-    /** Records an instantaneous fault. */
+    /** Records a fault that is instantaneous or had no effect. */
     @API(status = API.Status.INTERNAL)
-    void recordInstant(Fault fault, String detail);
+    void recordInstant(Fault fault, String detail, Fault.Injection injection);
 
     /** Clears the active faults that match the predicate, and returns whether there were any. */
     @API(status = API.Status.INTERNAL)

@@ -1,39 +1,33 @@
 package io.ringsim.scenario;
 
-import io.ringsim.network.simulated.LinkSet;
-import io.ringsim.ring.NodeId;
-import java.util.List;
-
-/** The part of a ring that a {@link Fault} makes unhealthy. Requests that depend on that part may fail. */
-public sealed interface Impact {
-    /** No request may fail because of the fault. A crash has this impact, because a stopped node is never healthy. */
-    enum None implements Impact {
-        INSTANCE
-    }
-
-    /** The node's disk is slow or fails while the fault is active. */
-    record Disk(NodeId node) implements Impact {}
-
-    /** The node's files are damaged for the rest of the run. */
-    record Files(NodeId node) implements Impact {}
-
-    /** The node does nothing while the fault is active. */
-    record Paused(NodeId node) implements Impact {}
-
-    /**
-     * Messages on some links are lost or late while the fault is active.
-     *
-     * @param separated the nodes of the groups between which no message passes in either direction; empty if some
-     *     messages on the links arrive
-     */
-    record Network(LinkSet links, List<NodeId> separated) implements Impact {
-        public Network {
-            separated = List.copyOf(separated);
-        }
-
-        /** Returns the impact of a fault that loses or delays some of the messages on the links. */
-        public static Network impaired(LinkSet links) {
-            return new Network(links, List.of());
-        }
-    }
+/** What a {@link Fault} does to its {@link FaultTarget}. The checks derive from it which failures the fault excuses. */
+public enum Impact {
+    /** No request, stream session or heartbeat may fail because of the fault. */
+    NONE,
+    /** The processes of the nodes end. */
+    STOPPED,
+    /** An observer sees the nodes as down, and does not know why. */
+    DOWN,
+    /** The nodes do nothing while the fault is active. */
+    PAUSED,
+    /** The disks of the nodes are slow or fail while the fault is active. */
+    DISK,
+    /** Files of the nodes are damaged for the rest of the run. */
+    FILES,
+    /** All packets on the links are dropped. */
+    PARTITION,
+    /** All messages on the links are held back until the fault ends. */
+    HOLD,
+    /** Some packets on the links are lost. */
+    LOSS,
+    /** All messages on the links are late, by {@link Fault#delay}. */
+    DELAY,
+    /** Some messages on the links overtake others, which streams and failure detectors must tolerate. */
+    REORDER,
+    /** File content arrives corrupt on the links. */
+    CORRUPTION,
+    /** Messages of the streaming protocol on the links are lost, late or repeated. */
+    STREAM_MESSAGES,
+    /** Messages of the membership protocol on the links are lost, or late by {@link Fault#delay}. */
+    MEMBERSHIP_MESSAGES
 }

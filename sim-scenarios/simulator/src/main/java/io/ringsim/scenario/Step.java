@@ -51,8 +51,8 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
         if (action instanceof OperatorAction operation) {
             return Optional.of(operation.node());
         }
-        return action instanceof Fault fault && fault.target().matches("[^ *]+")
-                ? Optional.of(new NodeId(fault.target()))
+        return action instanceof Fault fault && fault.target().nodes().size() == 1
+                ? Optional.of(fault.target().nodes().get(0))
                 : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package io.ringsim.sweep;
 
 import io.ringsim.scenario.Expectation.Outcome;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.RunResult.OperationRun;
@@ -46,7 +47,7 @@ public enum CoveragePoint {
             "several nodes down at the same time",
             run -> anyTwo(
                     run.faults().stream().filter(CoveragePoint::isCrash).toList(),
-                    (first, second) -> !first.detail().equals(second.detail()) && overlap(first, second))),
+                    (first, second) -> !first.target().equals(second.target()) && overlap(first, second))),
     FAULTS_TOGETHER(
             "two kinds of fault at the same time",
             run -> anyTwo(
@@ -69,7 +70,7 @@ public enum CoveragePoint {
     }
 
     private static boolean isCrash(FaultRun fault) {
-        return fault.fault().equals("crash") || fault.fault().equals("down");
+        return fault.impact() == Impact.STOPPED || fault.impact() == Impact.DOWN;
     }
 
     private static boolean isSame(OperationRun first, OperationRun second) {

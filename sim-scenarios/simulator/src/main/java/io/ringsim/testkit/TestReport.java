@@ -4,10 +4,10 @@ import io.ringsim.report.RunFolder;
 import io.ringsim.report.RunFolderException;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.junit.SeededTests;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.HistoryRecorder;
 import io.ringsim.scenario.explain.Offender;
-import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.file.PluginChecks;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.log.RunEvent;
@@ -110,7 +110,7 @@ final class TestReport implements RunListener {
         var warnings = new ArrayList<String>();
         PluginChecks.idle(scenario).forEach(idle -> warnings.add(idle.what() + "; " + idle.remedy()));
         result.faults().stream()
-                .filter(fault -> fault.detail().endsWith(VerbFault.UNMATCHED))
+                .filter(fault -> fault.injection() == Fault.Injection.NO_MATCH)
                 .forEach(fault -> warnings.add(fault.fault() + " " + fault.detail()));
         result.clients()
                 .map(RunResult.ClientsRun::writes)

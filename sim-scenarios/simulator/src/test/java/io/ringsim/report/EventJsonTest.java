@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation.Outcome;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunEvent;
 import java.time.Duration;
 import java.util.List;
@@ -102,11 +105,18 @@ class EventJsonTest {
                         "'kind':'message','node':'n1','bytes':'1024','message':'File','plan':'p','to':'n3'",
                         "n1 message (bytes 1 KiB, message File, to n3)"),
                 new Example(
-                        new RunEvent.FaultStarted(AT, "partition", "n1, n2 | n6", "n1 n2 | n6"),
-                        "'kind':'fault','detail':'n1, n2 | n6','fault':'partition','whom':'n1 n2 | n6'",
+                        new RunEvent.FaultStarted(
+                                AT,
+                                "partition",
+                                "n1, n2 | n6",
+                                FaultTarget.parse("n1 n2 | n6"),
+                                Impact.PARTITION,
+                                Fault.Injection.LASTING),
+                        "'kind':'fault','detail':'n1, n2 | n6','fault':'partition','impact':'PARTITION',"
+                                + "'injection':'LASTING','whom':'n1 n2 | n6'",
                         "ring fault: partition n1, n2 | n6"),
                 new Example(
-                        new RunEvent.FaultEnded(AT, "crash", "n1", "n1"),
+                        new RunEvent.FaultEnded(AT, "crash", "n1", FaultTarget.of(N1)),
                         "'kind':'fault-ended','detail':'n1','fault':'crash','whom':'n1'",
                         "ring fault ended: crash n1"),
                 new Example(

@@ -9,6 +9,9 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.Token.LongToken;
 import io.ringsim.scenario.Expectation.Outcome;
+import io.ringsim.scenario.Fault.Injection;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.ExpectationRun;
@@ -54,9 +57,9 @@ final class Samples {
         operations.add(operation("decommission", before.get(0).node(), after, start, random));
         Duration end = operations.get(operations.size() - 1).ended().plusSeconds(60);
         var faults = List.of(
-                new FaultRun("partition", "n2 | n7", Duration.ofMinutes(9), Duration.ofMinutes(17)),
-                new FaultRun("corrupt-file", "n3, 1 file", Duration.ofMinutes(12), Duration.ofMinutes(12)),
-                new FaultRun("crash", "n4", Duration.ofMinutes(60), Duration.ofMinutes(65)));
+                fault("partition", "n2 | n7", "n2 | n7", Impact.PARTITION, 9, 17),
+                fault("corrupt-file", "n3, 1 file", "n3", Impact.FILES, 12, 12),
+                fault("crash", "n4", "n4", Impact.STOPPED, 60, 65));
         var result = new RunResult(
                 "grow-while-a-peer-flaps",
                 seed,
@@ -100,6 +103,18 @@ final class Samples {
                 Path.of("out/grow/42"));
     }
 
+    private static FaultRun fault(String name, String detail, String target, Impact impact, int from, int until) {
+        var injection = from == until ? Injection.INSTANT : Injection.LASTING;
+        return new FaultRun(
+                name,
+                detail,
+                Duration.ofMinutes(from),
+                Duration.ofMinutes(until),
+                FaultTarget.parse(target),
+                impact,
+                injection);
+    }
+
     static StoredRun generated(long seed) {
         var random = new Random(seed);
         return grown(2 + random.nextInt(5), 1 + random.nextInt(3), 1 + random.nextInt(8), seed);
@@ -125,7 +140,8 @@ final class Samples {
                         3,
                         0,
                         GIB,
-                        3));
+                        3,
+                        "plan"));
         operations.set(
                 0,
                 new OperationRun(
@@ -179,7 +195,7 @@ final class Samples {
         var node = new NodeId(name.replaceAll("\\s", "~"));
         var there = new NodeRun(
                 node, new Location(name, name), List.of(new Token.StringToken(name)), name, true, 1, 2, 3, 0.5);
-        var session = new SessionRun(node, node, name, name, Duration.ZERO, Duration.ofSeconds(1), 1, 2, 3, 4, 5);
+        var session = new SessionRun(node, node, name, name, Duration.ZERO, Duration.ofSeconds(1), 1, 2, 3, 4, 5, name);
         var operation = new OperationRun(
                 name, node, Outcome.FAILED, false, name, Duration.ZERO, Duration.ofSeconds(1), List.of(session));
         var result = new RunResult(
@@ -197,7 +213,14 @@ final class Samples {
                 List.of(invariant(name, 1, List.of(name))),
                 List.of(new ExpectationRun(name, false, name, Optional.empty())),
                 new TreeMap<>(Map.of(name, 1L)),
-                List.of(new FaultRun(name, name, Duration.ZERO, Duration.ofSeconds(1))),
+                List.of(new FaultRun(
+                        name,
+                        name,
+                        Duration.ZERO,
+                        Duration.ofSeconds(1),
+                        FaultTarget.of(node),
+                        Impact.NONE,
+                        Injection.LASTING)),
                 List.of(),
                 List.of(there),
                 Optional.empty(),
@@ -207,7 +230,7 @@ final class Samples {
                 new RunEvent.Untyped(at, name, Optional.of(node), new TreeMap<>(Map.of(name, name, "kind_", name))),
                 new RunEvent.OperationStarted(at, node, name, Optional.of(node)),
                 new RunEvent.OperationEnded(at, node, name, Outcome.FAILED, name),
-                new RunEvent.FaultStarted(at, name, name, name),
+                new RunEvent.FaultStarted(at, name, name, FaultTarget.of(node), Impact.NONE, Injection.LASTING),
                 new RunEvent.InvariantViolated(at, name, name));
         return new StoredRun(result, List.of(there), recording(events), events, events.size(), Path.of("out"));
     }
@@ -251,7 +274,8 @@ final class Samples {
                     joins ? files : 0,
                     joins ? 0 : bytes,
                     joins ? bytes : 0,
-                    random.nextInt(10) == 0 ? 1 : 0));
+                    random.nextInt(10) == 0 ? 1 : 0,
+                    "plan"));
         }
         return new OperationRun(operation, node, Outcome.COMPLETED, true, "", start, end.plusSeconds(2), sessions);
     }

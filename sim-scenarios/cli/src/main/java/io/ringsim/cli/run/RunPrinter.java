@@ -9,8 +9,8 @@ import io.ringsim.data.Amounts;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.explain.Offender;
-import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.log.ResourceUse;
 import io.ringsim.scenario.log.RunResult;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ final class RunPrinter {
             operation(operation, text);
         }
         result.faults().stream()
-                .filter(fault -> fault.detail().endsWith(VerbFault.UNMATCHED))
+                .filter(fault -> fault.injection() == Fault.Injection.NO_MATCH)
                 .forEach(fault -> text.append("Warning: " + fault.fault() + " " + fault.detail() + "\n\n"));
         result.clients().ifPresent(clients -> text.append(ClientTable.of(clients, result.invariants())));
         resources(result.resources(), text);

@@ -7,6 +7,7 @@ import io.ringsim.report.player.Recording.SessionMessage;
 import io.ringsim.report.player.Recording.StateChange;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault.Injection;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener.Stream;
 import java.time.Duration;
@@ -53,11 +54,15 @@ public final class RunRecorder {
             onSessionEnded(at, ended);
         } else if (event instanceof RunEvent.MessageSent message) {
             onMessage(at, message);
-        } else if (event instanceof RunEvent.FaultStarted fault && fault.tookEffect()) {
+        } else if (event instanceof RunEvent.FaultStarted fault && fault.injection() != Injection.NO_TARGET) {
             faults.add(new Fault(
-                    fault.fault(), fault.whom(), fault.detail(), at, isInstantaneous(fault) ? at : Recording.OPEN));
+                    fault.fault(),
+                    fault.whom().toString(),
+                    fault.detail(),
+                    at,
+                    fault.injection() == Injection.LASTING ? Recording.OPEN : at));
         } else if (event instanceof RunEvent.FaultEnded fault) {
-            endFault(at, fault.fault(), fault.whom(), fault.detail());
+            endFault(at, fault.fault(), fault.whom().toString(), fault.detail());
         } else if (event instanceof RunEvent.RequestsCounted requests) {
             clients.add(requests);
         } else if (event instanceof RunEvent.LivenessChanged changed) {
@@ -69,11 +74,6 @@ public final class RunRecorder {
         } else if (event instanceof RunEvent.InvariantViolated violation) {
             violations.add(violation);
         }
-    }
-
-    /** Returns whether the fault is instantaneous. No end event is emitted for such a fault. */
-    private static boolean isInstantaneous(RunEvent.FaultStarted event) {
-        return event.fault().startsWith("corrupt");
     }
 
     /**

@@ -5,6 +5,7 @@ import io.ringsim.check.CheckTally;
 import io.ringsim.node.Mode;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RunningOperation;
@@ -69,14 +70,14 @@ public record DiskChecks(SimulatedRing ring, RunLog log, InvariantChecks invaria
                                 .isPresent());
     }
 
-    /** Checks that only the targets of {@code corrupt-file}, and nodes that streamed from them, have corrupt files. */
+    /** Checks that only the nodes whose files a fault damaged, and nodes that streamed from them, have corrupt files. */
     public void checkFiles() {
         if (!ring.design().hasRows()) {
             return;
         }
         var corrupted = log.faults().stream()
-                .filter(fault -> fault.fault().equals("corrupt-file"))
-                .map(fault -> new NodeId(fault.detail().split(",", 2)[0]))
+                .filter(fault -> fault.impact() == Impact.FILES)
+                .flatMap(fault -> fault.target().nodes().stream())
                 .toList();
         var tally = new CheckTally();
         for (var node : ring.nodes()) {

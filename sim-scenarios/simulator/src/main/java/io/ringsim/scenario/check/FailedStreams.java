@@ -1,12 +1,15 @@
 package io.ringsim.scenario.check;
 
-import io.ringsim.scenario.fault.Verb;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.RunResult.SessionRun;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Finds stream sessions whose failure no injected fault explains. A retry of the operation would otherwise hide such
@@ -16,76 +19,91 @@ final class FailedStreams {
     /** The time that a session may take to detect a broken connection after the fault has ended. */
     private static final Duration DETECTION_DELAY = Duration.ofSeconds(30);
 
-    /** The faults that streaming must tolerate without failing. */
-    private static final Set<String> TOLERATED = new TreeSet<>(List.of("duplicate", "reorder"));
-
-    /** The single-node faults. Their detail text starts with the node's name. */
-    private static final Set<String> NODE_FAULTS =
-            new TreeSet<>(List.of("crash", "restart", "pause", "slow-disk", "stuck-disk", "hung-disk", "disk-full"));
-
-    private static final List<String> VERB_FAULTS = List.of("drop-message", "delay-message", "duplicate-message");
-
-    /** A part of the remedy that ends every error about a damaged SSTable. */
-    private static final String DAMAGED_SSTABLE = "restore the SSTable";
-
-    /** The errors of a disk whose configured capacity is too small, which needs no fault. */
-    private static final List<String> DISK_TOO_SMALL =
-            List.of("No space left on device", "Not enough disk space for stream");
+    /** A failed session, and the causes that its two ends found. */
+    record Failure(SessionRun session, Set<FailureCause> causes) {}
 
     private FailedStreams() {}
 
-    /** Returns one violation message per unexplained failure. */
-    static List<String> withoutCause(List<SessionRun> sessions, List<FaultRun> faults) {
-        return sessions.stream()
-                .filter(session -> session.state().equals("FAILED"))
-                .filter(session -> DISK_TOO_SMALL.stream().noneMatch(session.failure()::contains))
-                .filter(session -> faults.stream().noneMatch(fault -> explains(fault, session)))
+    /**
+     * Returns one violation message per unexplained failure. A disk whose capacity is too small needs no fault.
+     *
+     * @param sessions all sessions, in the order of their ends
+     */
+    static List<String> withoutCause(List<Failure> failures, List<SessionRun> sessions, List<FaultRun> faults) {
+        return failures.stream()
+                .filter(failure -> !failure.causes().contains(FailureCause.NO_SPACE))
+                .filter(failure -> faults.stream().noneMatch(fault -> explains(fault, failure, sessions)))
+                .map(Failure::session)
                 .map(session -> "the stream session of " + session.node() + " with " + session.peer() + " failed at "
                         + session.ended().toMillis() / 1_000.0 + "s, but no fault affected it: " + session.failure())
                 .toList();
     }
 
     /**
-     * Returns whether the fault can have caused the failure. Corrupt data is requested again, so corruption explains
-     * only a session that failed on damaged data, however much later. With rows, {@code corrupt-file} damages an SSTable
-     * on disk; {@link DiskChecks#checkFiles} checks which nodes may have one.
+     * Returns whether the fault can have caused the failure, by its impact, its target and its time. Corrupt data is
+     * requested again, so corruption explains only a session that failed on corrupt data.
      */
-    private static boolean explains(FaultRun fault, SessionRun session) {
-        if (fault.started().compareTo(session.ended()) > 0
-                || TOLERATED.contains(fault.fault())
-                || targetsOtherNode(fault, session)
-                || targetsOtherMessages(fault)) {
-            return false;
-        }
-        return fault.fault().startsWith("corrupt")
-                ? session.failure().contains("corrupt")
-                        || (fault.fault().equals("corrupt-file")
-                                && session.failure().contains(DAMAGED_SSTABLE))
-                : fault.ended().plus(detectionDelay(fault)).compareTo(session.started()) >= 0;
-    }
-
-    /** The detail text of a fault on a type of message starts with the verb. */
-    private static boolean targetsOtherMessages(FaultRun fault) {
-        if (!VERB_FAULTS.contains(fault.fault())) {
-            return false;
-        }
-        var verb = Verb.parse(fault.detail().split(" ", 2)[0]);
-        return !verb.isStreaming() && !verb.isMembership();
-    }
-
-    private static boolean targetsOtherNode(FaultRun fault, SessionRun session) {
-        var node = fault.detail().split("[, ]", 2)[0];
-        return NODE_FAULTS.contains(fault.fault())
-                && !node.equals(session.node().value())
-                && !node.equals(session.peer().value());
+    private static boolean explains(FaultRun fault, Failure failure, List<SessionRun> sessions) {
+        var session = failure.session();
+        var causes = failure.causes();
+        var target = fault.target();
+        return isInTime(fault, session)
+                && switch (fault.impact()) {
+                    case NONE, REORDER -> false;
+                    case STOPPED, DOWN, PAUSED, DISK -> takesPart(Set.copyOf(target.nodes()), session);
+                    case FILES ->
+                        (causes.contains(FailureCause.CORRUPT_FILE) || causes.contains(FailureCause.CORRUPT_TRANSFER))
+                                && takesPart(holdersOfFiles(target, sessions), session);
+                    case CORRUPTION -> causes.contains(FailureCause.CORRUPT_TRANSFER) && isOnLink(target, session);
+                    case STREAM_MESSAGES -> isOnLink(target, session);
+                    case PARTITION, HOLD, LOSS, DELAY ->
+                        isOnLink(target, session) || mayHaveOutdatedView(target, failure);
+                    case MEMBERSHIP_MESSAGES -> mayHaveOutdatedView(target, failure);
+                };
     }
 
     /**
-     * TCP backs off exponentially, so after a partition heals a connection may stay silent for as long as the partition
-     * lasted.
+     * Damaged files stay damaged. TCP backs off exponentially, so after a partition heals a connection may stay silent
+     * for as long as the partition lasted.
      */
-    private static Duration detectionDelay(FaultRun fault) {
+    private static boolean isInTime(FaultRun fault, SessionRun session) {
         var lasted = fault.ended().minus(fault.started());
-        return fault.fault().equals("partition") && lasted.compareTo(DETECTION_DELAY) > 0 ? lasted : DETECTION_DELAY;
+        var delay =
+                fault.impact() == Impact.PARTITION && lasted.compareTo(DETECTION_DELAY) > 0 ? lasted : DETECTION_DELAY;
+        return fault.started().compareTo(session.ended()) <= 0
+                && (fault.impact() == Impact.FILES || fault.ended().plus(delay).compareTo(session.started()) >= 0);
+    }
+
+    private static boolean takesPart(Set<NodeId> nodes, SessionRun session) {
+        return nodes.contains(session.node()) || nodes.contains(session.peer());
+    }
+
+    private static boolean isOnLink(FaultTarget target, SessionRun session) {
+        var links = target.links();
+        return links.contains(session.node(), session.peer()) || links.contains(session.peer(), session.node());
+    }
+
+    /**
+     * A fault on any link of a participant can keep ring changes from it, or get it removed from the ring. The session
+     * is then rejected or cancelled, although its own link works.
+     */
+    private static boolean mayHaveOutdatedView(FaultTarget target, Failure failure) {
+        return (failure.causes().contains(FailureCause.NOT_A_REPLICA)
+                        || failure.causes().contains(FailureCause.CANCELLED))
+                && (target.groups().size() < 2 || takesPart(Set.copyOf(target.nodes()), failure.session()));
+    }
+
+    /** Returns the nodes that may hold files of the target: an SSTable that is streamed whole keeps its damage. */
+    private static Set<NodeId> holdersOfFiles(FaultTarget target, List<SessionRun> sessions) {
+        var holders = new HashSet<>(target.nodes());
+        for (var session : sessions) {
+            if (session.bytesReceived() > 0 && holders.contains(session.peer())) {
+                holders.add(session.node());
+            }
+            if (session.bytesSent() > 0 && holders.contains(session.node())) {
+                holders.add(session.peer());
+            }
+        }
+        return holders;
     }
 }

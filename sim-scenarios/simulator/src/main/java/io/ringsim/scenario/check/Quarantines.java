@@ -2,6 +2,7 @@ package io.ringsim.scenario.check;
 
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.SimulatedRing;
@@ -43,8 +44,7 @@ public final class Quarantines implements RingListener {
     private boolean wasDownBeforeItJoined(NodeId node) {
         return ring.node(node).disk().stage() != NodeRecord.Stage.COMPLETED
                 && log.faults().stream()
-                        .filter(fault ->
-                                fault.fault().equals("crash") && fault.detail().equals(node.value()))
+                        .filter(fault -> fault.had(Impact.STOPPED, node))
                         .anyMatch(fault -> isRecent(fault.ended()));
     }
 

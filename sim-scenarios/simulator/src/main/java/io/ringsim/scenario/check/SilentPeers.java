@@ -1,5 +1,6 @@
 package io.ringsim.scenario.check;
 
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.SessionLog.Silence;
 import java.time.Duration;
@@ -33,8 +34,7 @@ final class SilentPeers {
     }
 
     private static boolean explains(FaultRun fault, Silence silence) {
-        return fault.fault().equals("pause")
-                && fault.detail().equals(silence.node().value())
+        return fault.had(Impact.PAUSED, silence.node())
                 && fault.started().compareTo(silence.until()) <= 0
                 && fault.ended().compareTo(silence.from()) >= 0;
     }

@@ -2,13 +2,20 @@ package io.ringsim.scenario.check;
 
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.streaming.Throughput;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks the streaming invariants at the end of a run. */
 public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
@@ -24,10 +31,13 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
                         restart.name(),
                         restart.node().value(),
                         restart.started(),
-                        restart.ended().orElseGet(ring::now))));
+                        restart.ended().orElseGet(ring::now),
+                        FaultTarget.of(restart.node()),
+                        Impact.STOPPED,
+                        Fault.Injection.LASTING)));
         invariants.report(
                 Check.STREAMS_FAIL_ONLY_AFTER_FAULTS,
-                CheckResult.of(ended.size(), FailedStreams.withoutCause(ended, causes)));
+                CheckResult.of(ended.size(), FailedStreams.withoutCause(failures(), ended, causes)));
         invariants.report(
                 Check.STREAMS_TIME_OUT,
                 settings.socketTimeout().isZero()
@@ -40,6 +50,24 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
                 limit.isUnlimited()
                         ? CheckResult.notApplicable("stream throughput is unlimited")
                         : CheckResult.of(ended.size(), SendingRates.tooFast(ended, limit)));
+    }
+
+    private List<FailedStreams.Failure> failures() {
+        return log.sessions().ended().stream()
+                .filter(session -> session.state().equals("FAILED"))
+                .map(session -> new FailedStreams.Failure(session, causes(session)))
+                .toList();
+    }
+
+    /** Returns the causes that the two ends of a session reported. */
+    private Set<FailureCause> causes(RunResult.SessionRun session) {
+        var ends = List.of(session.node(), session.peer());
+        return ring.streams().entries().stream()
+                .filter(end -> end.plan().equals(session.plan())
+                        && ends.contains(end.node())
+                        && ends.contains(end.result().peer()))
+                .map(end -> end.result().cause())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the most that a node may send. Entire SSTables with a separate limit do not count against the other one. */

@@ -88,7 +88,7 @@ public final class HistoryRecorder implements RunListener {
                 observation.ring.nodes().stream().map(SimulatedNode::id).toList());
         others.removeAll(involved);
         var faults = replay.faults().stream()
-                .filter(fault -> names(fault.detail(), involved) || !names(fault.detail(), others))
+                .filter(fault -> targets(fault, involved) || !targets(fault, others))
                 .toList();
         var operations = replay.operations().stream()
                 .filter(operation -> !others.contains(operation.node()))
@@ -121,9 +121,8 @@ public final class HistoryRecorder implements RunListener {
                 unrelated);
     }
 
-    private static boolean names(String detail, Set<NodeId> nodes) {
-        var words = List.of(detail.split("[\\s,;|:()\\[\\]]+", -1));
-        return nodes.stream().anyMatch(node -> words.contains(node.value()));
+    private static boolean targets(RunResult.FaultRun fault, Set<NodeId> nodes) {
+        return fault.target().nodes().stream().anyMatch(nodes::contains);
     }
 
     private static List<Entry> entries(RunResult.FaultRun fault, Duration end) {

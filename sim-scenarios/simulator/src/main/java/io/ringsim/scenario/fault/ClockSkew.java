@@ -5,6 +5,7 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -77,8 +78,8 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     }
 
     @Override
-    public String target() {
-        return node.value();
+    public FaultTarget target() {
+        return FaultTarget.of(node);
     }
 
     @Override
@@ -88,7 +89,7 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
 
     @Override
     public Impact impact() {
-        return Impact.None.INSTANCE;
+        return Impact.NONE;
     }
 
     @Override

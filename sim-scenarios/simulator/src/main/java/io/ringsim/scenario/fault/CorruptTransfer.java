@@ -5,6 +5,7 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -54,20 +55,20 @@ public record CorruptTransfer(NodeId node, int files) implements Fault {
     }
 
     @Override
-    public String target() {
-        return node.value();
+    public FaultTarget target() {
+        return FaultTarget.of(node);
     }
 
     @Override
     public Impact impact() {
-        return new Impact.Files(node);
+        return Impact.FILES;
     }
 
     @Override
     public void inject(FaultContext context) {
         context.find(this, node).ifPresent(found -> {
             found.disk().corruptFiles(files);
-            context.recordInstant(this, node + ", " + files + " files");
+            context.recordInstant(this, node + ", " + files + " files", Injection.INSTANT);
         });
     }
 }

@@ -4,6 +4,7 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.yaml.InlineYaml;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,8 +57,8 @@ public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) impleme
     }
 
     @Override
-    public String target() {
-        return nodes.stream().map(NodeId::value).collect(Collectors.joining(" "));
+    public FaultTarget target() {
+        return FaultTarget.of(nodes);
     }
 
     @Override
@@ -76,7 +76,7 @@ public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) impleme
 
     @Override
     public Impact impact() {
-        return Impact.None.INSTANCE;
+        return Impact.STOPPED;
     }
 
     /** Records a separate fault for each node, because each can be restarted on its own. */
@@ -89,7 +89,7 @@ public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) impleme
                     node.crash();
                     crashed.add(node);
                 } else {
-                    context.recordInstant(this, id + " was not running");
+                    context.recordInstant(this, id + " was not running", Injection.NO_TARGET);
                 }
             });
         }

@@ -5,6 +5,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultPlugin;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
@@ -34,13 +35,13 @@ public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault
     }
 
     @Override
-    public String target() {
-        return plugin.options().getOrDefault("node", "*");
+    public FaultTarget target() {
+        return FaultTarget.parse(plugin.options().getOrDefault("node", "*"));
     }
 
     @Override
     public Impact impact() {
-        return Impact.None.INSTANCE;
+        return Impact.NONE;
     }
 
     @Override
@@ -50,7 +51,7 @@ public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault
 
     @Override
     public void inject(FaultContext context) {
-        context.recordInstant(this, target());
+        context.recordInstant(this, target().toString(), Injection.INSTANT);
         context.run(plugin.get());
     }
 }

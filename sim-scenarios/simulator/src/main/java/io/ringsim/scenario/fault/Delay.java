@@ -4,6 +4,7 @@ import io.ringsim.input.Units;
 import io.ringsim.network.simulated.Verdict;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
@@ -49,7 +50,7 @@ public record Delay(Links links, Duration latency, Optional<Duration> duration) 
     }
 
     @Override
-    public String target() {
+    public FaultTarget target() {
         return links.target();
     }
 
@@ -60,12 +61,17 @@ public record Delay(Links links, Duration latency, Optional<Duration> duration) 
 
     @Override
     public Impact impact() {
-        return Impact.Network.impaired(links.toSet());
+        return Impact.DELAY;
+    }
+
+    @Override
+    public Duration delay() {
+        return latency;
     }
 
     @Override
     public void inject(FaultContext context) {
-        var slow = links.toSet();
+        var slow = linkSet();
         var late = Verdict.deliverAfter(latency);
         var rule = context.ring()
                 .network()

@@ -3,6 +3,7 @@ package io.ringsim.scenario.fault;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -40,8 +41,8 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Faul
     }
 
     @Override
-    public String target() {
-        return node.value();
+    public FaultTarget target() {
+        return FaultTarget.of(node);
     }
 
     @Override
@@ -51,7 +52,7 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Faul
 
     @Override
     public Impact impact() {
-        return new Impact.Disk(node);
+        return Impact.DISK;
     }
 
     @Override

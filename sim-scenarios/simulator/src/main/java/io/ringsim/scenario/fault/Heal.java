@@ -2,6 +2,7 @@ package io.ringsim.scenario.fault;
 
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -24,13 +25,13 @@ public record Heal() implements Fault {
     public void write(InlineYaml step) {}
 
     @Override
-    public String target() {
-        return "*";
+    public FaultTarget target() {
+        return FaultTarget.ALL;
     }
 
     @Override
     public Impact impact() {
-        return Impact.None.INSTANCE;
+        return Impact.NONE;
     }
 
     @Override

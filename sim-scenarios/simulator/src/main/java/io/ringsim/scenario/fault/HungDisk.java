@@ -5,6 +5,7 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -72,8 +73,8 @@ public record HungDisk(NodeId node, int changes, Duration duration) implements F
     }
 
     @Override
-    public String target() {
-        return node.value();
+    public FaultTarget target() {
+        return FaultTarget.of(node);
     }
 
     @Override
@@ -83,7 +84,7 @@ public record HungDisk(NodeId node, int changes, Duration duration) implements F
 
     @Override
     public Impact impact() {
-        return new Impact.Disk(node);
+        return Impact.DISK;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ringsim.scenario.fault;
 
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
@@ -48,7 +49,7 @@ public record LinkOutage(Kind kind, Links links, Optional<Duration> duration) im
     }
 
     @Override
-    public String target() {
+    public FaultTarget target() {
         return links.target();
     }
 
@@ -59,19 +60,15 @@ public record LinkOutage(Kind kind, Links links, Optional<Duration> duration) im
 
     @Override
     public Impact impact() {
-        return links.oneWay()
-                ? Impact.Network.impaired(links.toSet())
-                : new Impact.Network(
-                        links.toSet(),
-                        links.groups().stream().flatMap(List::stream).toList());
+        return kind == Kind.PARTITION ? Impact.PARTITION : Impact.HOLD;
     }
 
     @Override
     public void inject(FaultContext context) {
         var network = context.ring().network();
         Runnable end = switch (kind) {
-            case PARTITION -> network.partition(links.toSet())::heal;
-            case HOLD -> network.hold(links.toSet())::release;
+            case PARTITION -> network.partition(linkSet())::heal;
+            case HOLD -> network.hold(linkSet())::release;
         };
         context.recordStart(this, links.toString(), duration, end);
     }

@@ -1,7 +1,7 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.YamlText;
@@ -53,30 +53,8 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
         }
     }
 
-    /** Converts these links to the simulated network's representation. */
-    public LinkSet toSet() {
-        if (groups.isEmpty()) {
-            return LinkSet.all();
-        }
-        if (oneWay) {
-            return LinkSet.oneWay(groups.get(0), groups.get(1));
-        }
-        LinkSet all = (from, to) -> false;
-        for (int i = 0; i < groups.size(); i++) {
-            for (int j = i + 1; j < groups.size(); j++) {
-                all = all.or(LinkSet.between(groups.get(i), groups.get(j)));
-            }
-        }
-        return all;
-    }
-
-    /** Formats the groups for run events; see {@link io.ringsim.scenario.Fault#target}. */
-    String target() {
-        return groups.isEmpty()
-                ? "*"
-                : groups.stream()
-                        .map(group -> group.stream().map(NodeId::value).collect(Collectors.joining(" ")))
-                        .collect(Collectors.joining(oneWay ? " -> " : " | "));
+    FaultTarget target() {
+        return new FaultTarget(groups, oneWay);
     }
 
     /** Formats the groups for reports: {@code n1, n2 | n3}. */

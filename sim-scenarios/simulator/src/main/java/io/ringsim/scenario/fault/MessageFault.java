@@ -3,6 +3,7 @@ package io.ringsim.scenario.fault;
 import io.ringsim.input.Units;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
@@ -80,7 +81,7 @@ public record MessageFault(Kind kind, Links links, double rate, Optional<Duratio
     }
 
     @Override
-    public String target() {
+    public FaultTarget target() {
         return links.target();
     }
 
@@ -91,19 +92,22 @@ public record MessageFault(Kind kind, Links links, double rate, Optional<Duratio
 
     @Override
     public Impact impact() {
-        return kind == Kind.LOSS || kind == Kind.REORDER
-                ? Impact.Network.impaired(links.toSet())
-                : Impact.None.INSTANCE;
+        return switch (kind) {
+            case LOSS -> Impact.LOSS;
+            case REORDER -> Impact.REORDER;
+            case DUPLICATE -> Impact.NONE;
+            case CORRUPT -> Impact.CORRUPTION;
+        };
     }
 
     @Override
     public void inject(FaultContext context) {
         var network = context.ring().network();
         var rule = switch (kind) {
-            case LOSS -> network.impair(links.toSet(), rate, 0, 0);
-            case DUPLICATE -> network.impair(links.toSet(), 0, rate, 0);
-            case REORDER -> network.impair(links.toSet(), 0, 0, rate);
-            case CORRUPT -> network.corrupt(links.toSet(), rate);
+            case LOSS -> network.impair(linkSet(), rate, 0, 0);
+            case DUPLICATE -> network.impair(linkSet(), 0, rate, 0);
+            case REORDER -> network.impair(linkSet(), 0, 0, rate);
+            case CORRUPT -> network.corrupt(linkSet(), rate);
         };
         context.recordStart(
                 this, String.format(Locale.ROOT, "%.3g%% on %s", rate * 100, links), duration, rule::uninstall);

@@ -3,6 +3,7 @@ package io.ringsim.scenario.fault;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -43,8 +44,8 @@ public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
     }
 
     @Override
-    public String target() {
-        return node.value();
+    public FaultTarget target() {
+        return FaultTarget.of(node);
     }
 
     @Override
@@ -54,7 +55,7 @@ public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
 
     @Override
     public Impact impact() {
-        return new Impact.Paused(node);
+        return Impact.PAUSED;
     }
 
     @Override
@@ -70,7 +71,10 @@ public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
                     }
                 });
             } else {
-                context.recordInstant(this, node + (paused.isPaused() ? " was already paused" : " was not running"));
+                context.recordInstant(
+                        this,
+                        node + (paused.isPaused() ? " was already paused" : " was not running"),
+                        Injection.NO_TARGET);
             }
         });
     }

@@ -3,6 +3,7 @@ package io.ringsim.scenario.fault;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Step;
 import io.ringsim.yaml.InlineYaml;
@@ -31,8 +32,8 @@ public record Restart(NodeId node) implements Fault {
     }
 
     @Override
-    public String target() {
-        return node.value();
+    public FaultTarget target() {
+        return FaultTarget.of(node);
     }
 
     @Override
@@ -42,7 +43,7 @@ public record Restart(NodeId node) implements Fault {
 
     @Override
     public Impact impact() {
-        return Impact.None.INSTANCE;
+        return Impact.NONE;
     }
 
     @Override

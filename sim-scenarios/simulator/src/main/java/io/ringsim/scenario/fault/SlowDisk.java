@@ -5,6 +5,7 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Rate;
 import io.ringsim.sim.SimulatedNode;
@@ -110,8 +111,8 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
     }
 
     @Override
-    public String target() {
-        return node.value();
+    public FaultTarget target() {
+        return FaultTarget.of(node);
     }
 
     @Override
@@ -121,7 +122,7 @@ public record SlowDisk(NodeId node, Rate read, Rate write, Optional<Duration> du
 
     @Override
     public Impact impact() {
-        return new Impact.Disk(node);
+        return Impact.DISK;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -42,8 +43,8 @@ public record StuckDisk(NodeId node, Duration duration) implements Fault {
     }
 
     @Override
-    public String target() {
-        return node.value();
+    public FaultTarget target() {
+        return FaultTarget.of(node);
     }
 
     @Override
@@ -53,7 +54,7 @@ public record StuckDisk(NodeId node, Duration duration) implements Fault {
 
     @Override
     public Impact impact() {
-        return new Impact.Disk(node);
+        return Impact.DISK;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.ringsim.network.simulated.MessageFilter;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
@@ -35,9 +36,6 @@ public record VerbFault(
         Optional<Integer> next,
         Optional<Duration> duration)
         implements Fault {
-    /** The end of the detail of a fault that had no effect. */
-    public static final String UNMATCHED = " matched no message";
-
     private static final int NEXT_MAX = 1_000_000;
     private static final double RANDOM_NEXT_MAX = 20;
     private static final double RANDOM_DELAY_MILLIS_MIN = 5;
@@ -143,8 +141,8 @@ public record VerbFault(
         return fault instanceof VerbFault targeted && targeted.next.isPresent() && targeted.duration.isEmpty();
     }
 
-    /** Returns the directed links on which the fault matches messages. */
-    public LinkSet links() {
+    @Override
+    public LinkSet linkSet() {
         return (sender, receiver) ->
                 (from.isEmpty() || from.contains(sender)) && (to.isEmpty() || to.contains(receiver));
     }
@@ -167,24 +165,24 @@ public record VerbFault(
     }
 
     @Override
-    public String target() {
+    public FaultTarget target() {
         if (from.isEmpty() || to.isEmpty()) {
-            return from.isEmpty() && to.isEmpty() ? "*" : names(from.isEmpty() ? to : from, " ");
+            return from.isEmpty() && to.isEmpty() ? FaultTarget.ALL : FaultTarget.of(from.isEmpty() ? to : from);
         }
-        return names(from, " ") + " -> " + names(to, " ");
+        return new FaultTarget(List.of(from, to), true);
     }
 
     /** Describes the fault for reports: {@code PAXOS_PROPOSE to n2, the next 1}. */
     private String detail() {
         return verb
-                + (from.isEmpty() ? "" : " from " + names(from, ", "))
-                + (to.isEmpty() ? "" : " to " + names(to, ", "))
+                + (from.isEmpty() ? "" : " from " + names(from))
+                + (to.isEmpty() ? "" : " to " + names(to))
                 + (delay.isZero() ? "" : " by " + Units.formatDuration(delay))
                 + next.map(count -> " (next " + count + ")").orElse("");
     }
 
-    private static String names(List<NodeId> nodes, String separator) {
-        return nodes.stream().map(NodeId::value).collect(Collectors.joining(separator));
+    private static String names(List<NodeId> nodes) {
+        return nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
     }
 
     @Override
@@ -205,10 +203,13 @@ public record VerbFault(
         return smaller;
     }
 
-    /** The fault has no impact until it matches a message. Its filter records that. */
+    /** Client requests are affected only once the fault matches a message. Its filter records that. */
     @Override
     public Impact impact() {
-        return Impact.None.INSTANCE;
+        if (verb.isStreaming()) {
+            return Impact.STREAM_MESSAGES;
+        }
+        return verb.isMembership() && effect != Effect.DUPLICATE ? Impact.MEMBERSHIP_MESSAGES : Impact.NONE;
     }
 
     /** The fault stays active until its last delayed message has been delivered. */
@@ -220,7 +221,7 @@ public record VerbFault(
             installed.uninstall();
             filter.endImpact.run();
             if (filter.matched == 0) {
-                context.recordInstant(this, detail() + UNMATCHED);
+                context.recordInstant(this, detail() + " matched no message", Injection.NO_MATCH);
             }
         });
     }
@@ -237,7 +238,7 @@ public record VerbFault(
         private Filter(VerbFault fault, FaultContext context) {
             this.fault = fault;
             this.context = context;
-            this.links = fault.links();
+            this.links = fault.linkSet();
             this.until = fault.duration.map(context.ring().now()::plus);
         }
 
@@ -264,7 +265,7 @@ public record VerbFault(
             if (fault.verb.servesRequests()) {
                 context.recordDisturbedMessage(from, to, fault.verb.competes() ? fault.delay : Duration.ZERO);
             } else if (fault.verb.isMembership() && matched == 1) {
-                endImpact = context.recordImpact(Impact.Network.impaired(links));
+                endImpact = context.recordImpact(Impact.LOSS, fault.target());
             }
         }
 

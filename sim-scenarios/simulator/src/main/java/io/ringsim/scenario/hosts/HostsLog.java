@@ -9,8 +9,11 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation.Outcome;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.HostStep.Statement.Kind;
 import io.ringsim.scenario.HostsSpec;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -157,11 +160,19 @@ final class HostsLog {
     private Runnable fault(String name, String detail, String nodes) {
         var started = clock.get();
         int index = faults.size();
-        faults.add(new RunResult.FaultRun(name, detail, started, RunListener.NO_PACE));
-        add(new RunEvent.FaultStarted(started, name, detail, nodes));
+        var impact = switch (name) {
+            case "down" -> Impact.DOWN;
+            case "pause" -> Impact.PAUSED;
+            case "partition" -> Impact.PARTITION;
+            default -> Impact.NONE;
+        };
+        var start = new RunEvent.FaultStarted(
+                started, name, detail, FaultTarget.parse(nodes), impact, Fault.Injection.LASTING);
+        faults.add(start.until(RunListener.NO_PACE));
+        add(start);
         return () -> {
-            faults.set(index, new RunResult.FaultRun(name, detail, started, clock.get()));
-            add(new RunEvent.FaultEnded(clock.get(), name, detail, nodes));
+            faults.set(index, start.until(clock.get()));
+            add(new RunEvent.FaultEnded(clock.get(), name, detail, start.whom()));
         };
     }
 
@@ -266,7 +277,8 @@ final class HostsLog {
                             ended.filesReceived(),
                             ended.bytesSent(),
                             ended.bytesReceived(),
-                            ended.retries()));
+                            ended.retries(),
+                            session.plan()));
         }
     }
 
@@ -304,7 +316,14 @@ final class HostsLog {
         return faults.stream()
                 .map(fault -> fault.ended().compareTo(now) <= 0
                         ? fault
-                        : new RunResult.FaultRun(fault.fault(), fault.detail(), fault.started(), now))
+                        : new RunResult.FaultRun(
+                                fault.fault(),
+                                fault.detail(),
+                                fault.started(),
+                                now,
+                                fault.target(),
+                                fault.impact(),
+                                fault.injection()))
                 .toList();
     }
 

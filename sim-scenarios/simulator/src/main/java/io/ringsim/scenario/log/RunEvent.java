@@ -5,6 +5,9 @@ import io.ringsim.data.Amounts;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
@@ -23,7 +26,7 @@ import java.util.stream.Stream;
  *
  * <p>To add a kind, add a record to this file. Its {@link JsonTypeName} is the {@code kind} of the line, and its components are the
  * fields, in snake_case; so renaming a component changes the file format. A component is a string, a primitive, an enum, a duration,
- * a {@link NodeId}, or an {@code Optional} or a list of these. Override {@link #logText} to show the event in {@code log.txt} and in the report's table.
+ * a {@link NodeId}, a {@link FaultTarget}, or an {@code Optional} or a list of these. Override {@link #logText} to show the event in {@code log.txt} and in the report's table.
  */
 public sealed interface RunEvent {
     /** Returns the virtual time since the start of the run. */
@@ -254,13 +257,15 @@ public sealed interface RunEvent {
      *
      * @param fault its name in scenario files: {@code partition}
      * @param detail its target and severity, as reports show them
-     * @param whom its target, see {@link io.ringsim.scenario.Fault#target}
+     * @param impact what it does to its target; {@code NONE} if it had no effect
      */
     @JsonTypeName("fault")
-    record FaultStarted(Duration at, String fault, String detail, String whom) implements RunEvent {
-        /** Returns false if the target was in no state to be affected. */
-        public boolean tookEffect() {
-            return !detail.matches(".* (was not running|was already paused|did not exist yet)");
+    record FaultStarted(
+            Duration at, String fault, String detail, FaultTarget whom, Impact impact, Fault.Injection injection)
+            implements RunEvent {
+        /** Returns the record of this fault with the given end. */
+        public RunResult.FaultRun until(Duration end) {
+            return new RunResult.FaultRun(fault, detail, at, end, whom, impact, injection);
         }
 
         @Override
@@ -270,11 +275,11 @@ public sealed interface RunEvent {
     }
 
     /**
-     * A fault ended. The matching {@link FaultStarted} has the same components. Instantaneous faults have no such
+     * A fault ended. The matching {@link FaultStarted} has the same name, detail and target. A fault that took no time has no such
      * event.
      */
     @JsonTypeName("fault-ended")
-    record FaultEnded(Duration at, String fault, String detail, String whom) implements RunEvent {
+    record FaultEnded(Duration at, String fault, String detail, FaultTarget whom) implements RunEvent {
         @Override
         public Optional<String> logText() {
             return Optional.of("fault ended: " + fault + " " + detail);

@@ -182,14 +182,17 @@ public final class RunLog implements RingListener {
         return List.copyOf(leftOut);
     }
 
-    public void faultBegan(Duration now, Fault fault, String detail) {
-        events.accept(new RunEvent.FaultStarted(now, fault.name(), detail, fault.target()));
+    public void faultBegan(RunEvent.FaultStarted start) {
+        events.accept(start);
+        if (start.injection() != Fault.Injection.LASTING) {
+            faults.add(start.until(start.at()));
+        }
     }
 
-    public void faultEnded(Duration now, Fault fault, String detail, Duration began) {
-        faults.add(new RunResult.FaultRun(fault.name(), detail, began, now));
-        if (!now.equals(began)) {
-            events.accept(new RunEvent.FaultEnded(now, fault.name(), detail, fault.target()));
+    public void faultEnded(Duration now, RunEvent.FaultStarted start) {
+        faults.add(start.until(now));
+        if (!now.equals(start.at())) {
+            events.accept(new RunEvent.FaultEnded(now, start.fault(), start.detail(), start.whom()));
         }
     }
 

@@ -12,6 +12,9 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Observations;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
  * @param membership the membership protocol that ran, likewise
  * @param reason one sentence on why the run failed or is undecided; empty if it passed
  * @param network the network counters, by name
- * @param faults the injected faults, in time order
+ * @param faults the injected faults, in the order of their ends
  * @param steps the steps of the timeline that started, in that order
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
  * @param clients the client request statistics; empty without a workload
@@ -185,6 +188,7 @@ public record RunResult(
      * @param node the node that reports the session: the operation's node or, in a removal, a node that takes over
      *     ranges
      * @param failure why the session failed; empty if it did not
+     * @param plan the ID of the session's stream plan
      */
     public record SessionRun(
             NodeId node,
@@ -197,7 +201,8 @@ public record RunResult(
             int filesReceived,
             long bytesSent,
             long bytesReceived,
-            int retries) {}
+            int retries,
+            String plan) {}
 
     /**
      * The result of one check.
@@ -390,8 +395,21 @@ public record RunResult(
      * @param detail the target and severity: {@code n2 | n6}
      * @param ended the time at which the fault was cleared, or the end of the run; equal to {@code started} for an
      *     instantaneous fault
+     * @param impact what the fault did to its target; {@code NONE} if it had no effect
      */
-    public record FaultRun(String fault, String detail, Duration started, Duration ended) {}
+    public record FaultRun(
+            String fault,
+            String detail,
+            Duration started,
+            Duration ended,
+            FaultTarget target,
+            Impact impact,
+            Fault.Injection injection) {
+        /** Returns whether the fault had the given impact on the node. */
+        public boolean had(Impact kind, NodeId node) {
+            return impact == kind && target.nodes().contains(node);
+        }
+    }
 
     /**
      * A step of the timeline, with its virtual start and end times. A step with several targets or repetitions is one step.

@@ -137,7 +137,8 @@ public final class SessionLog implements NetworkObserver {
                                 end.filesReceived(),
                                 end.bytesSent(),
                                 end.bytesReceived(),
-                                end.retries())));
+                                end.retries(),
+                                end.plan())));
         events.accept(end);
     }
 

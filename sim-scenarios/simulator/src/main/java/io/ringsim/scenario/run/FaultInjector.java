@@ -6,6 +6,7 @@ import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultPlugin;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Step;
@@ -16,6 +17,7 @@ import io.ringsim.scenario.fault.Faults;
 import io.ringsim.scenario.fault.HungDisk;
 import io.ringsim.scenario.fault.StuckDisk;
 import io.ringsim.scenario.fault.VerbFault;
+import io.ringsim.scenario.log.RunEvent.FaultStarted;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.InjectedFault;
 import io.ringsim.sim.SimulatedRing;
@@ -33,22 +35,20 @@ final class FaultInjector implements FaultContext {
     /** An active fault and the action that clears it. */
     static final class ActiveFault {
         private final Fault fault;
-        private final String detail;
-        private final Duration began;
+        private final FaultStarted start;
         private final Runnable end;
         private Optional<Duration> endsAt = Optional.empty();
         private Optional<Duration> ended = Optional.empty();
 
-        private ActiveFault(Fault fault, String detail, Duration began, Runnable end) {
+        private ActiveFault(Fault fault, FaultStarted start, Runnable end) {
             this.fault = fault;
-            this.detail = detail;
-            this.began = began;
+            this.start = start;
             this.end = end;
         }
 
         @Override
         public String toString() {
-            return fault.name() + " " + detail + ", since " + Amounts.timestamp(began);
+            return fault.name() + " " + start.detail() + ", since " + Amounts.timestamp(start.at());
         }
 
         /** Returns false for a permanent crash, which does not prevent the ring from settling. */
@@ -193,8 +193,10 @@ final class FaultInjector implements FaultContext {
     @Override
     public void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end) {
         var ending = listener.apply(fault);
-        var impact = health.began(fault.impact(), ring.now());
-        var one = new ActiveFault(fault, detail, ring.now(), () -> {
+        var impact = health.began(fault.impact(), fault.target(), ring.now());
+        var start = new FaultStarted(
+                ring.now(), fault.name(), detail, fault.target(), fault.impact(), Fault.Injection.LASTING);
+        var one = new ActiveFault(fault, start, () -> {
             impact.at(ring.now());
             ending.run();
             end.run();
@@ -202,7 +204,7 @@ final class FaultInjector implements FaultContext {
         active.add(one);
         currentStep.faults.add(one);
         lastChange = ring.now();
-        log.faultBegan(ring.now(), fault, detail);
+        log.faultBegan(start);
         duration.ifPresent(length -> endAfter(one, length));
     }
 
@@ -219,8 +221,8 @@ final class FaultInjector implements FaultContext {
     }
 
     @Override
-    public Runnable recordImpact(Impact impact) {
-        var ending = health.began(impact, ring.now());
+    public Runnable recordImpact(Impact impact, FaultTarget target) {
+        var ending = health.began(impact, target, ring.now());
         return () -> ending.at(ring.now());
     }
 
@@ -230,10 +232,10 @@ final class FaultInjector implements FaultContext {
     }
 
     @Override
-    public void recordInstant(Fault fault, String detail) {
-        health.happened(fault.impact(), ring.now());
-        log.faultBegan(ring.now(), fault, detail);
-        log.faultEnded(ring.now(), fault, detail, ring.now());
+    public void recordInstant(Fault fault, String detail, Fault.Injection injection) {
+        var impact = injection == Fault.Injection.INSTANT ? fault.impact() : Impact.NONE;
+        health.happened(impact, fault.target(), ring.now());
+        log.faultBegan(new FaultStarted(ring.now(), fault.name(), detail, fault.target(), impact, injection));
     }
 
     @Override
@@ -257,7 +259,7 @@ final class FaultInjector implements FaultContext {
             one.ended = Optional.of(ring.now());
             one.end.run();
             lastChange = ring.now();
-            log.faultEnded(ring.now(), one.fault, one.detail, one.began);
+            log.faultEnded(ring.now(), one.start);
         }
     }
 
@@ -294,7 +296,7 @@ final class FaultInjector implements FaultContext {
     /** Logs the end of the faults that are still active when the run ends. */
     void close() {
         end(VerbFault.class::isInstance); // reports those that matched no message
-        active.forEach(one -> log.faultEnded(ring.now(), one.fault, one.detail, one.began));
+        active.forEach(one -> log.faultEnded(ring.now(), one.start));
         active.clear();
     }
 }

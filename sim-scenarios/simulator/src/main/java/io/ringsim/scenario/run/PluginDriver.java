@@ -4,6 +4,7 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.sim.InjectedFault;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RingDriver;
@@ -45,7 +46,7 @@ record PluginDriver(Optional<FaultInjector> faults) implements RingDriver {
 
     @Override
     public void clear(String kind, NodeId node) {
-        injector().end(fault -> fault.name().equals(kind) && fault.target().equals(node.value()));
+        injector().end(fault -> fault.name().equals(kind) && fault.target().equals(FaultTarget.of(node)));
     }
 
     private FaultInjector injector() {

@@ -6,6 +6,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
@@ -158,7 +159,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
     @Override
     public void clear(String kind, NodeId node) {
         Predicate<Fault> matches =
-                fault -> fault.name().equals(kind) && fault.target().equals(node.value());
+                fault -> fault.name().equals(kind) && fault.target().equals(FaultTarget.of(node));
         for (var injection : injections) {
             if (injection.action() instanceof Fault fault && matches.test(fault)) {
                 end(injection, Duration.ZERO);

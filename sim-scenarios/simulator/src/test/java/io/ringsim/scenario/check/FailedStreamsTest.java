@@ -3,71 +3,128 @@ package io.ringsim.scenario.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.fault.ClockSkew;
+import io.ringsim.scenario.fault.Pause;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.RunResult.SessionRun;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each test has one fault, and a session that started at 100 s and failed at 160 s. */
+/** Each test has one fault, and a session of n1 with n2 that started at 100 s and failed at 160 s. */
 class FailedStreamsTest {
-    private static List<String> withoutCause(String failure, String fault, int from, int until) {
-        return withoutCause(failure, new FaultRun(fault, "", Duration.ofSeconds(from), Duration.ofSeconds(until)));
-    }
+    private static final NodeId N9 = new NodeId("n9");
 
-    private static List<String> withoutCause(String failure, FaultRun struck) {
-        var session = new SessionRun(
-                new NodeId("n5"),
-                new NodeId("n2"),
-                "FAILED",
+    private static SessionRun session(String node, String peer, String state, String failure, long received) {
+        return new SessionRun(
+                new NodeId(node),
+                new NodeId(peer),
+                state,
                 failure,
                 Duration.ofSeconds(100),
                 Duration.ofSeconds(160),
                 0,
                 0,
                 0,
+                received,
                 0,
-                0);
-        return FailedStreams.withoutCause(List.of(session), List.of(struck));
+                "plan");
+    }
+
+    private static FaultRun fault(Impact impact, FaultTarget target, int from, int until) {
+        return new FaultRun(
+                "any",
+                "",
+                Duration.ofSeconds(from),
+                Duration.ofSeconds(until),
+                target,
+                impact,
+                Fault.Injection.LASTING);
+    }
+
+    private static List<String> withoutCause(FailureCause cause, FaultRun fault, SessionRun... earlier) {
+        var failed = session("n1", "n2", "FAILED", "n2 violated the stream protocol", 0);
+        return FailedStreams.withoutCause(
+                List.of(new FailedStreams.Failure(failed, Set.of(cause))), List.of(earlier), List.of(fault));
     }
 
     @Test
-    void aPartitionExplainsTheFailure() {
-        assertThat(withoutCause("nothing heard", "partition", 110, 130)).isEmpty();
-        assertThat(withoutCause("nothing heard", "partition", 1, 2)).hasSize(1);
-    }
-
-    @Test
-    void corruptionExplainsOnlyADamagedFile() {
-        assertThat(withoutCause("file 1 is corrupt", "corrupt-message", 90, 130))
-                .isEmpty();
-        assertThat(withoutCause("nothing heard", "corrupt-message", 90, 130)).hasSize(1);
-    }
-
-    @Test
-    void onlyAFaultOnFilesExplainsADamagedSSTable() {
-        var failure =
-                "cannot select files: the checksum of chunk 0 does not match; restore the SSTable from a snapshot";
-
-        assertThat(withoutCause(failure, "corrupt-file", 1, 1)).isEmpty();
-        assertThat(withoutCause(failure, "corrupt-message", 90, 130)).hasSize(1);
-        assertThat(withoutCause("nothing heard", "corrupt-file", 1, 1)).hasSize(1);
-    }
-
-    @Test
-    void duplicatesExplainNothing() {
-        assertThat(withoutCause("nothing heard", "duplicate", 90, 200))
-                .containsExactly(
-                        "the stream session of n5 with n2 failed at 160.0s, but no fault affected it: nothing heard");
+    void aPauseOrAWrongClockOfAnotherNodeExplainsNothing() {
+        for (Fault unrelated :
+                List.of(new Pause(N9, Optional.empty()), new ClockSkew(N9, Duration.ofSeconds(1), Optional.empty()))) {
+            assertThat(withoutCause(FailureCause.OTHER, fault(unrelated.impact(), unrelated.target(), 0, 600)))
+                    .containsExactly("the stream session of n1 with n2 failed at 160.0s, but no fault affected it:"
+                            + " n2 violated the stream protocol");
+        }
     }
 
     @ParameterizedTest
-    @CsvSource({"n2, 0", "n5, 0", "n1, 1", "n22, 1"})
-    void onlyACrashOfAParticipantExplainsTheFailure(String node, int unexplained) {
-        var crash = new FaultRun("crash", node, Duration.ofSeconds(110), Duration.ofSeconds(120));
+    @CsvSource({
+        "NONE, *, OTHER, false",
+        "REORDER, *, OTHER, false",
+        "STOPPED, n1, OTHER, true",
+        "STOPPED, n2, OTHER, true",
+        "STOPPED, n22, OTHER, false",
+        "DISK, n2, OTHER, true",
+        "DISK, n9, OTHER, false",
+        "PARTITION, n1 n3 | n2, OTHER, true",
+        "PARTITION, n2 -> n1, OTHER, true",
+        "PARTITION, n3 | n4, OTHER, false",
+        "PARTITION, n1 n2 | n3, OTHER, false",
+        "PARTITION, n1 n2 | n3, NOT_A_REPLICA, true",
+        "PARTITION, n1 | n3, CANCELLED, true",
+        "PARTITION, n3 | n4, CANCELLED, false",
+        "LOSS, *, OTHER, true",
+        "STREAM_MESSAGES, n2, OTHER, true",
+        "STREAM_MESSAGES, n9, OTHER, false",
+        "MEMBERSHIP_MESSAGES, *, OTHER, false",
+        "MEMBERSHIP_MESSAGES, *, NOT_A_REPLICA, true",
+        "CORRUPTION, *, CORRUPT_TRANSFER, true",
+        "CORRUPTION, n3 | n4, CORRUPT_TRANSFER, false",
+        "CORRUPTION, *, CORRUPT_FILE, false",
+        "CORRUPTION, *, OTHER, false",
+        "FILES, n2, CORRUPT_FILE, true",
+        "FILES, n2, CORRUPT_TRANSFER, true",
+        "FILES, n2, OTHER, false",
+        "FILES, n9, CORRUPT_FILE, false",
+    })
+    void aFaultExplainsOnlyWhatItCanAffect(Impact impact, String target, FailureCause cause, boolean explains) {
+        assertThat(withoutCause(cause, fault(impact, FaultTarget.parse(target), 90, 130)))
+                .hasSize(explains ? 0 : 1);
+    }
 
-        assertThat(withoutCause("connection lost", crash)).hasSize(unexplained);
+    @ParameterizedTest
+    @CsvSource({
+        "PARTITION, 1, 2, false",
+        "PARTITION, 0, 60, true",
+        "LOSS, 0, 60, false",
+        "LOSS, 0, 70, true",
+        "LOSS, 161, 200, false"
+    })
+    void aFaultExplainsOnlyASessionOfItsTime(Impact impact, int from, int until, boolean explains) {
+        assertThat(withoutCause(FailureCause.OTHER, fault(impact, FaultTarget.ALL, from, until)))
+                .hasSize(explains ? 0 : 1);
+    }
+
+    @Test
+    void damagedFilesExplainALaterFailureOfANodeThatReceivedThem() {
+        var damage = fault(Impact.FILES, FaultTarget.of(N9), 1, 1);
+
+        assertThat(withoutCause(FailureCause.CORRUPT_FILE, damage, session("n2", "n9", "COMPLETE", "", 10)))
+                .isEmpty();
+    }
+
+    @Test
+    void aDiskThatIsTooSmallNeedsNoFault() {
+        assertThat(withoutCause(FailureCause.NO_SPACE, fault(Impact.NONE, FaultTarget.ALL, 0, 0)))
+                .isEmpty();
     }
 }

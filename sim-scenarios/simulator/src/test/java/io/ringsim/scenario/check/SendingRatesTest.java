@@ -23,7 +23,8 @@ class SendingRatesTest {
                 0,
                 bytes,
                 0,
-                0);
+                0,
+                "plan");
     }
 
     private static List<String> tooFast(SessionRun... sessions) {

@@ -3,6 +3,9 @@ package io.ringsim.scenario.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.SessionLog.Silence;
 import java.time.Duration;
@@ -17,7 +20,14 @@ class SilentPeersTest {
     }
 
     private static FaultRun pause(String node) {
-        return new FaultRun("pause", node, Duration.ofSeconds(15), Duration.ofSeconds(45));
+        return new FaultRun(
+                "pause",
+                node,
+                Duration.ofSeconds(15),
+                Duration.ofSeconds(45),
+                FaultTarget.parse(node),
+                Impact.PAUSED,
+                Fault.Injection.LASTING);
     }
 
     private static List<String> tooLong(Silence silence, FaultRun... faults) {

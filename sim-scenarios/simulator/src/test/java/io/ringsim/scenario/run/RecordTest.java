@@ -48,7 +48,7 @@ class RecordTest {
                 .singleElement()
                 .satisfies(ring -> assertThat(ring.replication()).isEqualTo("NetworkTopologyStrategy dc1:3"));
         assertThat(of(RunEvent.FaultStarted.class))
-                .extracting(RunEvent.FaultStarted::whom)
+                .extracting(fault -> fault.whom().toString())
                 .containsExactly("n1", "n1 | n7", "n4");
         assertThat(of(RunEvent.MessageSent.class))
                 .filteredOn(sentMessage -> "Retry".equals(sentMessage.message()))

@@ -1,15 +1,19 @@
 package io.ringsim.scenario.check.availability;
 
+import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +27,27 @@ public final class RingHealth {
     /** The time that a store may take after a disk fault to retry its flushes and work off its backlog. */
     private static final Duration DISK_RECOVERY = Duration.ofSeconds(10);
 
+    /** The impacts that can fail the requests to a node. A stopped node is known from its own timeline. */
+    private static final Set<Impact> ON_NODES = EnumSet.of(Impact.DISK, Impact.FILES, Impact.PAUSED);
+
+    /** The impacts that can fail the requests on a link. */
+    private static final Set<Impact> ON_LINKS =
+            EnumSet.of(Impact.PARTITION, Impact.HOLD, Impact.LOSS, Impact.DELAY, Impact.REORDER);
+
     /** A fault, and the time during which it had an impact. */
     private static final class Period {
         private final Impact impact;
+        private final Set<NodeId> nodes;
+        private final LinkSet links;
+        private final boolean oneWay;
         private final Duration from;
         private @Nullable Duration until;
 
-        private Period(Impact impact, Duration from) {
+        private Period(Impact impact, FaultTarget target, Duration from) {
             this.impact = impact;
+            this.nodes = Set.copyOf(target.nodes());
+            this.links = target.links();
+            this.oneWay = target.oneWay();
             this.from = from;
         }
 
@@ -82,16 +99,16 @@ public final class RingHealth {
     }
 
     /** Records the start of a fault, and returns the callback for its end. */
-    public Ending began(Impact impact, Duration now) {
-        var period = new Period(impact, now);
+    public Ending began(Impact impact, FaultTarget target, Duration now) {
+        var period = new Period(impact, target, now);
         periods.add(period);
-        return end -> period.until = impact instanceof Impact.Disk ? end.plus(DISK_RECOVERY) : end;
+        return end -> period.until = impact == Impact.DISK ? end.plus(DISK_RECOVERY) : end;
     }
 
-    /** Records an instantaneous fault, or one that found no target. */
-    public void happened(Impact impact, Duration now) {
-        if (impact instanceof Impact.Files) {
-            periods.add(new Period(impact, now));
+    /** Records an instantaneous fault. */
+    public void happened(Impact impact, FaultTarget target, Duration now) {
+        if (impact == Impact.FILES) {
+            periods.add(new Period(impact, target, now));
         }
     }
 
@@ -112,12 +129,7 @@ public final class RingHealth {
 
     /** Returns whether a fault has affected the node's process or disk at or after the given time. */
     boolean isAffected(NodeId node, Duration since) {
-        return any(period -> period.reaches(since)
-                && ((period.impact instanceof Impact.Disk disk && disk.node().equals(node))
-                        || (period.impact instanceof Impact.Files files
-                                && files.node().equals(node))
-                        || (period.impact instanceof Impact.Paused paused
-                                && paused.node().equals(node))));
+        return any(period -> period.reaches(since) && ON_NODES.contains(period.impact) && period.nodes.contains(node));
     }
 
     /** Returns whether a fault has affected either direction of a link at or after the given time. */
@@ -127,18 +139,15 @@ public final class RingHealth {
         }
         return !one.equals(other)
                 && any(period -> period.reaches(since)
-                        && period.impact instanceof Impact.Network network
-                        && (network.links().contains(one, other)
-                                || network.links().contains(other, one)));
+                        && ON_LINKS.contains(period.impact)
+                        && (period.links.contains(one, other) || period.links.contains(other, one)));
     }
 
     /** Returns whether no message has passed between two nodes from the given time until now. */
     boolean areSeparated(NodeId one, NodeId other, Duration since) {
         return any(period -> period.lastsSince(since)
-                && isComplete(period.impact)
-                && (period.impact instanceof Impact.Network network
-                        ? network.links().contains(one, other)
-                        : period.impact.equals(new Impact.Paused(other))));
+                && isComplete(period)
+                && (period.impact == Impact.PAUSED ? period.nodes.contains(other) : period.links.contains(one, other)));
     }
 
     /**
@@ -149,14 +158,13 @@ public final class RingHealth {
     boolean isSteady(Duration since) {
         return isLossless
                 && !any(period -> period.reaches(since)
-                        && (period.impact instanceof Impact.Network || period.impact instanceof Impact.Paused)
-                        && !(period.lastsSince(since) && isComplete(period.impact)));
+                        && (ON_LINKS.contains(period.impact) || period.impact == Impact.PAUSED)
+                        && !(period.lastsSince(since) && isComplete(period)));
     }
 
-    private boolean isComplete(Impact impact) {
-        return impact instanceof Impact.Paused
-                || (impact instanceof Impact.Network network
-                        && network.separated().containsAll(nodes));
+    private boolean isComplete(Period period) {
+        boolean blocksAll = period.impact == Impact.PARTITION || period.impact == Impact.HOLD;
+        return period.impact == Impact.PAUSED || (blocksAll && !period.oneWay && period.nodes.containsAll(nodes));
     }
 
     private boolean any(Predicate<Period> test) {

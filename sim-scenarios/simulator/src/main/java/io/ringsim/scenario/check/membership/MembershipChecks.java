@@ -13,10 +13,6 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.membership.Connectivity.Activity;
-import io.ringsim.scenario.fault.Delay;
-import io.ringsim.scenario.fault.LinkOutage;
-import io.ringsim.scenario.fault.MessageFault;
-import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RingSettings;
@@ -112,23 +108,19 @@ public final class MembershipChecks implements RingListener {
     /** Records the effect of a fault on heartbeats. Duplication, reordering and corruption have none. */
     private Optional<Connectivity.Disturbance> disturbance(Fault fault) {
         var now = ring.now();
-        if (fault instanceof LinkOutage outage) {
-            boolean blocksAll = outage.kind() == LinkOutage.Kind.PARTITION || holdsStopHeartbeats;
-            return Optional.of(links.disturb(outage.links().toSet(), blocksAll, Duration.ZERO, now));
-        }
-        if (fault instanceof MessageFault loss && loss.kind() == MessageFault.Kind.LOSS) {
-            return Optional.of(links.disturb(loss.links().toSet(), false, Duration.ZERO, now));
-        }
-        if (fault instanceof Delay delay && delay.latency().compareTo(rules.harmlessDelay()) > 0) {
-            return Optional.of(
-                    links.disturb(delay.links().toSet(), false, delay.latency().multipliedBy(HOPS), now));
-        }
-        if (fault instanceof VerbFault targeted
-                && targeted.verb().isMembership()
-                && targeted.effect() != VerbFault.Effect.DUPLICATE) {
-            return Optional.of(links.disturb(targeted.links(), false, targeted.delay(), now));
-        }
-        return Optional.empty();
+        var affected = fault.linkSet();
+        return switch (fault.impact()) {
+            case PARTITION -> Optional.of(links.disturb(affected, true, Duration.ZERO, now));
+            case HOLD -> Optional.of(links.disturb(affected, holdsStopHeartbeats, Duration.ZERO, now));
+            case LOSS, MEMBERSHIP_MESSAGES -> Optional.of(links.disturb(affected, false, fault.delay(), now));
+            case DELAY ->
+                fault.delay().compareTo(rules.harmlessDelay()) > 0
+                        ? Optional.of(
+                                links.disturb(affected, false, fault.delay().multipliedBy(HOPS), now))
+                        : Optional.empty();
+            case STOPPED, DOWN, PAUSED -> Optional.empty(); // onProcessChanged records them
+            case NONE, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES -> Optional.empty();
+        };
     }
 
     @Override
