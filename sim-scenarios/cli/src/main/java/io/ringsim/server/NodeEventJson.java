@@ -2,10 +2,11 @@ package io.ringsim.server;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.ringsim.node.Node;
-import io.ringsim.operation.Operation;
 import io.ringsim.report.Json;
 import io.ringsim.ring.NodeId;
-import io.ringsim.spi.RangeStreamer;
+import io.ringsim.scenario.log.NodeEventTranslator;
+import io.ringsim.scenario.log.RunEvent;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Serializes a node event as one line of JSON. */
@@ -28,41 +29,31 @@ final class NodeEventJson {
 
     /** Returns the event as a line of JSON, or empty if it duplicates another event. */
     static Optional<String> of(Node.Event event) {
-        if (event instanceof Node.ModeChanged changed) {
-            return line("mode", changed.node(), new Mode(changed.mode().name()));
-        } else if (event instanceof Node.OperationProgressed moved) {
-            return of(moved);
-        } else if (event instanceof Node.Streamed streamed) {
-            return of(streamed.node(), streamed.event());
-        }
-        return Optional.empty();
+        return NodeEventTranslator.translate(Duration.ZERO, event).flatMap(NodeEventJson::of);
     }
 
-    private static Optional<String> of(Node.OperationProgressed moved) {
-        if (moved.event() instanceof Operation.Step step) {
-            return line("step", moved.node(), new Step(moved.operation(), step.text()));
-        } else if (moved.event() instanceof Operation.Ended ended) {
-            var outcome = ended.outcome();
-            return line("ended", moved.node(), new Ended(moved.operation(), Outcomes.word(outcome), outcome.reason()));
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<String> of(NodeId node, RangeStreamer.Event event) {
-        if (event instanceof RangeStreamer.Prepared ready) {
+    private static Optional<String> of(RunEvent event) {
+        if (event instanceof RunEvent.StateChanged changed) {
+            return line("mode", changed.node(), new Mode(changed.state().name()));
+        } else if (event instanceof RunEvent.StepReached step) {
+            return line("step", step.node(), new Step(step.operation(), step.step()));
+        } else if (event instanceof RunEvent.OperationEnded end) {
             return line(
-                    "prepared",
-                    node,
-                    new Prepared(ready.plan(), ready.peer(), ready.bytesToSend(), ready.bytesToReceive()));
-        } else if (event instanceof RangeStreamer.Progress now) {
+                    "ended",
+                    end.node(),
+                    new Ended(end.operation(), end.outcome().word(), end.reason()));
+        } else if (event instanceof RunEvent.SessionPrepared ready) {
+            var prepared = new Prepared(ready.plan(), ready.peer(), ready.bytesToSend(), ready.bytesToReceive());
+            return line("prepared", ready.node(), prepared);
+        } else if (event instanceof RunEvent.FileProgressed now) {
             var progress =
                     new Progress(now.plan(), now.peer(), now.direction().name(), now.file(), now.bytes(), now.total());
-            return line("progress", node, progress);
-        } else if (event instanceof RangeStreamer.SessionEnded ended) {
-            var end = ended.result();
-            var session = new Session(
-                    ended.plan(), end.peer(), end.completed(), end.failure(), end.bytesSent(), end.bytesReceived());
-            return line("session", node, session);
+            return line("progress", now.node(), progress);
+        } else if (event instanceof RunEvent.SessionEnded end) {
+            boolean completed = end.state() == RunEvent.SessionEnded.State.COMPLETE;
+            var session =
+                    new Session(end.plan(), end.peer(), completed, end.failure(), end.bytesSent(), end.bytesReceived());
+            return line("session", end.node(), session);
         }
         return Optional.empty();
     }

@@ -2,6 +2,8 @@ package io.ringsim.server;
 
 import io.ringsim.host.LiveRing;
 import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Request;
 import io.ringsim.report.LiveSnapshot;
 import io.ringsim.report.RunRecord;
 import io.ringsim.ring.Keyspace;
@@ -9,16 +11,20 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.KeyspaceSpec.Replication;
+import io.ringsim.scenario.log.NodeEventTranslator;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.NodeRun;
+import io.ringsim.scenario.log.SessionLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The history of the ring as one host observed it: nodes joining, leaving, going down and coming up, and the streams
@@ -30,10 +36,13 @@ final class ObservedRingHistory {
 
     private final String title;
 
-    private final HostEventConverter converter = new HostEventConverter();
+    /** The local nodes whose running operation has been recorded. */
+    private final Set<NodeId> operating = new TreeSet<>();
+
+    private SessionLog sessions = new SessionLog(this::write, this::elapsed);
     private RunRecord record = new RunRecord();
     private Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
-    private String replication = "";
+    private Replication replication = Replication.NONE;
     private Duration startTime = Duration.ZERO;
     private Duration now = Duration.ZERO;
     private int events = EVENTS_MAX;
@@ -43,11 +52,28 @@ final class ObservedRingHistory {
     }
 
     /** Records an event of a local node. */
-    void onEvent(Duration at, io.ringsim.node.Node.Event event) {
-        var converted = converter.of(at.minus(startTime), event);
-        if (!nodes.isEmpty()) {
-            now = at;
-            converted.ifPresent(this::write);
+    void onEvent(Duration at, Node.Event event) {
+        if (nodes.isEmpty()) {
+            return;
+        }
+        now = at;
+        NodeEventTranslator.translate(elapsed(), event).ifPresent(translated -> {
+            if (event instanceof Node.OperationProgressed moved) {
+                onOperation(moved.node(), moved.request(), translated);
+            } else {
+                sessions.onEvent(translated);
+            }
+        });
+    }
+
+    /** Records an operation from its first step to its end, under the name and the node that it has in a scenario. */
+    private void onOperation(NodeId runner, Request request, RunEvent event) {
+        var name = request.name().equals("join") ? "bootstrap" : request.name();
+        if (event instanceof RunEvent.OperationEnded ended) {
+            operating.remove(runner);
+            write(new RunEvent.OperationEnded(elapsed(), request.node(), name, ended.outcome(), ended.reason(), 0));
+        } else if (operating.add(runner)) {
+            write(new RunEvent.OperationStarted(elapsed(), request.node(), name, Optional.empty(), 0));
         }
     }
 
@@ -67,16 +93,14 @@ final class ObservedRingHistory {
         seen.forEach((id, node) -> compare(Optional.ofNullable(nodes.get(id)), node));
         nodes.values().stream().filter(known -> !seen.containsKey(known.node())).forEach(this::recordDeparture);
         nodes = seen;
-        record.onStreams(at.minus(startTime), converter.streams());
+        record.onStreams(at.minus(startTime), sessions.activeStreams());
     }
 
-    /** Returns the replication options of the first keyspace, such as {@code dc1:3}. */
-    private static String replication(List<Keyspace> keyspaces) {
-        return keyspaces.stream()
-                .limit(1)
-                .flatMap(keyspace -> keyspace.replication().options().entrySet().stream())
-                .map(option -> option.getKey() + ":" + option.getValue())
-                .collect(Collectors.joining(" "));
+    /** Returns the replication options of the first keyspace. The page does not show the strategy's name. */
+    private static Replication replication(List<Keyspace> keyspaces) {
+        return keyspaces.isEmpty()
+                ? Replication.NONE
+                : new Replication("", keyspaces.get(0).replication().options());
     }
 
     private void recordDeparture(NodeRun gone) {
@@ -89,6 +113,8 @@ final class ObservedRingHistory {
     private void restart(Duration at, Map<NodeId, NodeRun> seen) {
         startTime = at;
         events = 0;
+        operating.clear();
+        sessions = new SessionLog(this::write, this::elapsed);
         record = new RunRecord();
         record.onStart(List.copyOf(seen.values()));
         nodes = new LinkedHashMap<>(seen);
@@ -124,7 +150,8 @@ final class ObservedRingHistory {
     private void writeLiveness(NodeId node, boolean isUp) {
         write(
                 isUp
-                        ? new RunEvent.FaultEnded(elapsed(), "down", node.value(), FaultTarget.of(node))
+                        ? new RunEvent.FaultEnded(
+                                elapsed(), "down", node.value(), FaultTarget.of(node), Optional.empty())
                         : new RunEvent.FaultStarted(
                                 elapsed(),
                                 "down",

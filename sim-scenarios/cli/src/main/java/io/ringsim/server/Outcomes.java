@@ -2,6 +2,7 @@ package io.ringsim.server;
 
 import io.ringsim.operation.Operation;
 import io.ringsim.report.Json;
+import io.ringsim.scenario.Expectation;
 import io.ringsim.spi.Maintenance;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,16 +12,8 @@ import java.util.Map;
 final class Outcomes {
     private Outcomes() {}
 
-    /** Returns {@code completed}, {@code incomplete}, {@code failed} or {@code refused}. */
-    static String word(Operation.Outcome outcome) {
-        if (outcome instanceof Operation.Completed completed) {
-            return completed.missing().isEmpty() ? "completed" : "incomplete";
-        }
-        return outcome instanceof Operation.Failed ? "failed" : "refused";
-    }
-
     static String json(Operation.Outcome outcome) {
-        return json(word(outcome), outcome.reason());
+        return json(Expectation.Outcome.of(outcome).word(), outcome.reason());
     }
 
     static String json(Maintenance.Result result) {

@@ -41,6 +41,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.KeyspaceSpec.Replication;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -187,6 +188,8 @@ public final class Json {
                 .addSerializer(NodeId.class, ToStringSerializer.instance)
                 .addSerializer(FaultTarget.class, ToStringSerializer.instance)
                 .addDeserializer(FaultTarget.class, new FromString<>(FaultTarget.class, FaultTarget::parse))
+                .addSerializer(Replication.class, ToStringSerializer.instance)
+                .addDeserializer(Replication.class, new FromString<>(Replication.class, Replication::parse))
                 .addSerializer(Token.class, ToStringSerializer.instance)
                 .addSerializer(Enum.class, new LowerCase())
                 .addSerializer(CheckResult.Status.class, ToStringSerializer.instance)

@@ -1,5 +1,7 @@
 package io.ringsim.report;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.ringsim.check.CheckResult;
 import io.ringsim.report.player.Recording;
@@ -7,8 +9,14 @@ import io.ringsim.report.player.Recording.StateChange;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import io.ringsim.scenario.Expectation.Outcome;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.log.RunActivity;
+import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.RunResult.NodeRun;
+import io.ringsim.scenario.log.RunResult.OperationRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -160,7 +168,7 @@ final class PlayJson {
 
     record PlayedClients(String name, long millis, List<List<?>> intervals) {}
 
-    record PlayedFault(String kind, String nodes, String detail, long start, long end) {}
+    record PlayedFault(String kind, Impact impact, String nodes, String detail, long start, long end) {}
 
     /** Returns the JSON as one line of ASCII, with the characters that are markup in HTML or XML escaped. */
     static String of(StoredRun run) {
@@ -273,24 +281,15 @@ final class PlayJson {
                                         && node.tokens().isEmpty()));
     }
 
-    /**
-     * Parses a replication such as {@code NetworkTopologyStrategy dc1:3} into a factor per datacenter, or a single
-     * factor for the ring.
-     */
+    /** Returns a factor per datacenter, or a single factor for the ring. Transient replicas count: {@code 3/1} is 3. */
     private Replication replication() {
-        int simple = 0;
         var factors = new LinkedHashMap<String, Integer>();
-        for (String word : recording.replication().split(" ", -1)) {
-            int colon = word.lastIndexOf(':');
-            String factor = word.substring(colon + 1).replaceFirst("/.*", "");
-            if (colon > 0 && factor.matches("\\d{1,6}")) {
-                if (word.startsWith("replication_factor")) {
-                    simple = Integer.parseInt(factor);
-                } else {
-                    factors.put(word.substring(0, colon), Integer.valueOf(factor));
-                }
+        recording.replication().options().forEach((name, value) -> {
+            if (value.matches("\\d{1,6}(/.*)?")) {
+                factors.put(name, Integer.valueOf(value.split("/", 2)[0]));
             }
-        }
+        });
+        int simple = requireNonNullElse(factors.remove("replication_factor"), 1);
         return new Replication(factors.isEmpty() ? Math.max(1, simple) : 0, factors);
     }
 
@@ -327,46 +326,51 @@ final class PlayJson {
     private List<StateChange> states() {
         var states = new ArrayList<>(recording.states());
         for (var operation : recording.operations()) {
-            boolean isRemoval = operation.name().equals("remove");
-            if (!operation.outcome().equals("completed")
-                    || (!isRemoval && operation.dead().isEmpty())) {
-                continue;
-            }
-            String dead = isRemoval ? operation.node().value() : operation.dead();
-            nodes.keySet().stream().filter(node -> node.value().equals(dead)).forEach(node -> {
-                if (isRemoval) {
-                    states.add(new StateChange(operation.started(), node, "LEAVING", ""));
+            departed(operation).filter(nodes::containsKey).ifPresent(node -> {
+                if (node.equals(operation.node())) {
+                    states.add(new StateChange(operation.started().toMillis(), node, "LEAVING", ""));
                 }
-                states.add(new StateChange(operation.ended(), node, "LEFT", ""));
+                states.add(new StateChange(operation.ended().toMillis(), node, "LEFT", ""));
             });
         }
         states.sort(Comparator.comparing(StateChange::at));
         return states;
     }
 
-    private PlayedOperation played(Recording.Operation operation) {
+    /** Returns the dead node that the operation has removed or replaced. */
+    private static Optional<NodeId> departed(OperationRun operation) {
+        var dead = operation.operation().equals("remove") ? Optional.of(operation.node()) : operation.dead();
+        return dead.filter(any -> operation.outcome() == Outcome.COMPLETED);
+    }
+
+    private PlayedOperation played(OperationRun operation) {
         return new PlayedOperation(
-                operation.name(),
+                operation.operation(),
                 operation.node(),
-                operation.dead(),
-                operation.started(),
-                endTime(operation.ended()),
-                operation.outcome(),
+                operation.dead().map(NodeId::value).orElse(""),
+                operation.started().toMillis(),
+                operation.ended().toMillis(),
+                operation.outcome() == Outcome.UNFINISHED
+                        ? ""
+                        : operation.outcome().word(),
                 operation.reason());
     }
 
-    private PlayedSession played(Recording.Session session) {
+    /** The session is drawn from the side that sends more data. */
+    private PlayedSession played(RunActivity.Session session) {
+        var start = session.start();
+        boolean isInbound = start.bytesToReceive() >= start.bytesToSend();
         return new PlayedSession(
                 session.operation(),
-                session.from(),
-                session.to(),
-                session.started(),
-                endTime(session.ended()),
-                Math.max(session.planned(), session.moved()),
-                session.failure(),
+                isInbound ? start.peer() : start.node(),
+                isInbound ? start.node() : start.peer(),
+                start.at().toMillis(),
+                session.end().map(ended -> ended.at().toMillis()).orElse(end),
+                Math.max(start.bytesToReceive() + start.bytesToSend(), session.moved()),
+                session.end().map(RunEvent.SessionEnded::failure).orElse(""),
                 session.curve(),
                 map(
-                        session.messages(),
+                        recording.messagesOf(session),
                         message -> List.of(
                                 message.at(),
                                 message.from(),
@@ -383,12 +387,23 @@ final class PlayJson {
                 map(series.intervals(), one -> List.of(one.start(), one.succeeded(), one.errors(), one.latencies())));
     }
 
-    private PlayedFault played(Recording.Fault fault) {
-        return new PlayedFault(fault.kind(), fault.nodes(), fault.detail(), fault.started(), endTime(fault.ended()));
-    }
-
-    private long endTime(long ended) {
-        return ended == Recording.OPEN ? end : ended;
+    /** A crash is drawn only until its node is removed or replaced, because the node then no longer belongs to the ring. */
+    private PlayedFault played(FaultRun fault) {
+        var ended = recording.operations().stream()
+                .filter(operation -> departed(operation)
+                        .filter(node -> fault.had(Impact.STOPPED, node))
+                        .isPresent())
+                .map(OperationRun::ended)
+                .filter(time -> time.compareTo(fault.started()) >= 0)
+                .mapToLong(Duration::toMillis)
+                .reduce(fault.ended().toMillis(), Math::min);
+        return new PlayedFault(
+                fault.fault(),
+                fault.impact(),
+                fault.target().toString(),
+                fault.detail(),
+                fault.started().toMillis(),
+                ended);
     }
 
     /** Returns the expectations that failed before the end of the run, with the time at which they failed. */

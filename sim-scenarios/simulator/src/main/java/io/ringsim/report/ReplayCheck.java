@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplayCheck implements RunListener, AutoCloseable {
     /** The fields that the events of version 0.1.0 lack. */
-    private static final Pattern LATER_FIELDS = Pattern.compile(",\"(impact|injection)\":\"\\w+\"");
+    private static final Pattern LATER_FIELDS =
+            Pattern.compile(",\"(impact|injection|operation_id|since)\":\"[\\w.]+\"");
 
     private final StoredRun stored;
     private final Path file;

@@ -35,8 +35,32 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
      * @param options {@code replication_factor}, or one factor per datacenter
      */
     public record Replication(String className, SortedMap<String, String> options) {
+        /** The replication of a ring without keyspaces. */
+        public static final Replication NONE = new Replication("", new TreeMap<>());
+
         public Replication {
             options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
+        }
+
+        /** Reads the form of {@link #toString}. */
+        public static Replication parse(String text) {
+            var words = text.split(" ", -1);
+            var options = new TreeMap<String, String>();
+            for (var word : words) {
+                int colon = word.lastIndexOf(':');
+                if (colon > 0) {
+                    options.put(word.substring(0, colon), word.substring(colon + 1));
+                }
+            }
+            return new Replication(words[0], options);
+        }
+
+        /** Returns the form that run folders store: {@code NetworkTopologyStrategy dc1:3 dc2:2}. */
+        @Override
+        public String toString() {
+            var words = new StringBuilder(className);
+            options.forEach((name, value) -> words.append(" " + name + ":" + value));
+            return words.toString();
         }
     }
 

@@ -41,7 +41,7 @@ class ChartDataTest {
         succeed(5, 95);
         timeOut(5, 5);
 
-        var series = recorder.recording().clients();
+        var series = recorder.recording(Duration.ZERO).clients();
 
         assertThat(series).extracting(RequestSeries::name).containsExactly("All requests", "ALL", "ONE");
         assertThat(series.get(0).intervals().get(0).latencies())
@@ -54,7 +54,7 @@ class ChartDataTest {
         timeOut(5, 1);
         IntStream.rangeClosed(1, 17_280).forEach(i -> succeed(5 * i, 10));
 
-        var intervals = recorder.recording().clients().get(0).intervals();
+        var intervals = recorder.recording(Duration.ZERO).clients().get(0).intervals();
 
         assertThat(intervals).hasSizeBetween(250, 500);
         assertThat(intervals.stream().mapToLong(one -> one.succeeded()).sum()).isEqualTo(172_800);

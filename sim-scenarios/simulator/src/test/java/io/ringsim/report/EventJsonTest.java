@@ -9,7 +9,9 @@ import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.KeyspaceSpec.Replication;
 import io.ringsim.scenario.log.RunEvent;
+import io.ringsim.spi.RangeStreamer.Direction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +52,8 @@ class EventJsonTest {
                         "'kind':'statement','node':'n3','cql':'TRUNCATE shop.t','outcome':'unknown','result':'timeout','started':'PT0S'",
                         "n3 TRUNCATE shop.t: unknown (timeout)"),
                 new Example(
-                        new RunEvent.ScenarioStarted(AT, "grow", "", "ks", "SimpleStrategy replication_factor:3"),
+                        new RunEvent.ScenarioStarted(
+                                AT, "grow", "", "ks", Replication.parse("SimpleStrategy replication_factor:3")),
                         "'kind':'scenario','keyspace':'ks','name':'grow','replication':'SimpleStrategy replication_factor:3'",
                         "ring scenario (keyspace ks, name grow, replication SimpleStrategy replication_factor:3)"),
                 new Example(
@@ -62,11 +65,11 @@ class EventJsonTest {
                         "'kind':'state','node':'n3','state':'LEAVING'",
                         "n3 is LEAVING"),
                 new Example(
-                        new RunEvent.OperationStarted(AT, N3, "replace", Optional.of(N1)),
-                        "'kind':'operation-started','node':'n3','dead':'n1','operation':'replace'",
+                        new RunEvent.OperationStarted(AT, N3, "replace", Optional.of(N1), 2),
+                        "'kind':'operation-started','node':'n3','dead':'n1','operation':'replace','operation_id':'2'",
                         "n3 replace started (dead n1)"),
                 new Example(
-                        new RunEvent.OperationStarted(AT, N3, "bootstrap", Optional.empty()),
+                        new RunEvent.OperationStarted(AT, N3, "bootstrap", Optional.empty(), 0),
                         "'kind':'operation-started','node':'n3','operation':'bootstrap'",
                         "n3 bootstrap started"),
                 new Example(
@@ -74,11 +77,11 @@ class EventJsonTest {
                         "'kind':'step','node':'n3','operation':'bootstrap','step':'streaming'",
                         "n3 bootstrap: streaming"),
                 new Example(
-                        new RunEvent.OperationEnded(AT, N3, "bootstrap", Outcome.FAILED, "n3 crashed"),
+                        new RunEvent.OperationEnded(AT, N3, "bootstrap", Outcome.FAILED, "n3 crashed", 0),
                         "'kind':'operation-ended','node':'n3','operation':'bootstrap','outcome':'failed','reason':'n3 crashed'",
                         "n3 bootstrap ended: failed (n3 crashed)"),
                 new Example(
-                        new RunEvent.SessionPrepared(AT, N3, "bootstrap", "p", N1, 0, 0, 2, 1_024),
+                        new RunEvent.SessionPrepared(AT, N3, "bootstrap", "p", N1, 0, 0, 2, 1_024, 0),
                         "'kind':'session-prepared','node':'n3','bytes_to_receive':'1024','files_to_receive':'2',"
                                 + "'operation':'bootstrap','peer':'n1','plan':'p'",
                         "n3 bootstrap: session with n1 prepared (to receive 1 KiB, files to receive 2)"),
@@ -96,10 +99,15 @@ class EventJsonTest {
                                 0,
                                 12 << 20,
                                 0,
-                                List.of(5L, 0L)),
+                                List.of(5L, 0L),
+                                0),
                         "'kind':'session-ended','node':'n3','bytes_received':'12582912','curve':'5 0',"
                                 + "'operation':'bootstrap','peer':'n1','plan':'p','state':'COMPLETE'",
                         "n3 bootstrap: session with n1 ended: COMPLETE (received 12 MiB)"),
+                new Example(
+                        new RunEvent.FileProgressed(AT, N3, "p", N1, Direction.SENT, "f", 1_024, 2_048),
+                        "'kind':'progress','node':'n3','bytes':'1024','direction':'SENT','file':'f','peer':'n1','plan':'p','total':'2048'",
+                        "n3 progress (bytes 1 KiB, direction SENT, file f, peer n1, total 2048)"),
                 new Example(
                         new RunEvent.MessageSent(AT, N1, N3, "File", "p", 0, 0, 1_024, ""),
                         "'kind':'message','node':'n1','bytes':'1024','message':'File','plan':'p','to':'n3'",
@@ -116,8 +124,9 @@ class EventJsonTest {
                                 + "'injection':'LASTING','whom':'n1 n2 | n6'",
                         "ring fault: partition n1, n2 | n6"),
                 new Example(
-                        new RunEvent.FaultEnded(AT, "crash", "n1", FaultTarget.of(N1)),
-                        "'kind':'fault-ended','detail':'n1','fault':'crash','whom':'n1'",
+                        new RunEvent.FaultEnded(
+                                AT, "crash", "n1", FaultTarget.of(N1), Optional.of(Duration.ofSeconds(1))),
+                        "'kind':'fault-ended','detail':'n1','fault':'crash','since':'PT1S','whom':'n1'",
                         "ring fault ended: crash n1"),
                 new Example(
                         new RunEvent.RequestsCounted(

@@ -97,7 +97,7 @@ final class Samples {
         return new StoredRun(
                 result,
                 before,
-                recording(events),
+                recording(events, result.virtualTime()),
                 events.subList(0, Math.min(events.size(), RunRecord.EVENTS_SHOWN)),
                 events.size(),
                 Path.of("out/grow/42"));
@@ -152,7 +152,8 @@ final class Samples {
                         "1 of 6 sessions failed",
                         first.started(),
                         first.ended(),
-                        sessions));
+                        sessions,
+                        Optional.empty()));
         var result = new RunResult(
                 old.scenario(),
                 old.seed(),
@@ -197,7 +198,15 @@ final class Samples {
                 node, new Location(name, name), List.of(new Token.StringToken(name)), name, true, 1, 2, 3, 0.5);
         var session = new SessionRun(node, node, name, name, Duration.ZERO, Duration.ofSeconds(1), 1, 2, 3, 4, 5, name);
         var operation = new OperationRun(
-                name, node, Outcome.FAILED, false, name, Duration.ZERO, Duration.ofSeconds(1), List.of(session));
+                name,
+                node,
+                Outcome.FAILED,
+                false,
+                name,
+                Duration.ZERO,
+                Duration.ofSeconds(1),
+                List.of(session),
+                Optional.empty());
         var result = new RunResult(
                 name,
                 -1,
@@ -228,11 +237,12 @@ final class Samples {
         var at = Duration.ofSeconds(1);
         var events = List.<RunEvent>of(
                 new RunEvent.Untyped(at, name, Optional.of(node), new TreeMap<>(Map.of(name, name, "kind_", name))),
-                new RunEvent.OperationStarted(at, node, name, Optional.of(node)),
-                new RunEvent.OperationEnded(at, node, name, Outcome.FAILED, name),
+                new RunEvent.OperationStarted(at, node, name, Optional.of(node), 0),
+                new RunEvent.OperationEnded(at, node, name, Outcome.FAILED, name, 0),
                 new RunEvent.FaultStarted(at, name, name, FaultTarget.of(node), Impact.NONE, Injection.LASTING),
                 new RunEvent.InvariantViolated(at, name, name));
-        return new StoredRun(result, List.of(there), recording(events), events, events.size(), Path.of("out"));
+        return new StoredRun(
+                result, List.of(there), recording(events, result.virtualTime()), events, events.size(), Path.of("out"));
     }
 
     private static NodeRun node(int i, int tokens, String state, long load, double owns, Random random) {
@@ -277,15 +287,16 @@ final class Samples {
                     random.nextInt(10) == 0 ? 1 : 0,
                     "plan"));
         }
-        return new OperationRun(operation, node, Outcome.COMPLETED, true, "", start, end.plusSeconds(2), sessions);
+        return new OperationRun(
+                operation, node, Outcome.COMPLETED, true, "", start, end.plusSeconds(2), sessions, Optional.empty());
     }
 
     private static List<RunEvent> events(RunResult run) {
         var events = new ArrayList<RunEvent>();
         for (var operation : run.operations()) {
             var node = operation.node();
-            events.add(
-                    new RunEvent.OperationStarted(operation.started(), node, operation.operation(), Optional.empty()));
+            events.add(new RunEvent.OperationStarted(
+                    operation.started(), node, operation.operation(), Optional.empty(), 0));
             for (var session : operation.sessions()) {
                 events.add(new RunEvent.SessionEnded(
                         session.ended(),
@@ -300,7 +311,8 @@ final class Samples {
                         0,
                         session.bytesReceived(),
                         0,
-                        List.of()));
+                        List.of(),
+                        0));
             }
             events.add(state(operation, run));
         }
@@ -319,10 +331,10 @@ final class Samples {
         return new RunEvent.StateChanged(operation.ended(), operation.node(), Mode.NORMAL, tokens, "", "");
     }
 
-    private static Recording recording(List<RunEvent> events) {
+    private static Recording recording(List<RunEvent> events, Duration end) {
         var recorder = new RunRecorder();
         events.forEach(recorder::onEvent);
-        return recorder.recording();
+        return recorder.recording(end);
     }
 
     static InvariantRun invariant(String name, long checks, List<String> violations) {

@@ -178,18 +178,19 @@ class ArchitectureTest {
         node: Operation$Step Operation$Streaming
         operation: RangeStreamer$Prepared RangeStreamer$Progress
         report.player: RunEvent$StepReached RunEvent$Untyped RunEvent$HostChanged RunEvent$StatementEnded
-        report.player: RunEvent$RequestSent RunEvent$RequestEnded
+        report.player: RunEvent$RequestSent RunEvent$RequestEnded RunEvent$FileProgressed
+        report.player: RunEvent$OperationStarted RunEvent$OperationEnded RunEvent$FaultStarted RunEvent$FaultEnded
+        report.player: RunEvent$SessionPrepared RunEvent$SessionEnded
         scenario.check: Operation$Ended Operation$PersistState
         scenario.check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
         scenario.check.availability: ClientCommand$Traced ClientCommand$Truncate
         scenario.check.membership: Membership$DiscoveryCompleted
         scenario.hosts: Node$StreamedForPeer Operation$PersistState RangeStreamer$Finished RangeStreamer$Progress
         scenario.log: Membership$EndpointRemoved Membership$DiscoveryCompleted
-        scenario.log: Operation$Ended Operation$PersistState RangeStreamer$Finished
+        scenario.log: Operation$PersistState RangeStreamer$Finished
         scenario.log: StreamMessage$Complete StreamMessage$PrepareAck StreamMessage$StreamInitiateDone
         scenario.trace: StreamMessage$Complete StreamMessage$Listening StreamMessage$PrepareAck
         scenario.trace: StreamMessage$StreamInitiateDone
-        server: Node$StreamedForPeer Operation$PersistState Operation$Streaming RangeStreamer$Finished
         sim: Clients$Counted Operation$Ended RangeStreamer$Finished
         sim: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
         streaming: RangeStreamer$Finished

@@ -68,7 +68,8 @@ class ExperimentTest {
                 "",
                 Duration.ZERO,
                 time,
-                List.of());
+                List.of(),
+                Optional.empty());
         return new RunResult(
                 scenario.name(),
                 seed,

@@ -1,9 +1,15 @@
 package io.ringsim.report.player;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.log.RunActivity.Session;
 import io.ringsim.scenario.log.RunEvent;
+import io.ringsim.scenario.log.RunResult.FaultRun;
+import io.ringsim.scenario.log.RunResult.OperationRun;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -12,28 +18,27 @@ import java.util.TreeMap;
  * time.
  *
  * @param description the description of the scenario
- * @param replication the replication of the first keyspace, such as {@code NetworkTopologyStrategy dc1:3 dc2:2}
+ * @param replication the replication of the first keyspace
+ * @param faults the faults that found their target, in the order of their starts
  */
 public record Recording(
         String description,
-        String replication,
+        KeyspaceSpec.Replication replication,
         List<StateChange> states,
-        List<Operation> operations,
+        List<OperationRun> operations,
         List<Session> sessions,
-        List<Fault> faults,
+        Map<Link, List<SessionMessage>> messages,
+        List<FaultRun> faults,
         List<RunEvent.InvariantViolated> violations,
         List<RunEvent.LivenessChanged> livenessChanges,
         List<RunEvent.GossipSpread> gossip,
         List<RequestSeries> clients,
         List<RunEvent.Utilization> utilization) {
-    /** The end time of an operation, session or fault that was still active when the recording ended. */
-    public static final long OPEN = -1;
-
     public Recording {
-
         states = List.copyOf(states);
         operations = List.copyOf(operations);
         sessions = List.copyOf(sessions);
+        messages = Map.copyOf(messages);
         faults = List.copyOf(faults);
         violations = List.copyOf(violations);
         livenessChanges = List.copyOf(livenessChanges);
@@ -49,55 +54,17 @@ public record Recording(
      */
     public record StateChange(long at, NodeId node, String state, String tokens) {}
 
-    /**
-     * An operation that was requested, such as a bootstrap.
-     *
-     * @param dead the node being removed or replaced, if it differs from {@code node}
-     * @param outcome empty while the operation is running
-     */
-    public record Operation(
-            String name, NodeId node, String dead, long started, long ended, String outcome, String reason) {
-        Operation ended(long at, String newOutcome, String newFailure) {
-            return new Operation(name, node, dead, started, at, newOutcome, newFailure);
+    /** The two nodes that exchange the messages of a stream plan. */
+    public record Link(String plan, Set<NodeId> nodes) {
+        static Link of(String plan, NodeId one, NodeId other) {
+            return new Link(plan, Set.copyOf(List.of(one, other)));
         }
     }
 
-    /**
-     * A stream session.
-     *
-     * @param operation the index of the session's operation in {@link Recording#operations}, or -1 if there is none
-     * @param from the side that sends more data
-     * @param planned the number of bytes to transfer
-     * @param curve the progress, as alternating times (milliseconds) and byte counts
-     */
-    public record Session(
-            int operation,
-            NodeId from,
-            NodeId to,
-            long started,
-            long ended,
-            long planned,
-            String failure,
-            int retries,
-            List<Long> curve,
-            List<SessionMessage> messages) {
-        public Session {
-            curve = List.copyOf(curve);
-            messages = List.copyOf(messages);
-        }
-
-        /** Returns the number of bytes transferred by the end of the session. */
-        public long moved() {
-            return curve.get(curve.size() - 1);
-        }
-
-        Session with(long end, String newFailure, int newRetries, List<Long> newCurve) {
-            return new Session(operation, from, to, started, end, planned, newFailure, newRetries, newCurve, messages);
-        }
-
-        Session with(List<SessionMessage> newMessages) {
-            return new Session(operation, from, to, started, ended, planned, failure, retries, curve, newMessages);
-        }
+    /** Returns the messages of a session, in time order. */
+    public List<SessionMessage> messagesOf(Session session) {
+        var start = session.start();
+        return messages.getOrDefault(Link.of(start.plan(), start.node(), start.peer()), List.of());
     }
 
     /**
@@ -108,17 +75,6 @@ public record Recording(
     public record SessionMessage(long at, NodeId from, String message, int count, long bytes, String text) {
         SessionMessage and(SessionMessage next) {
             return new SessionMessage(at, from, message, count + next.count, bytes + next.bytes, text);
-        }
-    }
-
-    /**
-     * An injected fault.
-     *
-     * @param nodes the target nodes, see {@link io.ringsim.scenario.Fault#target}
-     */
-    public record Fault(String kind, String nodes, String detail, long started, long ended) {
-        Fault ended(long at) {
-            return new Fault(kind, nodes, detail, started, at);
         }
     }
 

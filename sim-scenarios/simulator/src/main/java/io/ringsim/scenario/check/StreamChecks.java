@@ -20,10 +20,9 @@ import java.util.stream.Collectors;
 /** Checks the streaming invariants at the end of a run. */
 public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, InvariantChecks invariants) {
     public void check() {
-        var sessions = log.sessions();
         var settings = scenario.model().streaming();
         var limit = totalLimit(settings.throughput());
-        var ended = sessions.ended();
+        var ended = log.endedSessions();
         var causes = new ArrayList<>(log.faults());
         ring.operations().stream()
                 .filter(operation -> operation.isRestart() && operation.isBegun())
@@ -44,7 +43,8 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
                         ? CheckResult.notApplicable("streaming_socket_timeout is disabled")
                         : CheckResult.of(
                                 ended.size(),
-                                SilentPeers.tooLong(sessions.silences(), log.faults(), settings.socketTimeout())));
+                                SilentPeers.tooLong(
+                                        log.sessions().silences(), log.faults(), settings.socketTimeout())));
         invariants.report(
                 Check.THROUGHPUT_IS_LIMITED,
                 limit.isUnlimited()
@@ -53,7 +53,7 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
     }
 
     private List<FailedStreams.Failure> failures() {
-        return log.sessions().ended().stream()
+        return log.endedSessions().stream()
                 .filter(session -> session.state().equals("FAILED"))
                 .map(session -> new FailedStreams.Failure(session, causes(session)))
                 .toList();

@@ -14,6 +14,7 @@ import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.HostStep.Statement.Kind;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.log.NodeEventTranslator;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -172,7 +173,7 @@ final class HostsLog {
         add(start);
         return () -> {
             faults.set(index, start.until(clock.get()));
-            add(new RunEvent.FaultEnded(clock.get(), name, detail, start.whom()));
+            add(new RunEvent.FaultEnded(clock.get(), name, detail, start.whom(), Optional.of(started)));
         };
     }
 
@@ -218,7 +219,7 @@ final class HostsLog {
     private void onProgress(NodeId node, Request request, Operation.Event event) {
         var now = clock.get();
         var operation = running.computeIfAbsent(node, any -> {
-            add(new RunEvent.OperationStarted(now, request.node(), request.name(), Optional.empty()));
+            add(new RunEvent.OperationStarted(now, request.node(), request.name(), Optional.empty(), 0));
             return new Running(request, now, new TreeMap<>(), new ArrayList<>());
         });
         if (event instanceof Operation.Step step) {
@@ -260,25 +261,37 @@ final class HostsLog {
         var name = operation.request().name();
         if (event instanceof RangeStreamer.Prepared session) {
             operation.prepared().put(session.peer(), now);
-            add(RunEvent.SessionPrepared.of(now, node, name, session.plan(), session));
-        } else if (event instanceof RangeStreamer.SessionEnded session) {
-            var ended = RunEvent.SessionEnded.of(now, node, name, session.plan(), session.result(), List.of());
+            add(new RunEvent.SessionPrepared(
+                    now,
+                    node,
+                    name,
+                    session.plan(),
+                    session.peer(),
+                    session.filesToSend(),
+                    session.bytesToSend(),
+                    session.filesToReceive(),
+                    session.bytesToReceive(),
+                    0));
+        } else if (event instanceof RangeStreamer.SessionEnded) {
+            var ended = (RunEvent.SessionEnded) NodeEventTranslator.translate(now, new Node.Streamed(node, event))
+                    .orElseThrow();
+            ended = new RunEvent.SessionEnded(
+                    now,
+                    node,
+                    name,
+                    ended.plan(),
+                    ended.peer(),
+                    ended.state(),
+                    ended.failure(),
+                    ended.filesSent(),
+                    ended.bytesSent(),
+                    ended.filesReceived(),
+                    ended.bytesReceived(),
+                    ended.retries(),
+                    List.of(),
+                    0);
             add(ended);
-            operation
-                    .sessions()
-                    .add(new RunResult.SessionRun(
-                            node,
-                            ended.peer(),
-                            ended.state().name(),
-                            ended.failure(),
-                            operation.prepared().getOrDefault(ended.peer(), now),
-                            now,
-                            ended.filesSent(),
-                            ended.filesReceived(),
-                            ended.bytesSent(),
-                            ended.bytesReceived(),
-                            ended.retries(),
-                            session.plan()));
+            operation.sessions().add(ended.since(operation.prepared().getOrDefault(ended.peer(), now)));
         }
     }
 
@@ -286,7 +299,7 @@ final class HostsLog {
         var operation = running.remove(node);
         if (operation != null) {
             var request = operation.request();
-            add(new RunEvent.OperationEnded(clock.get(), request.node(), request.name(), outcome, reason));
+            add(new RunEvent.OperationEnded(clock.get(), request.node(), request.name(), outcome, reason, 0));
             operations.add(result(operation, outcome, reason));
         }
     }
@@ -301,7 +314,8 @@ final class HostsLog {
                 reason,
                 operation.started(),
                 clock.get(),
-                operation.sessions());
+                operation.sessions(),
+                Optional.empty());
     }
 
     List<RunResult.OperationRun> operations() {

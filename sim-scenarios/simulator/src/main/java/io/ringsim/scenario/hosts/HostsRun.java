@@ -11,6 +11,7 @@ import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.scenario.HostStep;
 import io.ringsim.scenario.HostStep.Statement.Kind;
 import io.ringsim.scenario.HostsSpec;
+import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.expectation.ClientThreshold;
@@ -157,7 +158,8 @@ public final class HostsRun {
                 scenario.name(),
                 scenario.description(),
                 HostsSpec.KEYSPACE,
-                "NetworkTopologyStrategy " + HostsSpec.DATACENTER + ":" + HostsSpec.REPLICATION_FACTOR));
+                KeyspaceSpec.Replication.parse(
+                        "NetworkTopologyStrategy " + HostsSpec.DATACENTER + ":" + HostsSpec.REPLICATION_FACTOR)));
         steps.begin();
         spec.clients().ifPresent(load -> agenda.at(load.every(), () -> clients.runRandomly(load, tables)));
         do {

@@ -1,8 +1,8 @@
 package io.ringsim.scenario.log;
 
 import io.ringsim.data.TableId;
-import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
+import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Retry;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The active stream sessions of one plan with one peer, as seen by the initiating node. */
+/** The active stream sessions of one plan with one peer, as seen by the reporting node. */
 final class OpenSession {
     /** The tolerance of the progress curve, as a fraction of the session's total bytes. */
     private static final double CURVE_TOLERANCE = 1 / 400.0;
@@ -18,9 +18,7 @@ final class OpenSession {
     /** A file in transit. */
     private record FileTransfer(NodeId from, TableId table, int session, int sequence) {}
 
-    final Request request;
-    final NodeId node;
-    final Duration began;
+    final RunEvent.SessionPrepared start;
     final Curve curve;
     /** The time at which the node last received a message from its peer. */
     Duration lastActivity;
@@ -38,15 +36,22 @@ final class OpenSession {
      */
     private final Map<FileTransfer, Long> files = new LinkedHashMap<>();
 
+    /** The bytes that the node has reported for each file, by direction and name. */
+    private final Map<String, Long> reported = new LinkedHashMap<>();
+
     private @Nullable FileTransfer last;
     private long reached;
 
-    OpenSession(Request request, NodeId node, Duration began, long total) {
-        this.request = request;
-        this.node = node;
-        this.began = began;
-        this.lastActivity = began;
-        this.curve = new Curve(began.toMillis(), 0, total * CURVE_TOLERANCE);
+    OpenSession(RunEvent.SessionPrepared start) {
+        this.start = start;
+        this.lastActivity = start.at();
+        this.curve =
+                new Curve(start.at().toMillis(), 0, (start.bytesToSend() + start.bytesToReceive()) * CURVE_TOLERANCE);
+    }
+
+    void add(RunEvent.FileProgressed file) {
+        var before = reported.put(file.direction() + file.file(), file.bytes());
+        count(file.at(), file.direction() == Direction.SENT, file.bytes() - (before == null ? 0 : before));
     }
 
     void add(Duration now, NodeId from, Chunk chunk) {
@@ -69,7 +74,10 @@ final class OpenSession {
         }
         long more = end - reached;
         reached = end;
-        boolean isOut = file.from().equals(node);
+        count(now, file.from().equals(start.node()), more);
+    }
+
+    private void count(Duration now, boolean isOut, long more) {
         sent += isOut ? more : 0;
         received += isOut ? 0 : more;
         curve.add(now.toMillis(), sent + received);

@@ -8,6 +8,7 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  *
  * <p>To add a kind, add a record to this file. Its {@link JsonTypeName} is the {@code kind} of the line, and its components are the
  * fields, in snake_case; so renaming a component changes the file format. A component is a string, a primitive, an enum, a duration,
- * a {@link NodeId}, a {@link FaultTarget}, or an {@code Optional} or a list of these. Override {@link #logText} to show the event in {@code log.txt} and in the report's table.
+ * a {@link NodeId}, a {@link FaultTarget}, a replication, or an {@code Optional} or a list of these. Override {@link #logText} to show the event in {@code log.txt} and in the report's table.
  */
 public sealed interface RunEvent {
     /** Returns the virtual time since the start of the run. */
@@ -56,10 +57,11 @@ public sealed interface RunEvent {
      * The first event of a run.
      *
      * @param keyspace the name of the first keyspace; empty if there is none
-     * @param replication the replication of that keyspace: {@code NetworkTopologyStrategy dc1:3 dc2:2}
+     * @param replication the replication of that keyspace
      */
     @JsonTypeName("scenario")
-    record ScenarioStarted(Duration at, String name, String description, String keyspace, String replication)
+    record ScenarioStarted(
+            Duration at, String name, String description, String keyspace, KeyspaceSpec.Replication replication)
             implements RunEvent {}
 
     /** A node changed its mode. Tokens, datacenter and rack are given if the node may be new to the ring, and are empty otherwise. */
@@ -85,9 +87,12 @@ public sealed interface RunEvent {
      *
      * @param operation its name in scenario files: {@code bootstrap}
      * @param dead the node that it replaces, unless that is {@code node} itself
+     * @param operationId the number of the operation in the run, from 1, which its end and its sessions repeat; 0 in the
+     *     events of a host
      */
     @JsonTypeName("operation-started")
-    record OperationStarted(Duration at, NodeId node, String operation, Optional<NodeId> dead) implements OfNode {
+    record OperationStarted(Duration at, NodeId node, String operation, Optional<NodeId> dead, int operationId)
+            implements OfNode {
         @Override
         public Optional<String> logText() {
             return Optional.of(operation + " started"
@@ -110,8 +115,15 @@ public sealed interface RunEvent {
      * @param reason why the operation did not complete; empty if it did
      */
     @JsonTypeName("operation-ended")
-    record OperationEnded(Duration at, NodeId node, String operation, Expectation.Outcome outcome, String reason)
+    record OperationEnded(
+            Duration at, NodeId node, String operation, Expectation.Outcome outcome, String reason, int operationId)
             implements OfNode {
+        boolean ends(OperationStarted start) {
+            return operationId == start.operationId()
+                    && node.equals(start.node())
+                    && operation.equals(start.operation());
+        }
+
         @Override
         public Optional<String> logText() {
             return Optional.of(operation + " ended: " + outcome.word() + details(reason));
@@ -132,23 +144,9 @@ public sealed interface RunEvent {
             int filesToSend,
             long bytesToSend,
             int filesToReceive,
-            long bytesToReceive)
+            long bytesToReceive,
+            int operationId)
             implements OfNode {
-        /** Converts a {@link RangeStreamer} event. */
-        public static SessionPrepared of(
-                Duration at, NodeId node, String operation, String plan, RangeStreamer.Prepared session) {
-            return new SessionPrepared(
-                    at,
-                    node,
-                    operation,
-                    plan,
-                    session.peer(),
-                    session.filesToSend(),
-                    session.bytesToSend(),
-                    session.filesToReceive(),
-                    session.bytesToReceive());
-        }
-
         @Override
         public Optional<String> logText() {
             return Optional.of(operation + ": session with " + peer + " prepared"
@@ -159,6 +157,19 @@ public sealed interface RunEvent {
                             count("files to send", filesToSend)));
         }
     }
+
+    /** The transfer of a file has reached {@code bytes} of {@code total}. A run logs only the curve of the session. */
+    @JsonTypeName("progress")
+    record FileProgressed(
+            Duration at,
+            NodeId node,
+            String plan,
+            NodeId peer,
+            RangeStreamer.Direction direction,
+            String file,
+            long bytes,
+            long total)
+            implements OfNode {}
 
     /**
      * A stream session ended, or the run ended first.
@@ -180,7 +191,8 @@ public sealed interface RunEvent {
             int filesReceived,
             long bytesReceived,
             int retries,
-            List<Long> curve)
+            List<Long> curve,
+            int operationId)
             implements OfNode {
         /** The last state of a session. */
         public enum State {
@@ -194,28 +206,39 @@ public sealed interface RunEvent {
             curve = List.copyOf(curve);
         }
 
-        /** Converts a {@link RangeStreamer} session result. */
-        public static SessionEnded of(
-                Duration at,
-                NodeId node,
-                String operation,
-                String plan,
-                RangeStreamer.SessionResult result,
-                List<Long> curve) {
+        SessionEnded with(List<Long> newCurve, int newOperationId) {
             return new SessionEnded(
                     at,
                     node,
                     operation,
                     plan,
-                    result.peer(),
-                    result.completed() ? State.COMPLETE : State.FAILED,
-                    result.failure(),
-                    result.filesSent(),
-                    result.bytesSent(),
-                    result.filesReceived(),
-                    result.bytesReceived(),
-                    result.retries(),
-                    curve);
+                    peer,
+                    state,
+                    failure,
+                    filesSent,
+                    bytesSent,
+                    filesReceived,
+                    bytesReceived,
+                    retries,
+                    newCurve,
+                    newOperationId);
+        }
+
+        /** Returns the record of this session with the given start. */
+        public RunResult.SessionRun since(Duration start) {
+            return new RunResult.SessionRun(
+                    node,
+                    peer,
+                    state.name(),
+                    failure,
+                    start,
+                    at,
+                    filesSent,
+                    filesReceived,
+                    bytesSent,
+                    bytesReceived,
+                    retries,
+                    plan);
         }
 
         @Override
@@ -277,9 +300,19 @@ public sealed interface RunEvent {
     /**
      * A fault ended. The matching {@link FaultStarted} has the same name, detail and target. A fault that took no time has no such
      * event.
+     *
+     * @param since the start of the fault, which distinguishes equal faults that overlap; empty for the oldest of them
      */
     @JsonTypeName("fault-ended")
-    record FaultEnded(Duration at, String fault, String detail, FaultTarget whom) implements RunEvent {
+    record FaultEnded(Duration at, String fault, String detail, FaultTarget whom, Optional<Duration> since)
+            implements RunEvent {
+        boolean ends(FaultStarted start) {
+            return fault.equals(start.fault())
+                    && detail.equals(start.detail())
+                    && whom.equals(start.whom())
+                    && since.map(start.at()::equals).orElse(true);
+        }
+
         @Override
         public Optional<String> logText() {
             return Optional.of("fault ended: " + fault + " " + detail);

@@ -68,11 +68,11 @@ public interface RunListener {
     }
 
     /**
-     * The active stream sessions of one plan with one peer.
+     * The active stream sessions of one plan between a node and one peer.
      *
      * @param bytes the bytes transferred so far
      */
-    record Stream(String plan, NodeId peer, long bytes) {}
+    record Stream(String plan, NodeId node, NodeId peer, long bytes) {}
 
     /**
      * The progress of a running operation.

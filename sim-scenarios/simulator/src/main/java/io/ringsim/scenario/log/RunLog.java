@@ -2,33 +2,28 @@ package io.ringsim.scenario.log;
 
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
-import io.ringsim.operation.Operation.Streaming;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RunningOperation;
-import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.Membership;
-import io.ringsim.spi.RangeStreamer;
-import io.ringsim.spi.RangeStreamer.Prepared;
-import io.ringsim.spi.RangeStreamer.Progress;
 import io.ringsim.workload.Clients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -47,19 +42,22 @@ public final class RunLog implements RingListener {
     private final SortedMap<NodeId, List<Observations.ModeSince>> modes = new TreeMap<>();
     private final TreeSet<NodeId> streaming = new TreeSet<>();
     private final List<RequestedOperation> requested = new ArrayList<>();
-    private final Set<RunningOperation> known = new HashSet<>();
+    private final Map<RunningOperation, Integer> ids = new HashMap<>();
     private final Set<RequestedOperation> open = new LinkedHashSet<>();
     private final SessionLog sessions;
     private final GossipLog gossip;
     private final LoadLog load;
     private final TreeSet<String> plans = new TreeSet<>();
-    private final List<RunResult.FaultRun> faults = new ArrayList<>();
+    private final RunActivity activity = new RunActivity();
     private final List<NodeId> movers = new ArrayList<>();
     private final List<Step> leftOut = new ArrayList<>();
     private boolean hasChanges;
 
     public RunLog(RunListener listener, SimulatedRing ring) {
-        this.events = listener::onEvent;
+        this.events = event -> {
+            activity.onEvent(event);
+            listener.onEvent(event);
+        };
         this.ring = ring;
         this.sessions = new SessionLog(events, ring::now);
         this.gossip = new GossipLog(events, ring::nodes);
@@ -84,37 +82,30 @@ public final class RunLog implements RingListener {
                 scenario.name(),
                 scenario.description(),
                 keyspace.map(KeyspaceSpec::name).orElse(""),
-                keyspace.map(spec -> words(spec.replication())).orElse("")));
-    }
-
-    /** Formats a replication strategy: {@code NetworkTopologyStrategy dc1:3 dc2:2}. */
-    private static String words(KeyspaceSpec.Replication replication) {
-        var words = new StringBuilder(replication.className());
-        replication
-                .options()
-                .forEach((name, factor) ->
-                        words.append(' ').append(name).append(':').append(factor));
-        return words.toString();
+                keyspace.map(KeyspaceSpec::replication).orElse(KeyspaceSpec.Replication.NONE)));
     }
 
     @Override
     public void onEvent(Duration now, Node.Event event) {
-        if (event instanceof Node.ModeChanged changed) {
+        var streamingFor = NodeEventTranslator.streamingFor(event);
+        hasChanges |= streamingFor.isPresent();
+        NodeEventTranslator.translate(now, event, this::operationId)
+                .ifPresent(translated -> streamingFor.ifPresentOrElse(
+                        request -> onStreaming(request, translated), () -> onTranslated(translated)));
+    }
+
+    /** The ends of operations are logged by {@link #ended}, because a node that crashes reports none. */
+    private void onTranslated(RunEvent event) {
+        if (event instanceof RunEvent.StateChanged changed) {
             modes.computeIfAbsent(changed.node(), any -> new ArrayList<>())
-                    .add(new Observations.ModeSince(now, changed.mode()));
-            events.accept(stateChanged(now, ring.node(changed.node()), changed.mode()));
+                    .add(new Observations.ModeSince(changed.at(), changed.state()));
+            events.accept(withPosition(changed));
             hasChanges = true;
-        } else if (event instanceof Node.OperationProgressed moved) {
-            if (moved.event() instanceof Operation.Step step) {
-                events.accept(new RunEvent.StepReached(now, moved.node(), moved.operation(), step.text()));
-                hasChanges = true;
-            } else if (moved.event() instanceof Streaming streams) {
-                onStreaming(now, moved.node(), moved.request(), streams.event());
-            }
-        } else if (event instanceof Node.StreamedForPeer part) {
-            onStreaming(now, part.node(), part.request(), part.event());
-        } else if (event instanceof Node.Streamed streamed && streamed.event() instanceof Progress) {
-            hasChanges |= streaming.add(streamed.node());
+        } else if (event instanceof RunEvent.StepReached) {
+            events.accept(event);
+            hasChanges = true;
+        } else if (event instanceof RunEvent.FileProgressed file) {
+            hasChanges |= streaming.add(file.node());
         }
     }
 
@@ -128,23 +119,37 @@ public final class RunLog implements RingListener {
         events.accept(new RunEvent.StepReached(now, restart.node(), restart.name(), restart.step()));
     }
 
-    private static RunEvent stateChanged(Duration now, SimulatedNode node, Mode mode) {
-        if (mode != Mode.JOINING && mode != Mode.NORMAL) {
-            return new RunEvent.StateChanged(now, node.id(), mode);
+    private RunEvent withPosition(RunEvent.StateChanged changed) {
+        if (changed.state() != Mode.JOINING && changed.state() != Mode.NORMAL) {
+            return changed;
         }
+        var node = ring.node(changed.node());
         var tokens = node.tokens().stream().map(Token::toString).toList();
         var location = node.location();
-        return new RunEvent.StateChanged(now, node.id(), mode, tokens, location.datacenter(), location.rack());
+        return new RunEvent.StateChanged(
+                changed.at(), node.id(), changed.state(), tokens, location.datacenter(), location.rack());
     }
 
-    private void onStreaming(Duration now, NodeId node, Request request, RangeStreamer.Event streams) {
-        hasChanges = true;
+    private void onStreaming(Request request, RunEvent event) {
         boolean changesPlace =
                 !request.isRunByAnotherNode() && !request.statuses().isEmpty();
-        if (streams instanceof Prepared prepared && plans.add(prepared.plan()) && changesPlace) {
-            movers.add(node);
+        if (event instanceof RunEvent.SessionPrepared prepared && plans.add(prepared.plan()) && changesPlace) {
+            movers.add(prepared.node());
         }
-        sessions.onActivity(now, node, request, streams);
+        sessions.onEvent(event);
+    }
+
+    /** Returns the ID of the first operation of the request's type and node that is running, or 0 if there is none. */
+    private int operationId(Request request) {
+        return requested.stream()
+                .map(RequestedOperation::operation)
+                .filter(operation -> operation.is(request.getClass())
+                        && operation.node().equals(request.node())
+                        && operation.isBegun()
+                        && operation.ended().map(ring.now()::equals).orElse(true))
+                .findFirst()
+                .map(ids::get)
+                .orElse(0);
     }
 
     /**
@@ -152,20 +157,30 @@ public final class RunLog implements RingListener {
      * again.
      */
     public void requested(Duration now, String word, RunningOperation operation) {
-        if (!known.add(operation)) {
+        if (ids.putIfAbsent(operation, ids.size() + 1) != null) {
             return;
         }
         var entry = new RequestedOperation(word, operation);
         requested.add(entry);
         open.add(entry);
         var dead = operation.dead().filter(node -> !node.equals(operation.node()));
-        events.accept(new RunEvent.OperationStarted(now, operation.node(), word, dead));
+        events.accept(new RunEvent.OperationStarted(now, operation.node(), word, dead, requested.size()));
     }
 
     public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
         open.remove(entry);
-        events.accept(new RunEvent.OperationEnded(
-                now, entry.operation().node(), entry.word(), Expectation.Outcome.of(outcome), outcome.reason()));
+        events.accept(endOf(entry, now, outcome));
+    }
+
+    private RunEvent endOf(RequestedOperation entry, Duration at, Outcome outcome) {
+        var operation = entry.operation();
+        return new RunEvent.OperationEnded(
+                at,
+                operation.node(),
+                entry.word(),
+                Expectation.Outcome.of(outcome),
+                outcome.reason(),
+                Objects.requireNonNull(ids.get(operation)));
     }
 
     /** Records that a step on a group of nodes has left out one of them. */
@@ -184,15 +199,15 @@ public final class RunLog implements RingListener {
 
     public void faultBegan(RunEvent.FaultStarted start) {
         events.accept(start);
-        if (start.injection() != Fault.Injection.LASTING) {
-            faults.add(start.until(start.at()));
-        }
     }
 
+    /** Records the end of a fault. The listener receives no event for a fault that took no time. */
     public void faultEnded(Duration now, RunEvent.FaultStarted start) {
-        faults.add(start.until(now));
-        if (!now.equals(start.at())) {
-            events.accept(new RunEvent.FaultEnded(now, start.fault(), start.detail(), start.whom()));
+        var end = new RunEvent.FaultEnded(now, start.fault(), start.detail(), start.whom(), Optional.of(start.at()));
+        if (now.equals(start.at())) {
+            activity.onEvent(end);
+        } else {
+            events.accept(end);
         }
     }
 
@@ -247,8 +262,14 @@ public final class RunLog implements RingListener {
         return load.summary();
     }
 
+    /** Returns the faults that have ended, in that order. */
     public List<RunResult.FaultRun> faults() {
-        return List.copyOf(faults);
+        return activity.endedFaults();
+    }
+
+    /** Returns the stream sessions that have ended, in that order. */
+    public List<RunResult.SessionRun> endedSessions() {
+        return activity.endedSessions();
     }
 
     /**
@@ -259,39 +280,21 @@ public final class RunLog implements RingListener {
      */
     public List<RunResult.OperationRun> operations(
             Duration now, BiPredicate<RequestedOperation, Expectation.Outcome> isExpected) {
+        for (var entry : open) { // a failed test ends the run before the latest outcomes are logged
+            var operation = entry.operation();
+            operation
+                    .outcome()
+                    .ifPresent(outcome ->
+                            activity.onEvent(endOf(entry, operation.ended().orElseThrow(), outcome)));
+        }
         var runs = new ArrayList<RunResult.OperationRun>();
-        for (var one : requested) {
-            var operation = one.operation();
-            var end = operation.ended().orElse(now);
-            var outcome = operation.outcome().map(Expectation.Outcome::of).orElse(Expectation.Outcome.UNFINISHED);
-            runs.add(new RunResult.OperationRun(
-                    one.word(),
-                    operation.node(),
-                    outcome,
-                    isExpected.test(one, outcome),
-                    operation.outcome().map(Outcome::reason).orElseGet(operation::step),
-                    operation.started(),
-                    end,
-                    sessions.of(operation.node()).stream()
-                            .filter(session ->
-                                    startedBy(session).filter(operation::equals).isPresent())
-                            .map(SessionLog.EndedSession::run)
-                            .toList()));
+        for (var run : activity.operations(now)) {
+            var entry = requested.get(runs.size());
+            var reason = entry.operation().isDone()
+                    ? run.reason()
+                    : entry.operation().step();
+            runs.add(run.with(isExpected.test(entry, run.outcome()), reason));
         }
         return runs;
-    }
-
-    /** Returns the first operation of the session's type and node that was running when the session began. */
-    private Optional<RunningOperation> startedBy(SessionLog.EndedSession session) {
-        var request = session.request();
-        var began = session.run().started();
-        return requested.stream()
-                .map(RequestedOperation::operation)
-                .filter(operation -> operation.is(request.getClass())
-                        && operation.node().equals(request.node())
-                        && operation.isBegun()
-                        && operation.started().compareTo(began) <= 0
-                        && operation.ended().orElse(began).compareTo(began) >= 0)
-                .findFirst();
     }
 }

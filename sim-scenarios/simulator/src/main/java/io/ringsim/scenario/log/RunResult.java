@@ -167,6 +167,7 @@ public record RunResult(
      *
      * @param expected whether the operation completed, or ended with an outcome that the scenario expects
      * @param reason why the operation did not complete; for an unfinished operation, its last step
+     * @param dead the node that the operation replaces, unless that is {@code node} itself
      */
     public record OperationRun(
             String operation,
@@ -176,9 +177,14 @@ public record RunResult(
             String reason,
             Duration started,
             Duration ended,
-            List<SessionRun> sessions) {
+            List<SessionRun> sessions,
+            Optional<NodeId> dead) {
         public OperationRun {
             sessions = List.copyOf(sessions);
+        }
+
+        OperationRun with(boolean isExpected, String newReason) {
+            return new OperationRun(operation, node, outcome, isExpected, newReason, started, ended, sessions, dead);
         }
     }
 

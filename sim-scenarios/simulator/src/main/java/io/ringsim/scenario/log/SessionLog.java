@@ -3,14 +3,10 @@ package io.ringsim.scenario.log;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.NetworkObserver;
-import io.ringsim.operation.Request;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.log.RunEvent.SessionEnded.State;
 import io.ringsim.scenario.log.RunListener.Stream;
-import io.ringsim.spi.RangeStreamer;
-import io.ringsim.spi.RangeStreamer.Prepared;
-import io.ringsim.spi.RangeStreamer.SessionEnded;
 import io.ringsim.streaming.StreamMessage;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.File;
@@ -38,8 +34,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Records the stream sessions of operations: their progress, messages and results. If the initiating node crashes, this
- * class emits the session's end event in its place.
+ * Follows the open stream sessions, and adds the curve of its progress to the end of each.
+ *
+ * <p>The events of the nodes suffice for that. As a network observer, this class also logs the messages of the
+ * sessions, sees keep-alives, and measures progress by chunks, which is more precise than the nodes' reports.
  */
 public final class SessionLog implements NetworkObserver {
     /** An interval during which a node received nothing from its peer in a session. */
@@ -60,91 +58,65 @@ public final class SessionLog implements NetworkObserver {
 
     private final Consumer<RunEvent> events;
     private final Supplier<Duration> clock;
-    private final Map<Key, OpenSession> open = new LinkedHashMap<>();
+    private final Map<SessionKey, OpenSession> open = new LinkedHashMap<>();
     private final SortedMap<String, int[]> filesLogged = new TreeMap<>();
-    /** The ended sessions, keyed by the node that their operation applies to. */
-    private final SortedMap<NodeId, List<EndedSession>> ended = new TreeMap<>();
-
     private final List<Silence> silences = new ArrayList<>();
 
-    /** An ended session, and the request that started it. */
-    record EndedSession(Request request, RunResult.SessionRun run) {}
-
-    /** Identifies the sessions of one plan with one peer. */
-    private record Key(String plan, NodeId peer) {}
+    /** Whether file content is visible on the network, which it is not if it travels over data channels. */
+    private boolean seesChunks;
 
     /**
      * Creates an empty log.
      *
-     * @param clock supplies the run's virtual time
+     * @param clock supplies the time of the messages that it observes
      */
-    SessionLog(Consumer<RunEvent> events, Supplier<Duration> clock) {
+    public SessionLog(Consumer<RunEvent> events, Supplier<Duration> clock) {
         this.events = events;
         this.clock = clock;
     }
 
-    /** Handles an event of a stream that the node initiated for an operation. */
-    void onActivity(Duration now, NodeId node, Request request, RangeStreamer.Event event) {
-        if (event instanceof Prepared prepared) {
-            onPrepared(now, node, request, prepared);
-        } else if (event instanceof SessionEnded end) {
-            onEnded(now, node, request, end);
+    /** Handles a translated event of a node, and passes on the start and the end of a session. Ignores other events. */
+    public void onEvent(RunEvent event) {
+        if (event instanceof RunEvent.SessionPrepared start) {
+            var known =
+                    open.putIfAbsent(new SessionKey(start.plan(), start.node(), start.peer()), new OpenSession(start));
+            if (known != null) {
+                known.begun++;
+            }
+            events.accept(start);
+        } else if (event instanceof RunEvent.FileProgressed file && !seesChunks) {
+            var session = open.get(new SessionKey(file.plan(), file.node(), file.peer()));
+            if (session != null) {
+                session.add(file);
+                onActivity(file.at(), session);
+            }
+        } else if (event instanceof RunEvent.SessionEnded end) {
+            onEnded(end);
         }
     }
 
-    private void onPrepared(Duration now, NodeId node, Request request, Prepared prepared) {
-        long total = prepared.bytesToReceive() + prepared.bytesToSend();
-        var known =
-                open.putIfAbsent(new Key(prepared.plan(), prepared.peer()), new OpenSession(request, node, now, total));
-        if (known != null) {
-            known.begun++;
-        }
-        events.accept(RunEvent.SessionPrepared.of(now, node, request.nodetoolName(), prepared.plan(), prepared));
-    }
-
-    private void onEnded(Duration now, NodeId node, Request request, SessionEnded end) {
-        var key = new Key(end.plan(), end.result().peer());
+    private void onEnded(RunEvent.SessionEnded end) {
+        var key = new SessionKey(end.plan(), end.node(), end.peer());
         var session = open.get(key);
-        var result = end.result();
-        var began = now;
-        List<Long> curve = List.of();
-        if (session != null) {
-            began = session.began;
-            onActivity(now, key.peer(), session);
-            if (session.begun == 1) { // with several sessions to one peer, a file cannot be attributed to one of them
-                session.curve.end(now.toMillis(), result.bytesSent() + result.bytesReceived());
-                curve = session.curve.points();
-            }
-            if (++session.over == session.begun) {
-                open.remove(key);
-            }
+        if (session == null) {
+            events.accept(end);
+            return;
         }
-        add(request, began, RunEvent.SessionEnded.of(now, node, request.nodetoolName(), end.plan(), result, curve));
+        onActivity(end.at(), session);
+        List<Long> curve = List.of();
+        if (session.begun == 1) { // with several sessions to one peer, a file cannot be attributed to one of them
+            session.curve.end(end.at().toMillis(), end.bytesSent() + end.bytesReceived());
+            curve = session.curve.points();
+        }
+        if (++session.over == session.begun) {
+            open.remove(key);
+        }
+        events.accept(end.with(curve, session.start.operationId()));
     }
 
-    private void add(Request request, Duration began, RunEvent.SessionEnded end) {
-        ended.computeIfAbsent(request.node(), any -> new ArrayList<>())
-                .add(new EndedSession(
-                        request,
-                        new RunResult.SessionRun(
-                                end.node(),
-                                end.peer(),
-                                end.state().name(),
-                                end.failure(),
-                                began,
-                                end.at(),
-                                end.filesSent(),
-                                end.filesReceived(),
-                                end.bytesSent(),
-                                end.bytesReceived(),
-                                end.retries(),
-                                end.plan())));
-        events.accept(end);
-    }
-
-    /** Fails the sessions whose initiating node is no longer running. */
+    /** Fails the sessions whose node is no longer running, and so cannot report their ends. */
     public void failSessionsOfStoppedNodes(Duration now, Predicate<NodeId> isRunning) {
-        end(now, session -> !isRunning.test(session.node), State.FAILED);
+        end(now, session -> !isRunning.test(session.start.node()), State.FAILED);
     }
 
     /** Records the progress of the sessions that are still open at the end of the run. */
@@ -153,51 +125,38 @@ public final class SessionLog implements NetworkObserver {
     }
 
     private void end(Duration now, Predicate<OpenSession> filter, State state) {
-        open.entrySet().removeIf(entry -> {
-            var session = entry.getValue();
+        open.values().removeIf(session -> {
             if (!filter.test(session)) {
                 return false;
             }
-            var end = new RunEvent.SessionEnded(
+            var start = session.start;
+            events.accept(new RunEvent.SessionEnded(
                     now,
-                    session.node,
-                    session.request.nodetoolName(),
-                    entry.getKey().plan(),
-                    entry.getKey().peer(),
+                    start.node(),
+                    start.operation(),
+                    start.plan(),
+                    start.peer(),
                     state,
-                    state == State.FAILED ? session.node + " stopped" : "",
+                    state == State.FAILED ? start.node() + " stopped" : "",
                     0,
                     session.sent,
                     0,
                     session.received,
                     0,
-                    session.curve.points());
-            add(session.request, session.began, end);
+                    session.curve.points(),
+                    start.operationId()));
             return true;
         });
     }
 
-    /** Returns the ended sessions of the operations that apply to the node. */
-    List<EndedSession> of(NodeId node) {
-        return ended.getOrDefault(node, List.of());
-    }
-
-    /** Returns all ended sessions. */
-    public List<RunResult.SessionRun> ended() {
-        return ended.values().stream()
-                .flatMap(List::stream)
-                .map(EndedSession::run)
-                .toList();
-    }
-
-    /** Returns the intervals during which a session waited for its peer. */
+    /** Returns the intervals during which a session waited for its peer. Accurate only for a network observer. */
     public List<Silence> silences() {
         return List.copyOf(silences);
     }
 
-    private void onActivity(Duration now, NodeId peer, OpenSession session) {
+    private void onActivity(Duration now, OpenSession session) {
         if (now.minus(session.lastActivity).compareTo(SILENCE_MIN) > 0) {
-            silences.add(new Silence(session.node, peer, session.lastActivity, now));
+            silences.add(new Silence(session.start.node(), session.start.peer(), session.lastActivity, now));
         }
         session.lastActivity = now;
     }
@@ -207,8 +166,8 @@ public final class SessionLog implements NetworkObserver {
     public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (!(message instanceof Chunk) && message instanceof StreamMessage streamMessage) {
             sessionOf(streamMessage, from, to)
-                    .filter(session -> session.node.equals(to))
-                    .ifPresent(session -> onActivity(clock.get(), from, session));
+                    .filter(session -> session.start.node().equals(to))
+                    .ifPresent(session -> onActivity(clock.get(), session));
         }
     }
 
@@ -217,6 +176,7 @@ public final class SessionLog implements NetworkObserver {
         return open.entrySet().stream()
                 .map(entry -> new Stream(
                         entry.getKey().plan(),
+                        entry.getKey().node(),
                         entry.getKey().peer(),
                         entry.getValue().curve.last()))
                 .toList();
@@ -225,7 +185,8 @@ public final class SessionLog implements NetworkObserver {
     @Override
     public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof Chunk chunk) {
-            sessionOf(chunk, from, to).ifPresent(session -> onChunk(clock.get(), from, to, session, chunk));
+            seesChunks = true;
+            sessionOf(chunk, from, to).ifPresent(session -> onChunk(clock.get(), from, session, chunk));
             return;
         }
         if (message instanceof Retry retry) {
@@ -251,16 +212,17 @@ public final class SessionLog implements NetworkObserver {
     }
 
     /** Counts sending a chunk as activity: a sender that can send is not waiting for its peer. */
-    private void onChunk(Duration now, NodeId from, NodeId to, OpenSession session, Chunk chunk) {
+    private void onChunk(Duration now, NodeId from, OpenSession session, Chunk chunk) {
         session.add(now, from, chunk);
-        if (session.node.equals(from)) {
-            onActivity(now, to, session);
+        if (session.start.node().equals(from)) {
+            onActivity(now, session);
         }
     }
 
     private Optional<OpenSession> sessionOf(StreamMessage streamMessage, NodeId from, NodeId to) {
         var id = streamMessage.session();
-        return Optional.ofNullable(open.get(new Key(id.plan(), from.equals(id.initiator()) ? to : from)));
+        return Optional.ofNullable(
+                open.get(new SessionKey(id.plan(), id.initiator(), from.equals(id.initiator()) ? to : from)));
     }
 
     private boolean shouldLog(NodeId from, NodeId to, StreamMessage streamMessage) {

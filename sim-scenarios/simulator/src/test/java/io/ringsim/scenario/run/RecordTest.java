@@ -46,7 +46,7 @@ class RecordTest {
 
         assertThat(of(RunEvent.ScenarioStarted.class))
                 .singleElement()
-                .satisfies(ring -> assertThat(ring.replication()).isEqualTo("NetworkTopologyStrategy dc1:3"));
+                .satisfies(ring -> assertThat(ring.replication()).hasToString("NetworkTopologyStrategy dc1:3"));
         assertThat(of(RunEvent.FaultStarted.class))
                 .extracting(fault -> fault.whom().toString())
                 .containsExactly("n1", "n1 | n7", "n4");
