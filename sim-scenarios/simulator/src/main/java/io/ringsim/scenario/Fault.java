@@ -70,6 +70,31 @@ public non-sealed interface Fault extends Step.Action, FaultPlugin {
         return List.of();
     }
 
+    /** Returns whether this step ends the other fault. */
+    default boolean ends(Fault other) {
+        return false;
+    }
+
+    /** Returns whether nothing can end the fault before its duration is over. */
+    default boolean hasFixedDuration() {
+        return false;
+    }
+
+    /** Returns the YAML key of the fault's duration. */
+    default String durationKey() {
+        return "for";
+    }
+
+    /** Returns whether the fault ends only when it has matched its number of messages. */
+    default boolean awaitsMessages() {
+        return false;
+    }
+
+    /** Returns whether the fault reports at its end if it had no effect, so that it must be ended with the run. */
+    default boolean reportsAtEnd() {
+        return false;
+    }
+
     /** Returns whether a step of the timeline can crash the node. */
     static boolean crashes(List<Step> timeline, NodeId node) {
         return timeline.stream().anyMatch(step -> step.action() instanceof Fault fault && fault.mayCrash(node));

@@ -13,7 +13,6 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.expectation.ReplicasAgree;
 import io.ringsim.scenario.expectation.WritesLost;
-import io.ringsim.scenario.fault.Heal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -73,9 +72,7 @@ final class Recoveries {
         }
         if (cause.action() instanceof Fault fault) {
             if (action instanceof Fault other) {
-                return other instanceof Heal
-                        ? fault.crashed().isEmpty() && fault.restarted().isEmpty() && !(fault instanceof Heal)
-                        : other.restarted().stream().anyMatch(fault.crashed()::contains);
+                return other.ends(fault);
             }
             return fault.restartAfter().isEmpty()
                     && dead(recovery).filter(fault.crashed()::contains).isPresent();

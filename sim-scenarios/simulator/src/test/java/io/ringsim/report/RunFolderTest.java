@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Feature;
 import com.google.common.jimfs.Jimfs;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.log.RunListener.Progress;
 import io.ringsim.scenario.log.RunResult.Verdict;
 import java.io.IOException;
@@ -279,6 +281,24 @@ class RunFolderTest {
 
         assertThat(read.invariants()).isNotEmpty().allMatch(check -> check.examined() == check.checks());
         assertThat(read.expectations()).isNotEmpty().allMatch(one -> one.passed() && !one.failsRun());
+    }
+
+    @Test
+    void readsEarlyFaultsWithoutTargetsAndImpacts() throws IOException {
+        var folder = write(Samples.grown(3, 1, 4, 7), "");
+        var verdict = folder.resolve("verdict.json");
+        Files.writeString(
+                verdict, Files.readString(verdict).replaceAll(",\\s*\"(target|impact|injection)\": \".*\"", ""));
+        Files.writeString(
+                folder.resolve("events.ndjson"),
+                "{'at':'PT1S','kind':'fault','detail':'n2','fault':'crash','whom':'n2'}\n".replace('\'', '"'));
+
+        var read = RunFolder.read(folder);
+
+        assertThat(read.result().faults()).hasSize(3);
+        assertThat(read.recording().faults())
+                .singleElement()
+                .matches(fault -> fault.had(Impact.STOPPED, new NodeId("n2")));
     }
 
     @Test

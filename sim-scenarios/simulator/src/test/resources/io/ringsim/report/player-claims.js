@@ -25,7 +25,7 @@
     nodes: [node('a', 0, 0), node('b', 0, 64), node('c', 1, 128), node('d', 1, 192, false)],
     states: [[1000, 'd', 'JOINING'], [5000, 'd', 'NORMAL']], sessions: [], violations: [], beliefs: [[2200, 'a', 'b c', 1], [3300, 'a', 'b c', 0]],
     operations: [{ name: 'bootstrap', node: 'd', dead: '', start: 1000, end: 5000, outcome: 'completed', reason: '' }],
-    faults: [{ kind: 'partition', nodes: 'a b -> c', detail: '', start: 2000, end: 3000 }],
+    faults: [{ kind: 'partition', impact: 'partition', nodes: 'a b -> c', detail: '', start: 2000, end: 3000 }],
   });
   const first = $placement.ringAt(run, 0);
   check('replicas are in different racks', first.entries.map((_, k) => $placement.replicas(run, { entries: first.entries, racks: new Map([['dc1', new Set(['r1', 'r2'])]]) }, k)), [[0, 2], [1, 2], [2, 0]]);
@@ -53,7 +53,7 @@
 
   const titles = more => $timeline.milestonesOf($run.readRun({ ...run, operations: [], beliefs: [], states: [[2500, 'a', 'LEFT']], ...more })).map(milestone => milestone.title);
   check('a partition heals although a node has left', titles({ faults: [{ ...run.faults[0], end: 9000 }] })[2], 'a and b are reconnected to c');
-  check('a fault on a removed node has no effect', titles({ faults: [{ kind: 'slow-disk', nodes: 'a', detail: 'a', start: 5000, end: 9000 }] })[1], 'The slow-disk fault has no effect');
+  check('a fault on a removed node has no effect', titles({ faults: [{ kind: 'slow-disk', impact: 'disk', nodes: 'a', detail: 'a', start: 5000, end: 9000 }] })[1], 'The slow-disk fault has no effect');
   const streams = ['d', 'b'].map(from => ({ from, to: 'c', start: 0, end: 2500, failure: 'failed' }));
   check('the session with a faulty peer explains a failure', $run.failedSession(run, streams).from, 'b');
 

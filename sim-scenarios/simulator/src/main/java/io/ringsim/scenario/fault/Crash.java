@@ -25,7 +25,8 @@ public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) impleme
             NAME,
             MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("restart_after", "time"),
             Crash::read,
-            Crash::generate);
+            Crash::generate,
+            true);
 
     public Crash {
         nodes = List.copyOf(nodes);
@@ -79,6 +80,11 @@ public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) impleme
         return Impact.STOPPED;
     }
 
+    @Override
+    public String durationKey() {
+        return "restart_after";
+    }
+
     /** Records a separate fault for each node, because each can be restarted on its own. */
     @Override
     public void inject(FaultContext context) {
@@ -95,11 +101,6 @@ public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) impleme
         }
         crashed.forEach(node -> context.recordStart(
                 new Crash(node.id(), restartAfter), node.id().toString(), restartAfter, () -> start(node)));
-    }
-
-    /** Returns whether this fault targets exactly the given node. */
-    boolean targetsOnly(NodeId node) {
-        return nodes.equals(List.of(node));
     }
 
     static void start(SimulatedNode crashed) {

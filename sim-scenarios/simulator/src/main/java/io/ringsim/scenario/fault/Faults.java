@@ -68,6 +68,14 @@ public final class Faults {
         return kind.generator().apply(faultDraw);
     }
 
+    /** Returns the names of the kinds for which a list of nodes gives one fault, instead of one step per node. */
+    public static List<String> takingNodeLists() {
+        return KINDS.values().stream()
+                .filter(FaultKind::takesNodeList)
+                .map(FaultKind::name)
+                .toList();
+    }
+
     public static List<String> names() {
         return PLUGINS.names();
     }

@@ -35,7 +35,12 @@ public record Heal() implements Fault {
     }
 
     @Override
+    public boolean ends(Fault other) {
+        return other.crashed().isEmpty() && other.restarted().isEmpty() && !other.hasFixedDuration() && !equals(other);
+    }
+
+    @Override
     public void inject(FaultContext context) {
-        context.end(fault -> !(fault instanceof Crash || fault instanceof StuckDisk || fault instanceof HungDisk));
+        context.end(this::ends);
     }
 }

@@ -88,6 +88,11 @@ public record HungDisk(NodeId node, int changes, Duration duration) implements F
     }
 
     @Override
+    public boolean hasFixedDuration() {
+        return true;
+    }
+
+    @Override
     public void inject(FaultContext context) {
         context.find(this, node).ifPresent(found -> {
             var cancel = found.disk().hang(changes, duration);

@@ -47,8 +47,13 @@ public record Restart(NodeId node) implements Fault {
     }
 
     @Override
+    public boolean ends(Fault other) {
+        return other.crashed().contains(node);
+    }
+
+    @Override
     public void inject(FaultContext context) {
-        if (!context.end(fault -> fault instanceof Crash crash && crash.targetsOnly(node))) {
+        if (!context.end(this::ends)) {
             context.find(this, node).ifPresent(Crash::start);
         }
     }

@@ -58,6 +58,11 @@ public record StuckDisk(NodeId node, Duration duration) implements Fault {
     }
 
     @Override
+    public boolean hasFixedDuration() {
+        return true;
+    }
+
+    @Override
     public void inject(FaultContext context) {
         context.find(this, node).ifPresent(found -> {
             found.disk().stall(duration);

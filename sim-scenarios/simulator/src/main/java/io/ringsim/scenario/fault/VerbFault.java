@@ -136,9 +136,14 @@ public record VerbFault(
         return delay;
     }
 
-    /** Returns whether the fault is one that ends only when it has matched its number of messages. */
-    public static boolean awaitsMessages(Fault fault) {
-        return fault instanceof VerbFault targeted && targeted.next.isPresent() && targeted.duration.isEmpty();
+    @Override
+    public boolean awaitsMessages() {
+        return next.isPresent() && duration.isEmpty();
+    }
+
+    @Override
+    public boolean reportsAtEnd() {
+        return true;
     }
 
     @Override

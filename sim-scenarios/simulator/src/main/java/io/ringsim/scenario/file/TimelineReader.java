@@ -120,7 +120,8 @@ final class TimelineReader {
                 .map(value -> value instanceof Yaml.Scalar name ? name.text() : "")
                 .toList();
         boolean hasGroup = names.stream().anyMatch(known::isGroup);
-        boolean isList = target.orElse(null) instanceof Yaml.Sequence && (ifPresent || !is(step, "fault", "crash"));
+        boolean isList = target.orElse(null) instanceof Yaml.Sequence
+                && (ifPresent || Faults.takingNodeLists().stream().noneMatch(kind -> is(step, "fault", kind)));
         var perNode = hasGroup || isList
                 ? known.targets(target.orElseThrow(), "node").orElse(List.of()).stream()
                         .map(node -> step.with("node", node.value()))

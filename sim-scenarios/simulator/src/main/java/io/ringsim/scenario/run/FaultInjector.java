@@ -11,12 +11,8 @@ import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.availability.RingHealth;
-import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.CustomFault;
 import io.ringsim.scenario.fault.Faults;
-import io.ringsim.scenario.fault.HungDisk;
-import io.ringsim.scenario.fault.StuckDisk;
-import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.log.RunEvent.FaultStarted;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.InjectedFault;
@@ -53,7 +49,7 @@ final class FaultInjector implements FaultContext {
 
         /** Returns false for a permanent crash, which does not prevent the ring from settling. */
         private boolean disturbs() {
-            return endsAt.isPresent() || !(fault instanceof Crash);
+            return endsAt.isPresent() || fault.crashed().isEmpty();
         }
     }
 
@@ -180,7 +176,7 @@ final class FaultInjector implements FaultContext {
 
     /** Throws if the handle of a fault cannot end it. */
     static void requireAdjustable(Step.Action fault) {
-        if (fault instanceof StuckDisk || fault instanceof HungDisk) {
+        if (fault instanceof Fault builtIn && builtIn.hasFixedDuration()) {
             throw new IllegalArgumentException(
                     "the duration of " + fault.name() + " cannot be changed; set it with for: in its options");
         }
@@ -295,7 +291,7 @@ final class FaultInjector implements FaultContext {
 
     /** Logs the end of the faults that are still active when the run ends. */
     void close() {
-        end(VerbFault.class::isInstance); // reports those that matched no message
+        end(Fault::reportsAtEnd);
         active.forEach(one -> log.faultEnded(ring.now(), one.start));
         active.clear();
     }

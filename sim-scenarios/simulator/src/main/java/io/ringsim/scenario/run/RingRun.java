@@ -30,7 +30,6 @@ import io.ringsim.scenario.check.StrictSources;
 import io.ringsim.scenario.check.availability.AvailabilityChecker;
 import io.ringsim.scenario.check.availability.RingHealth;
 import io.ringsim.scenario.check.membership.MembershipChecks;
-import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.scenario.log.RunListener;
@@ -583,9 +582,9 @@ final class RingRun implements AutoCloseable {
 
     /** Waits a limited time for the faults with {@code next:} to match their messages, and then ends them. */
     private void awaitMessageFaults() {
-        if (faults.isActive(VerbFault::awaitsMessages)) {
-            ring.runUntil(() -> !faults.isActive(VerbFault::awaitsMessages) || isInterrupted(), MESSAGE_WAIT_MAX);
-            faults.end(VerbFault::awaitsMessages);
+        if (faults.isActive(Fault::awaitsMessages)) {
+            ring.runUntil(() -> !faults.isActive(Fault::awaitsMessages) || isInterrupted(), MESSAGE_WAIT_MAX);
+            faults.end(Fault::awaitsMessages);
         }
     }
 

@@ -10,7 +10,6 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.check.InvariantChecks;
-import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.SimulatedRing;
@@ -71,16 +70,17 @@ final class RunClients {
     }
 
     private static boolean mayMissWrites(Step.Action action) {
-        return action instanceof Crash crash
-                ? crash.restartAfter().isPresent()
-                : action instanceof Fault || action instanceof OperatorAction.DrainAndRestart;
+        return action instanceof Fault fault
+                ? fault.crashed().isEmpty() || fault.restartAfter().isPresent()
+                : action instanceof OperatorAction.DrainAndRestart;
     }
 
     /** Returns whether crashes are the only faults, so that all messages between running nodes are delivered. */
     static boolean hasOnlyCrashes(Scenario scenario) {
         return scenario.model().network().loss() == 0
                 && scenario.timeline().stream()
-                        .noneMatch(step -> step.action() instanceof Fault && !(step.action() instanceof Crash));
+                        .noneMatch(step -> step.action() instanceof Fault fault
+                                && fault.crashed().isEmpty());
     }
 
     RingClients clients() {

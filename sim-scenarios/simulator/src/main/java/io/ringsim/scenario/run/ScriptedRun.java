@@ -11,7 +11,6 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
-import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.file.StepReader;
 import io.ringsim.scenario.file.StepText;
 import io.ringsim.scenario.log.RunListener;
@@ -145,7 +144,7 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
         FaultInjector.requireAdjustable(injection.action());
         beforeStep();
         var lasted = ring.now().plus(delay).minus(injection.at());
-        var key = injection.action() instanceof Crash ? "restart_after" : "for";
+        var key = injection.action() instanceof Fault fault ? fault.durationKey() : "for";
         var limited = read(injection.keys(), key + "=" + Units.formatDuration(lasted.isZero() ? INSTANT : lasted))
                 .get(0);
         for (var fault : injection.started()) {

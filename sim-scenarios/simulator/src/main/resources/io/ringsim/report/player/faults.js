@@ -1,6 +1,6 @@
 import { duration, list } from './format.js';
 
-/** Describes faults for the timeline, the lanes and the sequence diagram. */
+/** Describes faults for the timeline, the lanes and the sequence diagram. A kind that has no entry is described by its name and detail. */
 
 /** Extracts a fault's magnitude from its detail: "20.0% on every link" becomes "20 %". */
 const amount = fault => fault.detail.replace(/ on .*/, '').replace(/^([\d.]+)%$/, (_, number) => `${Number(number)}\u00a0%`);

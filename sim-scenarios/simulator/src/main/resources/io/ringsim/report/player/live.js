@@ -33,7 +33,7 @@ export function rejectionReason(run, fault, nodes, others) {
   if (fault === 'crash' && down.length === nodes.length) return `${list(nodes)} ${are} already down.`;
   if (fault === 'restart' && !down.length) return `${list(nodes)} ${are} running.`;
   if (fault === 'cut' && others.length && others.every(id => nodes.includes(id))) return 'Choose different nodes for the other side of the partition.';
-  const heals = activeFaults(run, run.end).some(each => each.kind !== 'crash');
+  const heals = activeFaults(run, run.end).some(each => each.impact !== 'stopped');
   return fault === 'heal' && !heals ? 'There is no fault to heal. Use Start node for a crashed node.' : '';
 }
 

@@ -72,12 +72,12 @@ export const movedInAll = (run, t) => sum(run.sessions, session => moved(session
 export const running = (run, t) => run.sessions.filter(session => session.start <= t && t < session.end);
 export const activeFaults = (run, t) => run.faults.filter(fault => !fault.moot && fault.start <= t && t < fault.end);
 export const isDown = (run, id, t) => downAt(run, t).has(id);
-export const isCut = fault => fault.kind === 'partition' || fault.kind === 'hold';
+export const isCut = fault => fault.impact === 'partition' || fault.impact === 'hold';
 
 /** Returns the nodes that are down at the given time. The last result is cached, because all views query the same time. */
 export function downAt(run, t) {
   if (run.down?.t !== t) {
-    const crashes = activeFaults(run, t).filter(fault => fault.kind === 'crash' || fault.kind === 'down');
+    const crashes = activeFaults(run, t).filter(fault => fault.impact === 'stopped' || fault.impact === 'down');
     const stopped = run.operations.filter(o => o.name === 'restart' && o.start <= t && t <= o.end && stateOf(run, { id: o.node }, t) === 'DRAINED');
     run.down = { t, nodes: new Set([...crashes.flatMap(fault => fault.a), ...stopped.map(o => o.node)]) };
   }

@@ -173,10 +173,10 @@ function addFault(run, fault, add) {
     : fault.a.includes(session.from) || fault.a.includes(session.to);
   const hit = run.sessions.findIndex(session => session.start <= fault.start && fault.start < session.end + 1 && isHit(session));
   add(fault.start, 7, begins, means || '', { fault: true, cause: CAUSE.fault, session: hit < 0 ? undefined : hit });
-  if (fault.kind === 'crash') addFailureDetection(run, fault, add);
+  if (fault.impact === 'stopped') addFailureDetection(run, fault, add);
   if (fault.end > fault.start && isBack) {
     const weight = run.live ? MINOR : isCut(fault) ? 6 : 5.5; // a user who healed the fault expects a separate entry
-    add(fault.end, weight, ends, hit >= 0 && fault.kind === 'partition' ? 'Streaming resumes at the next TCP retransmission' : '');
+    add(fault.end, weight, ends, hit >= 0 && fault.impact === 'partition' ? 'Streaming resumes at the next TCP retransmission' : '');
   }
 }
 
