@@ -14,19 +14,6 @@ public interface SimulatedMembershipLayer extends MembershipLayer {
      */
     void preload(Collection<Endpoint> endpoints);
 
-    /** Returns whether preloaded nodes still have to form a cluster when they start. */
-    default boolean needsClusterFormation() {
-        return false;
-    }
-
-    /**
-     * Pauses the parts of a node's membership that run outside the node's own actors. Returns the action that resumes
-     * them.
-     */
-    default Runnable pause(NodeId node) {
-        return () -> {};
-    }
-
     /** Returns the states that a node's gossiper knows, in name order. Empty if it runs no Cassandra gossip. */
     default List<GossipState> statesKnownBy(NodeId node) {
         return List.of();

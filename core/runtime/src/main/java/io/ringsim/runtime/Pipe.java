@@ -46,7 +46,7 @@ final class Pipe {
         var taken = new byte[Math.min(bytes.remaining(), CAPACITY - size)];
         bytes.get(taken);
         if (taken.length > 0) {
-            network.corruptIfDue(reader, taken);
+            network.corruptIfDue(writer.host(), reader, taken);
             size += taken.length;
             unsent.add(taken);
             transmit();

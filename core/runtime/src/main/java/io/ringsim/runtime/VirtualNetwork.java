@@ -55,6 +55,23 @@ public final class VirtualNetwork {
          * @return the time until delivery in nanoseconds, including any retransmissions
          */
         long transit(String from, String to, int bytes);
+
+        /**
+         * Checks whether a link holds back all data in one direction. Call {@link VirtualNetwork#resumeHeld} when that
+         * ends. False by default.
+         */
+        default boolean isHeld(String from, String to) {
+            return false;
+        }
+
+        /**
+         * Decides whether a packet that is sent now arrives with a flipped bit. False by default.
+         *
+         * @param port the receiver's port
+         */
+        default boolean corrupts(String from, String to, int port) {
+            return false;
+        }
     }
 
     private record Link(String from, String to) {}
@@ -216,7 +233,8 @@ public final class VirtualNetwork {
         };
     }
 
-    private void resumeHeld() {
+    /** Sends the data that was held back on links that no longer {@linkplain Links#isHeld hold} it. */
+    public void resumeHeld() {
         var waiting = List.copyOf(held);
         held.clear();
         waiting.forEach(Pipe::resume);
@@ -233,10 +251,14 @@ public final class VirtualNetwork {
         return world;
     }
 
-    /** Applies {@link #corrupt} to a segment that is about to be sent. */
-    void corruptIfDue(VirtualSocketChannel reader, byte[] segment) {
-        if (bytesBeforeCorruption.isEmpty() || !(reader.getLocalAddress() instanceof InetSocketAddress to)) {
+    /** Applies {@link #corrupt} and {@link Links#corrupts} to a segment that is about to be sent. */
+    void corruptIfDue(String from, VirtualSocketChannel reader, byte[] segment) {
+        if ((bytesBeforeCorruption.isEmpty() && links == null)
+                || !(reader.getLocalAddress() instanceof InetSocketAddress to)) {
             return;
+        }
+        if (links != null && links.corrupts(from, reader.host(), to.getPort())) {
+            bytesBeforeCorruption.put(to, random.nextLong(segment.length));
         }
         var intact = bytesBeforeCorruption.remove(to);
         if (intact != null && intact < segment.length) {
@@ -266,7 +288,7 @@ public final class VirtualNetwork {
     }
 
     boolean isHeld(String from, String to) {
-        return linkStates.get(new Link(from, to)) == State.HELD;
+        return linkStates.get(new Link(from, to)) == State.HELD || (links != null && links.isHeld(from, to));
     }
 
     /** Registers a pipe to be resumed when its link is released. */

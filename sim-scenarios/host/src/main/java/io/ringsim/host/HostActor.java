@@ -105,6 +105,7 @@ final class HostActor extends AbstractBehavior<Command> {
     private final NodeStartup starts;
     private final FoundingNodes founders;
     private final HostDisks disks;
+    private final NodeHooks hooks;
     private final Optional<ActorRef<Object>> supervisor;
     private final HostedNodes nodes;
     private final Optional<CqlListeners> listeners;
@@ -144,6 +145,7 @@ final class HostActor extends AbstractBehavior<Command> {
         this.settings = settings;
         this.supervisor = supervisor;
         this.disks = parts.disks();
+        this.hooks = parts.nodes();
         this.starts = new NodeStartup(settings, disks, system);
         this.layer = ClusterLayer.create(
                 context,
@@ -256,12 +258,13 @@ final class HostActor extends AbstractBehavior<Command> {
         } catch (IOException failed) {
             getContext().getLog().error("{} cannot start: {}", node, failed.getMessage());
             nodes.failedToStart(node, String.valueOf(failed.getMessage()));
+            hooks.onStopped(node, Optional.of(String.valueOf(failed.getMessage())));
         }
     }
 
     private void spawn(NodeId node, NodeSettings own) {
         var watcher = getContext().messageAdapter(Node.Event.class, NodeEvent::new);
-        var actor = getContext().spawn(Node.create(own, wiring, watcher), node.value());
+        var actor = getContext().spawn(hooks.node(own, wiring, watcher), node.value());
         getContext().watch(actor);
         nodes.started(node, actor);
         flushFailures.remove(node);
@@ -297,6 +300,7 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onJoinAttempted(HostJoin.JoinResult attempt) {
+        hooks.onJoinAttempted(attempt.node(), attempt.outcome());
         nodes.problem(attempt.node(), attempt.problem());
         publishNodeChanges();
         return this;
@@ -317,6 +321,7 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onNodeEvent(Node.Event event) {
+        hooks.onEvent(event);
         nodes.onEvent(event);
         if (event instanceof Node.ModeChanged changed) {
             var node = changed.node();
@@ -638,6 +643,7 @@ final class HostActor extends AbstractBehavior<Command> {
         var reason = String.valueOf(failed.cause().getMessage());
         getContext().getLog().error("{} stopped: {}", ended.get(), reason);
         nodes.problem(ended.get(), Optional.of(reason));
+        hooks.onStopped(ended.get(), Optional.of(reason));
         publishNodeChanges();
         return this;
     }
@@ -648,7 +654,7 @@ final class HostActor extends AbstractBehavior<Command> {
             join = null;
             joinOnceAllLoaded();
         }
-        ended(terminated.getRef());
+        ended(terminated.getRef()).ifPresent(node -> hooks.onStopped(node, Optional.empty()));
         publishNodeChanges();
         return this;
     }

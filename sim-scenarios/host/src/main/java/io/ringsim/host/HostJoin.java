@@ -28,7 +28,7 @@ final class HostJoin {
     }
 
     /** The result of a node's latest attempt to join. The problem is empty if the node joined. */
-    record JoinResult(NodeId node, Optional<String> problem) {}
+    record JoinResult(NodeId node, Operation.Outcome outcome, Optional<String> problem) {}
 
     interface Command {}
 
@@ -118,12 +118,12 @@ final class HostJoin {
                                     "{}; run 'ringsim admin repair --node {}' once all nodes are up",
                                     data,
                                     data.replica()));
-            owner.tell(new JoinResult(candidate.node(), Optional.empty()));
+            owner.tell(new JoinResult(candidate.node(), outcome, Optional.empty()));
             context.unwatch(candidate.actor());
             return next(rest);
         }
         var reason = withRemedy(outcome.reason(), candidate.node());
-        owner.tell(new JoinResult(candidate.node(), Optional.of(reason)));
+        owner.tell(new JoinResult(candidate.node(), outcome, Optional.of(reason)));
         var retry = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : retryAfter;
         if (!reason.equals(logged)) {
             context.getLog()

@@ -36,7 +36,8 @@ public record HostParts(
         BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
         Interceptor interceptor,
         Supplier<String> gcInspector,
-        CqlHooks cql) {
+        CqlHooks cql,
+        NodeHooks nodes) {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(90);
 
     /** Creates the parts of a host that does not own its JVM, and so leaves garbage collections to the owner. */
@@ -53,15 +54,20 @@ public record HostParts(
                 membership,
                 interceptor,
                 () -> "skipped: only ringsim node monitors its JVM",
-                CqlHooks.NONE);
+                CqlHooks.NONE,
+                NodeHooks.NONE);
     }
 
     public HostParts withGcInspector(Supplier<String> start) {
-        return new HostParts(disks, watch, network, membership, interceptor, start, cql);
+        return new HostParts(disks, watch, network, membership, interceptor, start, cql, nodes);
     }
 
     public HostParts with(CqlHooks hooks) {
-        return new HostParts(disks, watch, network, membership, interceptor, gcInspector, hooks);
+        return new HostParts(disks, watch, network, membership, interceptor, gcInspector, hooks, nodes);
+    }
+
+    public HostParts with(NodeHooks hooks) {
+        return new HostParts(disks, watch, network, membership, interceptor, gcInspector, cql, hooks);
     }
 
     /** Returns parts without decorators. */

@@ -126,6 +126,17 @@ public record HostSettings(
                     OptionalInt.empty());
         }
 
+        /**
+         * Returns a copy with other token settings.
+         *
+         * @param count the number of tokens of each node, at least 1
+         * @param replicas the number of replicas per datacenter for which tokens are allocated, or 0 for random tokens
+         * @throws IllegalArgumentException if a value is out of range
+         */
+        public Joining withTokens(int count, int replicas) {
+            return new Joining(bootstrap, seed, count, replicas, retry, replaced, initialHosts);
+        }
+
         /** {@return a copy for a seed host, which takes part in founding a new ring} */
         public Joining asSeed() {
             return new Joining(bootstrap, true, tokens, allocateFor, retry, replaced, initialHosts);

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 
 /** Creates the subsystems of a host's nodes. Thread-safe, because each node calls it from its own actor. */
 final class HostWiring implements Subsystems {
@@ -78,7 +79,7 @@ final class HostWiring implements Subsystems {
         launches.put(
                 node,
                 new Launch(
-                        StartupLog.begin(node, Clock.of(system), entry -> {}),
+                        StartupLog.begin(node, Clock.of(system), parts.nodes()::onStartupStep),
                         Optional.of(settings.ring().cluster()),
                         tokens,
                         origin,
@@ -100,8 +101,13 @@ final class HostWiring implements Subsystems {
     }
 
     @Override
+    public void expose(NodeId self, Supplier<Node.State> state) {
+        parts.nodes().expose(self, state);
+    }
+
+    @Override
     public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-        var store = node.spawn(Storage.create(store(node.getSystem(), self), startupLog(self)), "store");
+        var store = node.spawn(parts.nodes().store(self, store(node.getSystem(), self), startupLog(self)), "store");
         stores.put(self, store);
         return store;
     }
@@ -154,7 +160,7 @@ final class HostWiring implements Subsystems {
                         settings.ring().partitioner(),
                         () -> agreedKeyspaces(self.node()),
                         layer::endpoints));
-        return node.spawn(Streamer.create(links.channels().map(setup::with).orElse(setup)), "streamer");
+        return parts.nodes().streamer(node, links.channels().map(setup::with).orElse(setup));
     }
 
     /** Records the latest state of a running node, for its streamer. */

@@ -8,11 +8,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import io.ringsim.node.MembershipObserver;
 import io.ringsim.node.Node;
-import io.ringsim.node.NodeSettings;
-import io.ringsim.node.Subsystems;
-import io.ringsim.spi.Membership;
 import io.ringsim.storage.StoreNotOpened;
 import io.ringsim.workload.Clients;
 import java.util.function.BiConsumer;
@@ -29,13 +25,11 @@ final class Guardian extends AbstractBehavior<Guardian.Command> {
     /**
      * Starts a node and passes its reference to {@code started}.
      *
-     * @param membershipListener is called synchronously with each membership event that the node receives
+     * @param node creates the behavior from the actor that receives its events
      */
     record Spawn(
             String name,
-            NodeSettings settings,
-            Subsystems subsystems,
-            Consumer<Membership.Event> membershipListener,
+            Function<ActorRef<Node.Event>, Behavior<Node.Command>> node,
             Consumer<ActorRef<Node.Command>> started)
             implements Command {}
 
@@ -100,8 +94,7 @@ final class Guardian extends AbstractBehavior<Guardian.Command> {
 
     private Behavior<Command> onSpawn(Spawn spawn) {
         var watcher = getContext().messageAdapter(Node.Event.class, WrappedNodeEvent::new);
-        var behavior = Node.create(spawn.settings(), spawn.subsystems(), watcher);
-        var node = getContext().spawn(MembershipObserver.intercept(behavior, spawn.membershipListener()), spawn.name());
+        var node = getContext().spawn(spawn.node().apply(watcher), spawn.name());
         getContext().watch(node);
         spawn.started().accept(node);
         return this;

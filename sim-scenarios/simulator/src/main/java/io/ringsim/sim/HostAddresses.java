@@ -2,63 +2,112 @@ package io.ringsim.sim;
 
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.network.simulated.Route;
-import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.VirtualNetwork;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns an IP address to each node's host, and routes the hosts' TCP connections over the links of the ring's
- * simulated network.
+ * Assigns an IP address to each host, and routes the TCP connections between hosts over the links of the ring's
+ * simulated network, with their latency, bandwidth and faults. Clients reach every host without faults.
  */
-final class HostAddresses implements VirtualNetwork.Links {
-    /** A TCP segment between two hosts of the Akka cluster. */
+final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
+    /** A TCP segment between two hosts. */
     record Segment(long wireBytes) implements WireMessage {
         @Override
         public String kind() {
-            return "Akka";
+            return "TCP";
         }
     }
 
     private record Direction(String from, String to) {}
 
-    private static final Channel<Segment> CHANNEL = new Channel<>("akka", Segment.class, Channel.Guarantee.RELIABLE);
+    private static final Channel<Segment> CHANNEL = new Channel<>("tcp", Segment.class, Channel.Guarantee.RELIABLE);
     private static final int HEADERS = 52; // IP and TCP headers, in bytes
+    private static final long CLIENT_LATENCY_NANOS = 200_000;
 
-    private final SimulatedNetwork network;
-    private final List<NodeId> nodes = new ArrayList<>();
-    private final Map<Direction, Route<Segment>> routes = new LinkedHashMap<>();
+    private final SimulatedRing ring;
 
-    HostAddresses(SimulatedNetwork network) {
-        this.network = network;
+    /** The first node of the host at each address, in the order of the hosts. Its links are those of the host. */
+    private final Map<String, NodeId> nodes = new LinkedHashMap<>();
+
+    private final Map<Direction, Route<Segment>> routes = new HashMap<>();
+
+    /** The time until which the network interface of each host is sending, in nanoseconds. */
+    private final Map<String, Long> sendingUntil = new HashMap<>();
+
+    private HostAddresses(SimulatedRing ring) {
+        this.ring = ring;
     }
 
-    /** Returns the address of a node's host, which stays the same across restarts. */
-    String of(NodeId node) {
-        if (!nodes.contains(node)) {
-            nodes.add(node);
-        }
-        int number = nodes.indexOf(node) + 1;
-        return "10.0." + (number >> 8) + "." + (number & 255);
+    static HostAddresses install(SimulatedRing ring) {
+        var addresses = new HostAddresses(ring);
+        ring.simulation().network().follow(addresses);
+        ring.network().observe(addresses);
+        return addresses;
     }
 
-    private NodeId nodeAt(String address) {
-        var parts = address.split("\\.", -1);
-        return nodes.get((Integer.parseInt(parts[2]) << 8) + Integer.parseInt(parts[3]) - 1);
+    /** Returns the address of a new host. */
+    String add(NodeId firstNode) {
+        int number = nodes.size() + 1;
+        var address = "10.0." + (number >> 8) + "." + (number & 255);
+        nodes.put(address, firstNode);
+        return address;
+    }
+
+    List<String> first(int count) {
+        return nodes.keySet().stream().limit(count).toList();
+    }
+
+    private @Nullable Route<Segment> route(String from, String to) {
+        var sender = nodes.get(from);
+        var receiver = nodes.get(to);
+        return sender == null || receiver == null || sender.equals(receiver)
+                ? null
+                : routes.computeIfAbsent(
+                        new Direction(from, to), any -> ring.network().route(sender, receiver, CHANNEL));
     }
 
     @Override
     public boolean isCut(String from, String to) {
-        return network.isCut(nodeAt(from), nodeAt(to));
+        var route = route(from, to);
+        return route != null && route.isCut();
+    }
+
+    @Override
+    public boolean isHeld(String from, String to) {
+        var route = route(from, to);
+        return route != null && route.isHeld();
+    }
+
+    @Override
+    public void released() {
+        ring.simulation().network().resumeHeld();
+    }
+
+    /** Only file content is corrupted, as in the model of the network. */
+    @Override
+    public boolean corrupts(String from, String to, int port) {
+        var route = port == HostConfigs.STREAM_PORT ? route(from, to) : null;
+        return route != null && route.corrupts();
     }
 
     @Override
     public long transit(String from, String to, int bytes) {
-        return routes.computeIfAbsent(new Direction(from, to), way -> network.route(nodeAt(from), nodeAt(to), CHANNEL))
-                .transit(new Segment(HEADERS + bytes));
+        var route = route(from, to);
+        if (route == null) {
+            return CLIENT_LATENCY_NANOS;
+        }
+        long now = ring.simulation().clock().nanos();
+        long sending =
+                (long) ((HEADERS + bytes) * 1e9 / ring.settings().network().egress());
+        long sent = Math.max(now, sendingUntil.getOrDefault(from, now)) + sending;
+        sendingUntil.put(from, sent);
+        return sent - now + route.transit(new Segment(HEADERS + bytes));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 public enum MembershipKind {
     /** A lightweight model of Akka Cluster with Distributed Data. */
     CLUSTER,
-    /** Real Akka Cluster, with one actor system per node. Much slower than the model. */
+    /** Whole hosts, one per node, with real Akka Cluster. Much slower than the model, and needs the Java agent. */
     AKKA_CLUSTER,
     /** Cassandra's gossip protocol (Syn, Ack, Ack2). */
     GOSSIP;

@@ -77,9 +77,13 @@ public interface NodeDisk {
     /** {@return a description of the first file found corrupt on reading, or empty if there is none} */
     Optional<String> damage();
 
-    /** Simulates a power loss: data that was not fsynced is lost. */
+    /**
+     * Called when the node's process has ended.
+     *
+     * @param isPowerLoss whether data that was not fsynced is lost
+     */
     @API(status = API.Status.INTERNAL)
-    void crash();
+    void release(boolean isPowerLoss);
 
     /**
      * Corrupts data files. With real rows, bits are flipped permanently in randomly chosen SSTables. On a size-only
@@ -120,7 +124,7 @@ public interface NodeDisk {
 
     /**
      * Freezes the disk in the middle of its work. From then on no write reaches the disk and no operation completes,
-     * until the next {@link #crash}. A size-only disk stalls immediately instead.
+     * until the process ends. A size-only disk stalls immediately instead.
      *
      * @param changes the number of file creations, renames, deletions and directory syncs that still succeed
      * @param duration the virtual time for which a size-only disk stalls

@@ -25,6 +25,10 @@ final class NodeDisks {
     private static final long MEMORY = 4L << 20;
 
     private final RingDesign design;
+
+    /** Whether the disks have a storage engine. A host always needs one, for its own records. */
+    private final boolean hasEngine;
+
     private final TokenRing members;
     private final StorageSettings settings;
     private final Simulation simulation;
@@ -33,6 +37,7 @@ final class NodeDisks {
 
     NodeDisks(RingDesign design, RingSettings ring, Simulation simulation) {
         this.design = design;
+        this.hasEngine = design.hasRows() || ring.membership() == MembershipKind.AKKA_CLUSTER;
         this.members = design.ring();
         this.settings = ring.storage();
         this.simulation = simulation;
@@ -48,7 +53,7 @@ final class NodeDisks {
                         .withMemory(MEMORY)
                         .withEntireSSTables(settings.model().entireSSTables()),
                 tables,
-                !design.tables().isEmpty(),
+                design.tables().stream().map(RingDesign.Table::id).toList(),
                 bytes -> ring.costs().readNanos(bytes, ring.storage()));
     }
 
@@ -88,7 +93,7 @@ final class NodeDisks {
                 new SizedDisk(store, NodeRecord.NEW, queue),
                 settings.withCapacity(settings.capacityOf(node)),
                 simulation.clock());
-        if (!design.hasRows()) {
+        if (!hasEngine) {
             return sized;
         }
         var files = SimulatedDisk.empty(new SimulatedDiskSettings(

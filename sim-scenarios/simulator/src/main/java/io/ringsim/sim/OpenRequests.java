@@ -19,7 +19,8 @@ final class OpenRequests {
         var violations = new ArrayList<String>();
         for (var node : ring.nodes()) {
             if (node.isRunning() && !node.isPaused()) {
-                var open = ring.simulation().descendants(node.process()).stream()
+                var open = ring.deployment().actorOf(node).stream()
+                        .flatMap(actor -> ring.simulation().descendants(actor).stream())
                         .filter(actor -> actor.startsWith(REQUESTS) && !actor.startsWith(HINTS))
                         .map(actor -> actor.substring(REQUESTS.length()))
                         .toList();

@@ -47,7 +47,7 @@ final class OrderlyRestart {
     }
 
     private void drain() {
-        if (node.mode() == Mode.DRAINED) {
+        if (node.mode() == Mode.DRAINED || ring.hasHosts()) { // a host drains its nodes when it is stopped
             stop();
             return;
         }
@@ -66,9 +66,12 @@ final class OrderlyRestart {
 
     private void stop() {
         report("stopped for " + Amounts.duration(downtime));
-        ring.stopProcess(node);
+        if (node.isRunning()) { // unless the restart of another node of its host came first
+            ring.stopProcess(node, Shutdown.ORDERLY);
+        }
+        int starts = node.starts();
         after(downtime, () -> {
-            if (!node.isRunning()) {
+            if (node.starts() == starts) {
                 ring.spawn(node);
             }
             report("started; waiting until gossip has settled and all members mark it up");

@@ -57,8 +57,12 @@ final class RowsNodeDisk implements NodeDisk {
             Partitioner partitioner,
             EngineSettings settings,
             SortedMap<TableId, TableRows> tables,
-            boolean hasSizedTables,
+            List<TableId> sizedTables,
             LongUnaryOperator readCost) {
+        boolean hasSizedTables() {
+            return !sizedTables.isEmpty();
+        }
+
         List<TableMetadata> schema() {
             return tables.values().stream().map(rows -> rows.table().metadata()).toList();
         }
@@ -119,6 +123,15 @@ final class RowsNodeDisk implements NodeDisk {
 
     @Override
     public Behavior<LocalStore.Command> store(StartupLog log) {
+        return store(log, SSTableWriter.Options.DEFAULT, opened -> {});
+    }
+
+    SimulatedDisk files() {
+        return disk;
+    }
+
+    /** Returns the store of a starting node, whose host has its own writer options and reads the engine's metrics. */
+    Behavior<LocalStore.Command> store(StartupLog log, SSTableWriter.Options writing, Consumer<StorageEngine> host) {
         var mounted = disk;
         running = true;
         mounted.shareWith(sized.disk()::used);
@@ -129,8 +142,9 @@ final class RowsNodeDisk implements NodeDisk {
                         shared.partitioner(),
                         shared.schema(),
                         shared.settings(),
-                        SSTableWriter.Options.DEFAULT,
+                        writing,
                         opened -> {
+                            host.accept(opened);
                             if (mounted == disk) {
                                 engine = Optional.of(opened);
                                 onOpened.accept(opened);
@@ -141,14 +155,14 @@ final class RowsNodeDisk implements NodeDisk {
     }
 
     private boolean hasRows(TableId table) {
-        return shared.tables().containsKey(table);
+        return !shared.sizedTables().contains(table);
     }
 
     @Override
-    public void crash() {
+    public void release(boolean isPowerLoss) {
         faultHistory.set(Cause.HUNG, false);
-        disk = disk.crash(random);
-        sized.crash();
+        disk = isPowerLoss ? disk.crash(random) : disk.restart();
+        sized.release(isPowerLoss);
         running = false;
         engine = Optional.empty();
     }

@@ -32,6 +32,7 @@ public final class RunningOperation {
     private final StreamProgress progress = new StreamProgress();
     private boolean wasInterrupted;
     private boolean wasInspected;
+    private boolean isAutomatic;
     private Optional<Throwable> thrown = Optional.empty();
     private String step = "";
     private Duration ended = Duration.ZERO;
@@ -47,6 +48,17 @@ public final class RunningOperation {
 
     static RunningOperation of(SimulatedRing ring, Request request) {
         return new RunningOperation(ring, request.name(), request.node(), Optional.of(request));
+    }
+
+    static RunningOperation automatic(SimulatedRing ring, Request request) {
+        var operation = of(ring, request);
+        operation.isAutomatic = true;
+        return operation;
+    }
+
+    /** {@return whether a host has begun the operation by itself} A host retries a join until it succeeds. */
+    public boolean isAutomatic() {
+        return isAutomatic;
     }
 
     static RunningOperation restartOf(SimulatedRing ring, NodeId node) {

@@ -68,6 +68,7 @@ public final class SimulatedNode {
     private boolean startsAgain;
     private boolean isMember;
     private boolean hasJoined;
+    private boolean hasBeenNormal;
     private boolean isOpenToClients = true;
     private boolean isSettled = true;
     private boolean isEvicted;
@@ -285,8 +286,7 @@ public final class SimulatedNode {
         }
         return ring.route(run -> run.step(fault("pause")), () -> {
             var own = ring.pause(this);
-            pause = own;
-            ring.onProcessChanged(this);
+            setPause(own);
             return ring.endingWith(() -> {
                 if (own.equals(pause)) {
                     resume();
@@ -308,8 +308,14 @@ public final class SimulatedNode {
     private void endPause() {
         if (pause != null) {
             pause.run();
-            pause = null;
-            ring.onProcessChanged(this);
+            setPause(null);
+        }
+    }
+
+    private void setPause(@Nullable Runnable resume) {
+        for (var node : sharingProcess()) {
+            node.pause = resume;
+            ring.onProcessChanged(node);
         }
     }
 
@@ -332,9 +338,9 @@ public final class SimulatedNode {
     }
 
     private void skewClock(Duration ahead) {
-        clockAhead = ahead;
+        sharingProcess().forEach(node -> node.clockAhead = ahead);
         if (process != null) {
-            ring.simulation().setClock(process, ahead);
+            ring.deployment().setClock(this);
         }
     }
 
@@ -352,17 +358,36 @@ public final class SimulatedNode {
      */
     public InjectedFault crash() {
         process();
-        return ring.route(run -> run.step(fault("crash")), () -> {
-            startsAgain = false;
-            resume();
-            ring.crash(this);
-            int crashed = starts;
-            return ring.endingWith(() -> {
-                if (starts == crashed) {
-                    ring.spawn(this);
-                }
-            });
+        return ring.route(run -> run.step(fault("crash")), () -> stop(Shutdown.POWER_LOSS));
+    }
+
+    /**
+     * Ends the process of a running node.
+     *
+     * @return the fault, whose end restarts the node
+     */
+    @API(status = API.Status.INTERNAL)
+    public InjectedFault stop(Shutdown shutdown) {
+        startsAgain = false;
+        resume();
+        ring.crash(this, shutdown);
+        int crashed = starts;
+        return ring.endingWith(() -> {
+            if (starts == crashed) {
+                ring.spawn(this);
+            }
         });
+    }
+
+    /** {@return the nodes of this node's process, including this node} They start, pause and stop together. */
+    @API(status = API.Status.INTERNAL)
+    public List<SimulatedNode> sharingProcess() {
+        return ring.deployment().sharingProcess(this);
+    }
+
+    /** Returns whether the node has been a member since its process started. */
+    boolean hasBeenNormal() {
+        return hasBeenNormal;
     }
 
     /**
@@ -374,7 +399,8 @@ public final class SimulatedNode {
         if (isRunning()) {
             throw new IllegalStateException(id + " is running; crash it first");
         }
-        ring.directly(() -> disk = ring.emptyDisk(id));
+        ring.deployment().erase(this);
+        ring.directly(() -> sharingProcess().forEach(node -> node.disk = ring.emptyDisk(node.id)));
     }
 
     /**
@@ -459,10 +485,13 @@ public final class SimulatedNode {
 
     String nextProcessName() {
         starts++;
-        startupLog = StartupLog.begin(id, ring.simulation().clock(), ring::onStartupStep);
+        startupLog = ring.hasHosts()
+                ? StartupLog.discarding()
+                : StartupLog.begin(id, ring.simulation().clock(), ring::onStartupStep);
         peersUp.clear();
         isOpenToClients = true;
-        isSettled = !hasJoined;
+        isSettled = !hasJoined || ring.hasHosts();
+        hasBeenNormal = false;
         return id + "-" + starts;
     }
 
@@ -483,7 +512,7 @@ public final class SimulatedNode {
 
     void started(ActorRef<Node.Command> started) {
         process = started;
-        ring.simulation().setClock(started, clockAhead);
+        ring.deployment().setClock(this);
         ring.started(this);
         ring.onProcessChanged(this);
     }
@@ -499,6 +528,7 @@ public final class SimulatedNode {
         }
         mode = next;
         hasJoined |= next == Mode.NORMAL;
+        hasBeenNormal |= next == Mode.NORMAL;
         isMember = next == Mode.NORMAL || (isMember && !next.hasLeft());
         isEvicted &= next != Mode.JOINING;
         reportClientServer("accepts simulated clients");

@@ -1,7 +1,5 @@
 package io.ringsim.sim;
 
-import static java.util.Objects.requireNonNull;
-
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -11,8 +9,6 @@ import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.gossip.GossipState;
 import io.ringsim.host.Profile;
-import io.ringsim.metadata.Founding;
-import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.LatencySampler;
 import io.ringsim.network.simulated.LinkSet;
@@ -20,18 +16,19 @@ import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.node.NodeSettings;
 import io.ringsim.node.Subsystems;
+import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.Join;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Failed;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.Operation.PersistState;
+import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
-import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenAllocator;
 import io.ringsim.ring.TokenRing;
@@ -40,7 +37,6 @@ import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
-import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.Streamer;
@@ -89,15 +85,17 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class SimulatedRing implements AutoCloseable {
-    private static final Duration STARTING = Duration.ofMinutes(1);
+
     private static final Duration WAITING_MAX = Duration.ofDays(1);
     private static final Duration AGREEING_MAX = Duration.ofMinutes(2);
-    private static final Duration FORMING_MAX = Duration.ofMinutes(5);
+
     private static final Duration INSTANT = Duration.ofNanos(1);
-    private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
+
+    /** The delay before a process that has ended by itself is started again. */
+    static final Duration RESTART_DELAY = Duration.ofSeconds(1);
 
     /** The delay before a node that failed to start is restarted, as a service manager would do. */
-    private static final Duration START_RETRY_DELAY = Duration.ofSeconds(10);
+    static final Duration START_RETRY_DELAY = Duration.ofSeconds(10);
 
     private final RingDesign design;
     private final RingSettings settings;
@@ -111,18 +109,12 @@ public final class SimulatedRing implements AutoCloseable {
     /** The node of each process, by the name of its actor. */
     private final SortedMap<String, NodeId> processes = new TreeMap<>();
 
-    private final Wiring wiring;
-    private final Subsystems subsystems;
+    private final NodeProbes probes = new NodeProbes();
+    private final Deployment deployment;
     private final List<RunningOperation> operations = new ArrayList<>();
 
     /** The operations without an outcome, and the node that runs each. A starting node may have several. */
     private final Map<RunningOperation, SimulatedNode> unfinished = new LinkedHashMap<>();
-
-    /**
-     * The view from which every node starts. It must be one instance: a view caches its transitions, so a ring change
-     * is then computed once instead of once per node.
-     */
-    private final RingView emptyView;
 
     private final NodeDisks disks;
     private final StreamLedger streams = new StreamLedger();
@@ -141,19 +133,21 @@ public final class SimulatedRing implements AutoCloseable {
             RingDesign design,
             RingSettings settings,
             SimulationSettings simulationSettings,
+            Optional<HostLayout> layout,
             UnaryOperator<Subsystems> subsystems) {
         this.design = design;
         this.settings = settings;
         this.seed = simulationSettings.seed();
-        this.simulation = Simulation.with(simulationSettings);
+        this.simulation = Simulation.with(simulationSettings.strict(simulationSettings.strict() || hasHosts()));
         this.network = new SimulatedNetwork(
                 simulation.clock(), simulation.events(), simulation.randomness().fork("network"), settings.network());
-        this.emptyView = RingView.empty(design.partitioner());
+
         this.disks = new NodeDisks(design, settings, simulation);
-        this.wiring = new Wiring(settings, design.seeds(), simulation, network, this::node, this::onMembershipEnded);
+        this.deployment = hasHosts() ? new WholeHosts(this, layout, subsystems) : new SharedSystem(this, subsystems);
         this.system = simulation.start(
-                "ringsim", Guardian.create(this::onNodeEvent, this::onNotStarted), LibraryConfig.DEFAULTS);
-        this.subsystems = subsystems.apply(wiring);
+                "ringsim",
+                Guardian.create(this::onNodeEvent, this::onNotStarted),
+                hasHosts() ? HostConfigs.SIMULATED.withFallback(LibraryConfig.DEFAULTS) : LibraryConfig.DEFAULTS);
         this.workloads = new Workloads(this, settings, system::tell);
         this.requestTime = LatencySampler.of(settings.costs().request());
         this.traffic = new BackgroundTraffic(this, requestTime);
@@ -194,7 +188,7 @@ public final class SimulatedRing implements AutoCloseable {
             RingSettings settings,
             SimulationSettings simulationSettings,
             UnaryOperator<Subsystems> subsystems) {
-        return start(design, settings, simulationSettings, subsystems, ring -> {});
+        return start(design, settings, simulationSettings, Optional.empty(), subsystems, ring -> {});
     }
 
     /**
@@ -202,6 +196,7 @@ public final class SimulatedRing implements AutoCloseable {
      *
      * @param design the members and their data
      * @param simulationSettings the seed and the limits
+     * @param layout the hosts of a ring that the caller founds by starting them
      * @param subsystems decorates the subsystems of all nodes
      * @param beforeStart receives the ring before it has nodes
      * @return the running ring, which the caller must close
@@ -211,60 +206,33 @@ public final class SimulatedRing implements AutoCloseable {
             RingDesign design,
             RingSettings settings,
             SimulationSettings simulationSettings,
+            Optional<HostLayout> layout,
             UnaryOperator<Subsystems> subsystems,
             Consumer<SimulatedRing> beforeStart) {
-        var ring = new SimulatedRing(design, settings, simulationSettings.policy(settings.policy()), subsystems);
+        var ring =
+                new SimulatedRing(design, settings, simulationSettings.policy(settings.policy()), layout, subsystems);
         beforeStart.accept(ring);
-        ring.startMembers();
+        ring.deployment.startMembers();
         ring.traffic.start();
         return ring;
     }
 
-    private void startMembers() {
-        int generation = NodeRecord.NEW.startedAt(simulation.clock().instant()).generation();
-        var members = new TreeMap<NodeId, NodeDisk>();
-        var peers = new ArrayList<Endpoint>();
-        for (var member : design.members()) {
-            var disk = disks.ofMember(member.node());
-            members.put(member.node(), disk);
-            peers.add(design.endpoint(member, generation, disk.bytes()));
-        }
-        var known = List.copyOf(peers);
-        wiring.know(known);
-        var founders = design.members().stream()
-                .map(member -> new Founding.Founder(
-                        member.node(), member.location(), member.node().value()))
-                .toList();
-        var first = design.members().get(0);
-        var metadata = SavedMetadata.founding(
-                new Founding("simulated", founders),
-                settingsOf(first.node(), first.location()).configuredSchema());
-        for (var member : design.members()) {
-            var node = enter(
-                    member.node(), member.location(), member.tokens(), requireNonNull(members.get(member.node())));
-            node.disk()
-                    .writeRecord(
-                            new NodeRecord(0, member.tokens(), NodeRecord.Stage.COMPLETED, List.of(), known, metadata));
-            start(node);
-        }
-        if (!simulation.runUntil(
-                () -> nodes.values().stream().allMatch(node -> node.mode() == Mode.NORMAL), STARTING)) {
-            throw new IllegalStateException("not every member came up (seed " + seed + ")");
-        }
-        if (wiring.hasToForm()) {
-            form();
-        }
+    /** {@return whether the nodes run on whole hosts, with the code that is deployed} */
+    public boolean hasHosts() {
+        return settings.membership() == MembershipKind.AKKA_CLUSTER;
     }
 
-    /** Runs until all members see each other as up. The ring's time starts afterwards. */
-    private void form() {
-        while (!nodeStates().stream().allMatch(state -> state.knowledge().up().size() == nodes.size() - 1)) {
-            if (simulation.now().compareTo(FORMING_MAX) > 0) {
-                throw new IllegalStateException("the members did not form a cluster (seed " + seed + ")");
-            }
-            simulation.runFor(Duration.ofSeconds(1));
-        }
+    /** Makes the current time the ring's time zero. */
+    void resetTime() {
         began = simulation.now();
+    }
+
+    Deployment deployment() {
+        return deployment;
+    }
+
+    NodeProbes probes() {
+        return probes;
     }
 
     /**
@@ -344,7 +312,7 @@ public final class SimulatedRing implements AutoCloseable {
         });
     }
 
-    private SimulatedNode enter(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
+    SimulatedNode enter(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
         var cpu = new NodeCpu(
                 settings.costs(),
                 requestTime,
@@ -352,6 +320,7 @@ public final class SimulatedRing implements AutoCloseable {
                 simulation.randomness().fork("cpu of " + id));
         var node = new SimulatedNode(this, id, location, tokens, disk, cpu);
         nodes.put(id, node);
+        processes.put(id.value(), id); // the name of its actor on a host
         network.place(id, location);
         return node;
     }
@@ -399,24 +368,17 @@ public final class SimulatedRing implements AutoCloseable {
     /** Starts a stopped node from the data on its disk. */
     void start(SimulatedNode node) {
         spawn(node);
-        simulation.runUntil(node::isRunning, INSTANT);
+        simulation.runUntil(() -> node.sharingProcess().stream().allMatch(SimulatedNode::isRunning), INSTANT);
     }
 
-    void spawn(SimulatedNode node) {
-        node.startsAgain(false);
-        node.become(Mode.STARTING);
-        var nodeSettings = settingsOf(node.id(), node.location());
-        String process = node.nextProcessName();
-        processes.put(process, node.id());
-        system.tell(new Guardian.Spawn(
-                process, nodeSettings, subsystems, event -> onMembershipEvent(node.id(), event), node::started));
-    }
-
-    private NodeSettings settingsOf(NodeId node, Location location) {
-        return NodeSettings.defaults(node, location, emptyView, design.keyspaces())
-                .withTables(design.rowMetadata())
-                .withOperations(settings.operations())
-                .withRequests(settings.requests());
+    void spawn(SimulatedNode first) {
+        for (var node : first.sharingProcess()) {
+            node.startsAgain(false);
+            node.become(Mode.STARTING);
+            String process = node.nextProcessName();
+            processes.put(process, node.id());
+            system.tell(new Guardian.Spawn(process, watcher -> deployment.start(node, watcher), node::started));
+        }
     }
 
     RingSettings settings() {
@@ -449,28 +411,19 @@ public final class SimulatedRing implements AutoCloseable {
     /** Pauses the node's process and holds back its messages; returns the action that resumes it. */
     Runnable pause(SimulatedNode node) {
         var since = now();
-        var held = network.hold(LinkSet.around(List.of(node.id())));
-        var resumeMembership = wiring.pause(node.id());
-        var process = node.process();
-        simulation.pause(process);
+        var held = network.hold(LinkSet.around(
+                node.sharingProcess().stream().map(SimulatedNode::id).toList()));
+        var resume = deployment.pause(node);
         return () -> {
-            simulation.resume(process);
-            resumeMembership.run();
+            resume.run();
             held.release();
-            workloads.wasUnresponsive(node.id(), since);
+            node.sharingProcess().forEach(paused -> workloads.wasUnresponsive(paused.id(), since));
         };
     }
 
-    void crash(SimulatedNode node) {
-        endProcess(node, "crashed");
+    void crash(SimulatedNode node, Shutdown shutdown) {
+        endProcess(node, shutdown, shutdown == Shutdown.ORDERLY ? "stopped" : "crashed");
         simulation.runFor(Duration.ZERO);
-    }
-
-    /** Restarts a node whose membership layer has terminated. */
-    private void onMembershipEnded(NodeId id) {
-        if (node(id).isRunning()) {
-            restartLater(node(id), "had to restart", RESTART_DELAY);
-        }
     }
 
     /** Schedules another start of a node that could not open its storage. */
@@ -478,12 +431,13 @@ public final class SimulatedRing implements AutoCloseable {
         nodes.values().stream()
                 .filter(node -> node.isRunning() && node.process().equals(process))
                 .findFirst()
-                .ifPresent(node -> restartLater(node, "could not start: " + reason, START_RETRY_DELAY));
+                .ifPresent(node ->
+                        restartLater(node, Shutdown.POWER_LOSS, "could not start: " + reason, START_RETRY_DELAY));
     }
 
-    private void restartLater(SimulatedNode node, String reason, Duration delay) {
-        endProcess(node, reason);
-        node.startsAgain(true);
+    void restartLater(SimulatedNode node, Shutdown shutdown, String reason, Duration delay) {
+        endProcess(node, shutdown, reason);
+        node.sharingProcess().forEach(ended -> ended.startsAgain(true));
         simulation.events().schedule(delay.toNanos(), () -> {
             if (!node.isRunning() && node.startsAgain()) {
                 spawn(node);
@@ -491,25 +445,35 @@ public final class SimulatedRing implements AutoCloseable {
         });
     }
 
-    /** Kills the node's process as a power loss does, and fails its operations with the given reason. */
-    void stopProcess(SimulatedNode node) {
-        network.detach(node.id());
-        wiring.crashed(node.id());
-        diskObserver.ifPresent(observer -> observer.crashed(node.id()));
-        node.disk().crash();
-        system.tell(new Guardian.Stop(node.process()));
-        node.stopped();
-        workloads.stopped(node.id());
-        streams.processEnded(node.id());
+    /** Ends the process of a node. Its operations stay open. */
+    void stopProcess(SimulatedNode first, Shutdown shutdown) {
+        deployment.stop(first, shutdown);
+        for (var node : first.sharingProcess()) {
+            probes.stopped(node.id());
+            system.tell(new Guardian.Stop(node.process()));
+            node.stopped();
+            workloads.stopped(node.id());
+            streams.processEnded(node.id());
+        }
     }
 
-    private void endProcess(SimulatedNode node, String reason) {
-        stopProcess(node);
-        workloads.crashed(node.id());
-        for (var operation : List.copyOf(unfinished.keySet())) {
-            if (node.equals(unfinished.get(operation))) {
-                operation.markInterrupted();
-                end(operation, new Failed(node + " " + reason, List.of()));
+    void releaseDisk(SimulatedNode node, boolean isPowerLoss) {
+        diskObserver.ifPresent(observer -> observer.crashed(node.id()));
+        node.disk().release(isPowerLoss);
+    }
+
+    /** Ends the process of a node, and fails its operations with the given reason. */
+    private void endProcess(SimulatedNode first, Shutdown shutdown, String reason) {
+        stopProcess(first, shutdown);
+        for (var node : first.sharingProcess()) {
+            if (shutdown == Shutdown.POWER_LOSS) {
+                workloads.crashed(node.id());
+            }
+            for (var operation : List.copyOf(unfinished.keySet())) {
+                if (node.equals(unfinished.get(operation))) {
+                    operation.markInterrupted();
+                    end(operation, new Failed(node + " " + reason, List.of()));
+                }
             }
         }
     }
@@ -580,11 +544,40 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     RunningOperation operate(SimulatedNode node, Request request) {
+        var automatic = node.operation()
+                .filter(last -> last.isAutomatic() && joins(request) && (!last.isDone() || last.hasCompleted()));
+        if (automatic.isPresent()) {
+            return automatic.get();
+        }
 
         var operation = RunningOperation.of(this, request);
         send(node, request, outcome -> end(operation, outcome));
         track(node, operation);
         return operation;
+    }
+
+    /** Returns whether an operation makes its node a member. */
+    static boolean joins(Request request) {
+        return request instanceof Bootstrap || request instanceof Join || request instanceof Replace;
+    }
+
+    /**
+     * Records an attempt to join that a host has begun by itself, after a failure or a restart. Refusals, which
+     * a host retries every two seconds, are left out.
+     */
+    private void trackIfAutomatic(Node.OperationProgressed progress) {
+        var node = node(progress.node());
+        boolean isAccepted =
+                !(progress.event() instanceof Operation.Step || progress.event() instanceof Operation.Ended);
+        if (hasHosts() && joins(progress.request()) && isAccepted && !unfinished.containsValue(node)) {
+            var operation = RunningOperation.automatic(this, progress.request());
+            track(node, operation);
+            listeners.forEach(listener -> listener.onAutomaticOperation(now(), operation));
+        }
+    }
+
+    void onJoinAttempted(SimulatedNode node, Outcome outcome) {
+        node.operation().filter(RunningOperation::isAutomatic).ifPresent(operation -> end(operation, outcome));
     }
 
     RunningOperation restart(SimulatedNode node, Duration downtime) {
@@ -648,12 +641,13 @@ public final class SimulatedRing implements AutoCloseable {
         }
     }
 
-    private void onNodeEvent(Node.Event event) {
+    void onNodeEvent(Node.Event event) {
         if (event instanceof Node.ModeChanged changed) {
             node(changed.node()).become(changed.mode());
         } else if (event instanceof Node.Streamed streamed) {
             streams.add(streamed);
         } else if (event instanceof Node.OperationProgressed moved) {
+            trackIfAutomatic(moved);
             workloads.onProgress(moved);
             if (moved.event() instanceof PersistState remember) {
                 node(moved.node()).setTokens(remember.tokens());
@@ -713,22 +707,24 @@ public final class SimulatedRing implements AutoCloseable {
     /** {@return a node's state, read without a message} Empty if the node is down, or is still opening its storage. */
     @API(status = API.Status.INTERNAL)
     public Optional<Node.State> peek(SimulatedNode node) {
-        return wiring.stateOf(node.id()).filter(any -> node.isRunning());
+        return Optional.ofNullable(probes.states.get(node.id()))
+                .filter(any -> node.isRunning())
+                .map(Supplier::get);
     }
 
     /** {@return the states that a node's gossiper knows, in name order} Empty if the node runs no Cassandra gossip. */
     @API(status = API.Status.INTERNAL)
     public List<GossipState> gossipStates(SimulatedNode node) {
-        return wiring.gossipStates(node.id());
+        return deployment.gossipStates(node.id());
     }
 
     void onProcessChanged(SimulatedNode node) {
         listeners.forEach(listener -> listener.onProcessChanged(now(), node));
     }
 
-    private void onMembershipEvent(NodeId node, Membership.Event membershipEvent) {
-        node(node).onMembershipEvent(membershipEvent);
-        listeners.forEach(listener -> listener.onMembershipEvent(now(), node, membershipEvent));
+    void onMembershipEvent(SimulatedNode node, Membership.Event membershipEvent) {
+        node.onMembershipEvent(membershipEvent);
+        listeners.forEach(listener -> listener.onMembershipEvent(now(), node.id(), membershipEvent));
     }
 
     /**
@@ -867,7 +863,7 @@ public final class SimulatedRing implements AutoCloseable {
     List<String> leaks() {
         var held = new ArrayList<String>();
         var answers = new int[1];
-        var queried = new TreeMap<>(wiring.running());
+        var queried = new TreeMap<>(probes.holders);
         queried.keySet().removeIf(node -> node(node).isPaused());
         queried.forEach((node, holders) -> {
             ask(
@@ -1101,6 +1097,11 @@ public final class SimulatedRing implements AutoCloseable {
         return node;
     }
 
+    /** {@return the node with the given ID, or empty if it has not been added} */
+    public Optional<SimulatedNode> find(NodeId id) {
+        return Optional.ofNullable(nodes.get(id));
+    }
+
     /**
      * {@return an unmodifiable view of all nodes ever added, including those that are down or have left, ordered by
      * name}
@@ -1154,7 +1155,7 @@ public final class SimulatedRing implements AutoCloseable {
     /** {@return a record with the content of a message} It is the message itself, unless the membership encodes it. */
     @API(status = API.Status.INTERNAL)
     public Object decode(WireMessage message) {
-        return wiring.decode(message);
+        return deployment.decode(message);
     }
 
     /**
@@ -1164,7 +1165,7 @@ public final class SimulatedRing implements AutoCloseable {
      */
     @API(status = API.Status.INTERNAL)
     public void observeSessions(Consumer<SessionStep> observer) {
-        wiring.sessionObservers.add(observer);
+        probes.sessionObservers.add(observer);
     }
 
     /** {@return the results of all stream sessions, as reported by both ends} */
@@ -1176,7 +1177,11 @@ public final class SimulatedRing implements AutoCloseable {
     @Override
     public void close() {
         inspect(now());
-        wiring.sessionObservers.clear(); // closing fails the open sessions, which is not part of the run
-        simulation.close();
+        probes.sessionObservers.clear(); // closing fails the open sessions, which is not part of the run
+        if (hasHosts()) {
+            simulation.leave(); // an orderly shutdown of all hosts would cost as much as a short run
+        } else {
+            simulation.close();
+        }
     }
 }

@@ -134,7 +134,7 @@ final class SizedNodeDisk implements NodeDisk {
     }
 
     @Override
-    public void crash() {
+    public void release(boolean isPowerLoss) {
         disk.queue().clear(clock.nanos());
     }
 

@@ -17,6 +17,9 @@ public interface NetworkObserver {
 
     default void healed(CutLinks partition) {}
 
+    /** Called when links no longer hold back messages. */
+    default void released() {}
+
     /** Called when {@code node} detects that its connection to {@code peer} is broken. */
     default void connectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {}
 

@@ -48,10 +48,25 @@ public final class Route<M extends WireMessage> {
         for (int losses = 0; ; losses++) {
             count(1, segment);
             if (losses == MAX_LOSSES || !wire.loses(from, to, channel, losses)) {
-                return waited + wire.latency(from, to);
+                return waited + wire.latency(from, to, channel, segment);
             }
             waited += wire.retransmissionTimeout(from, to, losses);
         }
+    }
+
+    /** Returns whether the link is partitioned. */
+    public boolean isCut() {
+        return wire.isCut(from, to);
+    }
+
+    /** Returns whether the link holds back all messages. */
+    public boolean isHeld() {
+        return wire.links.holdOn(from, to) != null;
+    }
+
+    /** Decides whether a segment that is sent now is corrupted. */
+    public boolean corrupts() {
+        return wire.corrupts(from, to, channel);
     }
 
     /** Returns whether the receiver has an inbox for the channel. */

@@ -38,7 +38,7 @@ import java.util.Map;
 public final class SimulatedNetwork implements Network {
     private static final Location DEFAULT_LOCATION = new Location("datacenter1", "rack1");
 
-    private final Wire wire;
+    final Wire wire;
     private final Randomness randomness;
     private final Bandwidth egress;
     private final Bandwidth ingress;
@@ -145,7 +145,10 @@ public final class SimulatedNetwork implements Network {
 
     /** Holds back all messages on the given links until they are released. Senders do not time out. */
     public HeldLinks hold(LinkSet links) {
-        var hold = new HeldLinks(links, wire.links.holds::remove);
+        var hold = new HeldLinks(links, released -> {
+            wire.links.holds.remove(released);
+            wire.observers.forEach(NetworkObserver::released);
+        });
         wire.links.holds.add(hold);
         return hold;
     }
@@ -254,7 +257,7 @@ public final class SimulatedNetwork implements Network {
         wire.schedule(wire.now() + delay.toNanos(), task);
     }
 
-    private NetworkNode networkNode(NodeId node) {
+    NetworkNode networkNode(NodeId node) {
         var known = byNode.get(node);
         return known != null ? known : register(node);
     }

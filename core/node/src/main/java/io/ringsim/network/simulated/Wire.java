@@ -96,9 +96,24 @@ final class Wire {
         return links.loses(from, to, links.between(from, to), random);
     }
 
-    /** Returns the latency in nanoseconds of the segment from the last call of {@link #loses}. */
-    long latency(NetworkNode from, NetworkNode to) {
-        return links.between(from, to).sampler().sample(random.bits()) + from.egress.busyFor() + to.ingress.busyFor();
+    /** Returns the latency of the segment that {@link #loses} has just let pass, in nanoseconds. */
+    long latency(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage segment) {
+        if (links.evaluateRules(from, to, channel, segment) instanceof Verdict.DeliverAfter after) {
+            return after.delay().toNanos();
+        }
+        var link = links.between(from, to);
+        long latency = link.sampler().sample(random.bits()) + from.egress.busyFor() + to.ingress.busyFor();
+        return links.reorders(from, to, link, random) ? latency + lateness(link) : latency;
+    }
+
+    /** Returns the additional delay of a reordered message, in nanoseconds. */
+    private long lateness(LinkStates.Link link) {
+        return link.median() + (long) (3 * link.median() * ((random.bits() >>> 11) * 0x1p-53));
+    }
+
+    boolean corrupts(NetworkNode from, NetworkNode to, OpenChannel channel) {
+        random.reseed(from, to, channel.index(), clock.nanos(), -2);
+        return links.corrupts(from, to, random);
     }
 
     private void propagate(Packet packet, LinkStates.Link link) {
@@ -106,7 +121,7 @@ final class Wire {
         long latency = link.sampler().sample(random.bits());
         boolean late = links.reorders(flow.from, flow.to, link, random);
         if (late) {
-            latency += link.median() + (long) (3 * link.median() * ((random.bits() >>> 11) * 0x1p-53));
+            latency += lateness(link);
         }
         boolean overtakable = late && flow.end == null;
         arriveAfter(packet, latency, overtakable);

@@ -31,10 +31,4 @@ public record FormationSettings(
     public FormationSettings {
         nodes = List.copyOf(nodes);
     }
-
-    /** Returns the settings of a host of a ring that exists already. */
-    public static FormationSettings ofMember() {
-        return new FormationSettings(
-                Partitioner.MURMUR3, "", "", true, List.of(), false, OptionalInt.empty(), false, Optional.empty());
-    }
 }

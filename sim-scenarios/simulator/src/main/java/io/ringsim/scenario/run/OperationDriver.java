@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
 import io.ringsim.node.Mode;
+import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.RemoveNode;
@@ -17,6 +18,7 @@ import io.ringsim.scenario.expectation.OperationEnds;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.Restart;
 import io.ringsim.scenario.log.RunLog;
+import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
@@ -37,7 +39,7 @@ import java.util.TreeSet;
  * retried once the dead member has been replaced or removed. A node whose replacement of itself is rejected also exits,
  * as Cassandra does, and restarts on the next retry.
  */
-final class OperationDriver {
+final class OperationDriver implements RingListener {
     private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
 
     private final SimulatedRing ring;
@@ -88,7 +90,9 @@ final class OperationDriver {
 
     StepProgress start(Step step, OperatorAction operation) {
         var begun = operator.begin(operation);
-        log.requested(ring.now(), operation.name(), begun);
+        if (!begun.isAutomatic()) {
+            log.requested(ring.now(), operation.name(), begun);
+        }
         if (step.retry().isPresent()) {
             retried.put(begun, step);
         }
@@ -99,6 +103,14 @@ final class OperationDriver {
                                 || Expectation.Outcome.of(begun.outcome().orElseThrow())
                                         == Expectation.Outcome.COMPLETED));
         return () -> requireNonNull(attempts.get(step)).ended();
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {}
+
+    @Override
+    public void onAutomaticOperation(Duration now, RunningOperation operation) {
+        log.requested(now, operation.name(), operation);
     }
 
     /** Records an operation that a test has started. Its outcome is not checked before {@link #checkDeferred}. */
@@ -271,6 +283,7 @@ final class OperationDriver {
                         .outcome()
                         .filter(end -> isRetried(requested, end))
                         .isPresent()
+                || requested.operation().isAutomatic()
                 || handled.contains(requested)
                 || checker.isExpected(requested, outcome);
     }

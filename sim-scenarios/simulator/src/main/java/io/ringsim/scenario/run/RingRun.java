@@ -131,7 +131,12 @@ final class RingRun implements AutoCloseable {
         this.listener = listener;
         this.start = ScenarioRing.of(scenario, seed);
         this.ring = SimulatedRing.start(
-                start.design(), start.settings(), SimulationSettings.defaults().seed(seed), subsystems, empty -> {
+                start.design(),
+                start.settings(),
+                SimulationSettings.defaults().seed(seed),
+                Optional.empty(),
+                subsystems,
+                empty -> {
                     setTokenOrigins(empty, scenario, seed);
                     listener.beforeStart(empty);
                 });
@@ -159,6 +164,7 @@ final class RingRun implements AutoCloseable {
 
         this.timeline = new StepScheduler(scenario.timeline(), checker, log, agenda, settling, this::act);
         ring.listen(log);
+        ring.listen(operations);
         ring.listen(sources);
         ring.listen(quarantines);
         ring.listen(membership);

@@ -13,7 +13,6 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.membership.Connectivity.Activity;
-import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.SimulatedNode;
@@ -43,7 +42,7 @@ public final class MembershipChecks implements RingListener {
 
     private final SimulatedRing ring;
     private final InvariantChecks invariants;
-    private final boolean holdsStopHeartbeats;
+
     private final boolean isNetworkReliable;
     private final Connectivity links;
     private final DetectionRules rules;
@@ -68,7 +67,7 @@ public final class MembershipChecks implements RingListener {
         var members = new TreeSet<>(ring.design().ring().nodes());
         this.ring = ring;
         this.invariants = invariants;
-        this.holdsStopHeartbeats = settings.membership() != MembershipKind.AKKA_CLUSTER;
+
         this.links = new Connectivity(members);
         this.rules = new DetectionRules(settings, links);
         members.forEach(node -> views.put(node, new MembershipView(members)));
@@ -110,8 +109,7 @@ public final class MembershipChecks implements RingListener {
         var now = ring.now();
         var affected = fault.linkSet();
         return switch (fault.impact()) {
-            case PARTITION -> Optional.of(links.disturb(affected, true, Duration.ZERO, now));
-            case HOLD -> Optional.of(links.disturb(affected, holdsStopHeartbeats, Duration.ZERO, now));
+            case PARTITION, HOLD -> Optional.of(links.disturb(affected, true, Duration.ZERO, now));
             case LOSS, MEMBERSHIP_MESSAGES -> Optional.of(links.disturb(affected, false, fault.delay(), now));
             case DELAY ->
                 fault.delay().compareTo(rules.harmlessDelay()) > 0
