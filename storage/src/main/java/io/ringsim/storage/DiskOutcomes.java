@@ -3,8 +3,10 @@ package io.ringsim.storage;
 import static java.util.Objects.requireNonNullElse;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.data.Rejection;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.TableDropped;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.function.Function;
@@ -16,6 +18,13 @@ final class DiskOutcomes {
 
     static String messageOf(IOException failed) {
         return requireNonNullElse(failed.getMessage(), "disk I/O error");
+    }
+
+    static LocalStore.Refused refused(IOException failed) {
+        return new LocalStore.Refused(
+                failed instanceof TableDropped dropped
+                        ? new Rejection.ObsoleteTable(dropped.table())
+                        : new Rejection.Other(messageOf(failed)));
     }
 
     /**

@@ -19,6 +19,7 @@ import io.ringsim.storage.table.Io;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,7 +152,7 @@ final class OpenStore {
                     diskTime.endRead(partition.dataSize());
                     return partition;
                 },
-                DiskOutcomes.replyingTo(read.replyTo(), LocalStore.Rows::new, LocalStore.Refused::new));
+                Io.Outcome.of(rows -> read.replyTo().tell(new LocalStore.Rows(rows)), refusing(read.replyTo())));
         return Behaviors.same();
     }
 
@@ -162,7 +163,7 @@ final class OpenStore {
         read(
                 executor,
                 () -> engine.read(read.query(), read.tracing().on(Tracing.Stage.READ)),
-                DiskOutcomes.replyingTo(read.replyTo(), LocalStore.Page::new, LocalStore.Refused::new));
+                Io.Outcome.of(page -> read.replyTo().tell(new LocalStore.Page(page)), refusing(read.replyTo())));
         return Behaviors.same();
     }
 
@@ -188,7 +189,11 @@ final class OpenStore {
     }
 
     private static Io.Outcome<Long> applied(ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        return DiskOutcomes.replyingTo(replyTo, bytes -> new LocalStore.Applied(), LocalStore.Refused::new);
+        return Io.Outcome.of(bytes -> replyTo.tell(new LocalStore.Applied()), refusing(replyTo));
+    }
+
+    private static Consumer<IOException> refusing(ActorRef<? super LocalStore.Refused> replyTo) {
+        return failed -> replyTo.tell(DiskOutcomes.refused(failed));
     }
 
     private Behavior<LocalStore.Command> onGetLoad(LocalStore.GetLoad get) {
@@ -259,7 +264,7 @@ final class OpenStore {
 
         @Override
         public void refused(IOException reason) {
-            replyTo.tell(new LocalStore.Refused(DiskOutcomes.messageOf(reason)));
+            replyTo.tell(DiskOutcomes.refused(reason));
             ended.run();
         }
     }

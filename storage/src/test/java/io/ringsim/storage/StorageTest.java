@@ -10,6 +10,7 @@ import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.metadata.Founding;
 import io.ringsim.metadata.SavedMetadata;
@@ -213,7 +214,8 @@ class StorageTest {
         var again = world.rows(after, BATCH);
 
         assertThat(world.ask(again, replyTo -> new LocalStore.Apply(write(1), replyTo)))
-                .isEqualTo(new LocalStore.Refused("table shop.orders was dropped or truncated"));
+                .isEqualTo(new LocalStore.Refused(
+                        new Rejection.ObsoleteTable(write(1).updates().get(0).table())));
         assertThat(world.engine().bytes()).isZero();
         assertThat(after.list("data/shop")).containsExactly("orders@0.1/");
     }

@@ -2,6 +2,7 @@ package io.ringsim.client;
 
 import io.ringsim.data.Partition;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.ring.NodeId;
 import java.util.Collections;
 import java.util.List;
@@ -94,7 +95,7 @@ public sealed interface ReadOutcome extends RequestListener.Outcome
      * @param received the number of successful responses
      * @param reasons the error message of each failed replica
      */
-    record ReadFailed(ConsistencyLevel level, int received, int required, SortedMap<NodeId, String> reasons)
+    record ReadFailed(ConsistencyLevel level, int received, int required, SortedMap<NodeId, Rejection> reasons)
             implements ReadOutcome, ConditionalOutcome {
         /** Creates the outcome with an immutable copy of the map. */
         public ReadFailed {

@@ -1,5 +1,6 @@
 package io.ringsim.client;
 
+import io.ringsim.data.Rejection;
 import io.ringsim.ring.NodeId;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +56,7 @@ public sealed interface WriteOutcome extends RequestListener.Outcome
      * @param reasons the error message of each failed replica
      */
     record WriteFailed(
-            ConsistencyLevel level, int received, int required, WriteType type, SortedMap<NodeId, String> reasons)
+            ConsistencyLevel level, int received, int required, WriteType type, SortedMap<NodeId, Rejection> reasons)
             implements WriteOutcome {
         /** Creates the outcome with an immutable copy of the map. */
         public WriteFailed {

@@ -14,6 +14,7 @@ import io.ringsim.coordinator.Replicas.TimedOut;
 import io.ringsim.coordinator.StorageMessage.RemoveBatch;
 import io.ringsim.coordinator.StorageMessage.StoreBatch;
 import io.ringsim.data.Mutation;
+import io.ringsim.data.Rejection;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +54,7 @@ final class BatchCoordinator {
     private final ActorContext<Replicas.Event> context;
     private final Setup setup;
     private final TreeSet<NodeId> replicas = new TreeSet<>();
-    private final SortedMap<NodeId, String> rejections = new TreeMap<>();
+    private final SortedMap<NodeId, Rejection> rejections = new TreeMap<>();
     private int written;
 
     private BatchCoordinator(ActorContext<Replicas.Event> context, Setup setup) {

@@ -8,6 +8,7 @@ import io.ringsim.client.Unavailable;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.client.WriteType;
 import io.ringsim.data.Mutation;
+import io.ringsim.data.Rejection;
 import io.ringsim.ring.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -207,7 +208,7 @@ final class ClientWrites {
             }
 
             @Override
-            public void rejected(String reason) {
+            public void rejected(Rejection reason) {
                 client.tell(new NotCoordinated(reason));
             }
         };

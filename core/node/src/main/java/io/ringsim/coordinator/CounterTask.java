@@ -9,6 +9,7 @@ import io.ringsim.data.Cell;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.Row;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
@@ -39,7 +40,7 @@ final class CounterTask {
     interface Result {
         void onCounterApplied(Mutation write);
 
-        void rejected(String reason);
+        void rejected(Rejection reason);
     }
 
     /**

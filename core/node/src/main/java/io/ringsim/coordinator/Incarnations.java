@@ -8,9 +8,9 @@ import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.schema.Schema;
-import io.ringsim.spi.LocalStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -142,17 +142,17 @@ record Incarnations(Schema schema, boolean resolvesNames) {
     /** Returns whether a replica rejected a request because its table was dropped or truncated. */
     static boolean isObsolete(StorageMessage.Response response) {
         return response instanceof StorageMessage.Refused refused
-                ? LocalStore.Refused.isObsolete(refused.reason())
+                ? refused.reason() instanceof Rejection.ObsoleteTable
                 : response instanceof StorageMessage.CounterResponse counted && isObsolete(counted.outcome());
     }
 
     /** Returns whether a request failed because its table was dropped or truncated. */
     static boolean isObsolete(RequestListener.Outcome outcome) {
         if (outcome instanceof WriteOutcome.WriteFailed failed) {
-            return failed.reasons().values().stream().anyMatch(LocalStore.Refused::isObsolete);
+            return failed.reasons().values().stream().anyMatch(Rejection.ObsoleteTable.class::isInstance);
         } else if (outcome instanceof ReadOutcome.ReadFailed failed) {
-            return failed.reasons().values().stream().anyMatch(LocalStore.Refused::isObsolete);
+            return failed.reasons().values().stream().anyMatch(Rejection.ObsoleteTable.class::isInstance);
         }
-        return outcome instanceof NotCoordinated rejected && LocalStore.Refused.isObsolete(rejected.reason());
+        return outcome instanceof NotCoordinated rejected && rejected.reason() instanceof Rejection.ObsoleteTable;
     }
 }

@@ -17,6 +17,7 @@ import io.ringsim.data.Cell;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.Row;
 import io.ringsim.network.wire.UnreadableException;
 import io.ringsim.network.wire.WireCodec;
@@ -182,7 +183,7 @@ final class PaxosTask {
                 .build();
     }
 
-    private Behavior<Event> reject(String reason) {
+    private Behavior<Event> reject(Rejection reason) {
         return end(new Refused(invocation.request().id(), reason));
     }
 

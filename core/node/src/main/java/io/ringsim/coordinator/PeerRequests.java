@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.RequestTrace;
 import io.ringsim.client.WriteOutcome;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
@@ -65,7 +66,7 @@ final class PeerRequests {
 
     /** Rejects a request for an incarnation that was dropped or truncated. */
     void rejectObsolete(NodeId peer, StorageMessage request, TableId table) {
-        var reason = LocalStore.Refused.obsolete(table);
+        var reason = new Rejection.ObsoleteTable(table);
         answer(
                 peer,
                 request instanceof StorageMessage.CounterMutation

@@ -12,6 +12,7 @@ import io.ringsim.coordinator.Replicas.TimedOut;
 import io.ringsim.coordinator.StorageMessage.Mutate;
 import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
+import io.ringsim.data.Rejection;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
@@ -56,7 +57,7 @@ final class ReadCoordinator {
             ActorRef<? super Coordinator.Ended> ended) {}
 
     /** The current replica plan, and the replicas that rejected the read with their reasons. */
-    private record Progress(ReadPlan plan, SortedMap<NodeId, String> refused) {
+    private record Progress(ReadPlan plan, SortedMap<NodeId, Rejection> refused) {
         private Optional<Progress> without(NodeId replica, Refused rejection) {
             if (Incarnations.isObsolete(rejection)) {
                 return Optional.empty(); // a replica that still has the incarnation would return deleted rows

@@ -6,6 +6,7 @@ import io.ringsim.client.WriteOutcome;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.ring.Keyspace;
@@ -16,7 +17,6 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
-import io.ringsim.spi.LocalStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -75,7 +75,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
                 return Optional.of(new NotCoordinated("unconfigured table " + table.table()));
             }
             if (!current.get().equals(table)) {
-                return Optional.of(new NotCoordinated(LocalStore.Refused.obsolete(table)));
+                return Optional.of(new NotCoordinated(new Rejection.ObsoleteTable(table)));
             }
         }
         return Optional.empty();

@@ -10,6 +10,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.network.Channel;
 import io.ringsim.network.WireMessage;
@@ -283,10 +284,10 @@ public sealed interface StorageMessage extends WireMessage {
     }
 
     /** The response of a replica that rejected the request, with the reason. */
-    record Refused(long id, String reason) implements Response {
+    record Refused(long id, Rejection reason) implements Response {
         @Override
         public long wireBytes() {
-            return HEADER_BYTES + (long) reason.length();
+            return HEADER_BYTES + (long) reason.toString().length();
         }
     }
 }

@@ -8,6 +8,7 @@ import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.Unavailable;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.client.WriteType;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.schema.Schema;
@@ -40,8 +41,8 @@ record TruncateCoordinator(
 
     private WriteOutcome of(SchemaOutcome outcome) {
         if (outcome instanceof SchemaOutcome.Refused refused) {
-            var reasons = new TreeMap<NodeId, String>();
-            reasons.put(self, refused.reason());
+            var reasons = new TreeMap<NodeId, Rejection>();
+            reasons.put(self, new Rejection.Other(refused.reason()));
             return new WriteOutcome.WriteFailed(ConsistencyLevel.ALL, 0, members.size(), WriteType.SIMPLE, reasons);
         }
         if (outcome instanceof SchemaOutcome.Unavailable minority) {

@@ -14,8 +14,8 @@ import io.ringsim.coordinator.Replicas.TimedOut;
 import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.coordinator.StorageMessage.Request;
+import io.ringsim.data.Rejection;
 import io.ringsim.ring.NodeId;
-import io.ringsim.spi.LocalStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ final class WriteCoordinator {
     private List<NodeId> deferred = List.of();
 
     private final SortedSet<NodeId> acknowledged = new TreeSet<>();
-    private final SortedMap<NodeId, String> refused = new TreeMap<>();
+    private final SortedMap<NodeId, Rejection> refused = new TreeMap<>();
 
     private WriteCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
         this.context = context;
@@ -98,7 +98,8 @@ final class WriteCoordinator {
         var remaining = new ArrayList<>(setup.plan().alive());
         remaining.removeAll(refused.keySet());
         // Replicas that are behind must not complete a write to an incarnation that another replica has deleted.
-        return requirement.isMetBy(remaining) && refused.values().stream().noneMatch(LocalStore.Refused::isObsolete)
+        return requirement.isMetBy(remaining)
+                        && refused.values().stream().noneMatch(Rejection.ObsoleteTable.class::isInstance)
                 ? waiting()
                 : end(new WriteFailed(setup.plan().level(), received(), requirement.required(), type(), refused));
     }

@@ -338,7 +338,7 @@ final class MetadataLog {
         var entry = requireNonNull(defining);
         defining = null;
         if (outcome instanceof LocalStore.Refused refused) {
-            retryLater("apply", refused.reason());
+            retryLater("apply", refused.reason().toString());
         } else {
             onServed(entry);
             serve();

@@ -6,6 +6,7 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions;
@@ -54,17 +55,9 @@ public interface LocalStore {
     record Applied() implements ApplyOutcome {}
 
     /** The store rejected or failed the request. A failed write may nevertheless appear after a crash. */
-    record Refused(String reason) implements ApplyOutcome, ReadOutcome {
-        private static final String OBSOLETE = " was dropped or truncated";
-
-        /** Returns the reason to reject a request for an incarnation that was dropped or truncated. */
-        public static String obsolete(TableId table) {
-            return "table " + table + OBSOLETE;
-        }
-
-        /** Returns whether a reason is {@link #obsolete}, which tells the sender that its schema is out of date. */
-        public static boolean isObsolete(String reason) {
-            return reason.endsWith(OBSOLETE);
+    record Refused(Rejection reason) implements ApplyOutcome, ReadOutcome {
+        public Refused(String message) {
+            this(new Rejection.Other(message));
         }
     }
 

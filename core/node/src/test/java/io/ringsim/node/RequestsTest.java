@@ -22,6 +22,7 @@ import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;
+import io.ringsim.data.Rejection;
 import io.ringsim.data.Row;
 import io.ringsim.data.TableId;
 import io.ringsim.network.Inbox;
@@ -175,7 +176,7 @@ class RequestsTest {
                     .isInstanceOfSatisfying(
                             ReadFailed.class,
                             failed -> assertThat(failed.reasons())
-                                    .containsEntry(new NodeId("n3"), "this store keeps no rows"));
+                                    .containsEntry(new NodeId("n3"), new Rejection.Other("this store keeps no rows")));
         }
     }
 

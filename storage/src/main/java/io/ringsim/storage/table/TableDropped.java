@@ -1,14 +1,21 @@
 package io.ringsim.storage.table;
 
+import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
-import io.ringsim.spi.LocalStore;
 import java.io.IOException;
 
 /** Thrown when a request addresses a table that has been dropped. */
 public final class TableDropped extends IOException {
     private static final long serialVersionUID = 1L;
 
+    private final transient TableId table;
+
     public TableDropped(TableId table) {
-        super(LocalStore.Refused.obsolete(table));
+        super(new Rejection.ObsoleteTable(table).toString());
+        this.table = table;
+    }
+
+    public TableId table() {
+        return table;
     }
 }

@@ -12,6 +12,7 @@ import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.Unavailable;
 import io.ringsim.client.WriteOutcome;
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.data.Rejection;
 import io.ringsim.ring.NodeId;
 import java.net.InetAddress;
 import java.util.Collection;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Maps consistency levels to and from their native protocol codes, and converts failed read and write outcomes to
@@ -123,7 +125,7 @@ public final class ConsistencyCodes {
                     unavailable.alive()));
         }
         if (outcome instanceof NotCoordinated rejected) {
-            return invalid(rejected.reason());
+            return invalid(rejected.reason().toString());
         }
         throw new IllegalStateException("expected the outcome of a failed request, got " + outcome);
     }
@@ -132,9 +134,9 @@ public final class ConsistencyCodes {
         return "Operation timed out - received only " + received + " responses.";
     }
 
-    private static String failed(int received, Collection<String> reasons) {
+    private static String failed(int received, Collection<Rejection> reasons) {
         return "Operation failed - received " + received + " responses and " + reasons.size() + " failures: "
-                + String.join("; ", reasons);
+                + reasons.stream().map(Rejection::toString).collect(Collectors.joining("; "));
     }
 
     /** Builds the map from replica address to failure code that protocol v5 requires. The code 0 is UNKNOWN. */

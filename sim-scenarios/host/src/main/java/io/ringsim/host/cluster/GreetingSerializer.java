@@ -19,7 +19,7 @@ import java.io.UncheckedIOException;
  */
 final class GreetingSerializer extends SerializerWithStringManifest {
     /** Raise this with every incompatible change of a message between hosts. */
-    static final int VERSION = 7;
+    static final int VERSION = 8;
 
     /** The first version that starts with the sender's address. */
     private static final int WITH_SENDER = 3;

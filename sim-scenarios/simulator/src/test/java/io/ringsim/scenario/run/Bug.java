@@ -3,6 +3,7 @@ package io.ringsim.scenario.run;
 import static io.ringsim.spi.NodeRecord.Stage.COMPLETED;
 
 import io.ringsim.coordinator.StorageMessage;
+import io.ringsim.data.Rejection;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
@@ -202,7 +203,7 @@ enum Bug {
         @Override
         boolean isLost(BuggySubsystems.BugState sender, WireMessage message, Consumer<WireMessage> answer) {
             if (message instanceof StorageMessage.Propose propose) {
-                answer.accept(new StorageMessage.Refused(propose.id(), "proposals are rejected"));
+                answer.accept(new StorageMessage.Refused(propose.id(), new Rejection.Other("proposals are rejected")));
             }
             return message instanceof StorageMessage.Propose;
         }

@@ -1,0 +1,33 @@
+package io.ringsim.data;
+
+import org.apiguardian.api.API;
+
+/** The reason why a node did not serve a read or write. {@code toString} returns the message for the client. Immutable. */
+@API(status = API.Status.EXPERIMENTAL)
+public sealed interface Rejection {
+    /**
+     * The table was dropped or truncated, so the schema of the request's sender is out of date.
+     *
+     * @param table the incarnation that the request addressed
+     */
+    @API(status = API.Status.EXPERIMENTAL)
+    record ObsoleteTable(TableId table) implements Rejection {
+        @Override
+        public String toString() {
+            return "table " + table + " was dropped or truncated";
+        }
+    }
+
+    /**
+     * A reason that no node handles specially, such as a disk error.
+     *
+     * @param message the message for the client
+     */
+    @API(status = API.Status.EXPERIMENTAL)
+    record Other(String message) implements Rejection {
+        @Override
+        public String toString() {
+            return message;
+        }
+    }
+}
