@@ -8,8 +8,6 @@ import io.ringsim.ring.Token;
 
 /** Starts client reads: single-partition reads and pages of range reads. */
 final class ClientReads {
-    /** The start of the name of every {@link ReadCoordinator}. */
-    static final String ACTOR_PREFIX = "read-";
 
     private final Coordinator.Setup setup;
     private final ClientRequests requests;
@@ -72,7 +70,7 @@ final class ClientReads {
         long id = requests.next();
         var timeout = setup.settings().readRequestTimeout();
         requests.begin(
-                ACTOR_PREFIX,
+                "read-",
                 id,
                 ReadCoordinator.create(
                         new ReadCoordinator.Setup(id, round, plan, replicas, timeout, client, requests.coordinator())));

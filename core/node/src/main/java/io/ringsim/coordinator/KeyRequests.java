@@ -20,10 +20,12 @@ import io.ringsim.paxos.Proposal;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.LocalStore;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -90,6 +92,10 @@ public final class KeyRequests {
     private final Listener listener;
     private final Map<ActorPath, Open> open = new HashMap<>();
     private final Map<Ballot, Optional<Partition>> ballots = new TreeMap<>();
+
+    /** The actors that have received rows from a replica. A read repairs only after it has. */
+    private final Set<ActorPath> readers = new HashSet<>();
+
     private final Origins coordinating = new Origins();
     private final Origins hinting = new Origins();
     private final Origins arriving = new Origins();
@@ -105,7 +111,7 @@ public final class KeyRequests {
      *
      * @param isClient tests whether an actor runs outside the nodes
      */
-    public void onNodeMessage(NodeId node, Object message, Predicate<ActorPath> isClient) {
+    public void onNodeMessage(NodeId node, ActorPath recipient, Object message, Predicate<ActorPath> isClient) {
         if (message instanceof Coordinator.Substep step) {
             onCommand(node, step.request());
         } else if (message instanceof Coordinator.Command command) {
@@ -115,9 +121,12 @@ public final class KeyRequests {
             onApply(node, apply);
         } else if (message instanceof Hints.Store hint) {
             update(hint.mutation()).ifPresent(update -> listener.missed(node, hint.replica(), update));
-        } else if (message instanceof Replicas.Answered answered
-                && answered.replica().equals(node)) {
-            onVote(node, answered.answer());
+        } else if (message instanceof Replicas.Answered answered) {
+            if (answered.answer() instanceof StorageMessage.Rows || answered.answer() instanceof StorageMessage.Page) {
+                readers.add(recipient);
+            } else if (answered.replica().equals(node)) {
+                onVote(node, answered.answer());
+            }
         }
     }
 
@@ -290,8 +299,8 @@ public final class KeyRequests {
     }
 
     /** Returns whether a reply address is a message adapter of a {@link ReadCoordinator}. */
-    private static boolean isRead(ActorRef<?> replyTo) {
-        return replyTo.path().parent().name().startsWith(ClientReads.ACTOR_PREFIX);
+    private boolean isRead(ActorRef<?> replyTo) {
+        return readers.contains(replyTo.path().parent());
     }
 
     private void onHintStored(NodeId node, Partition hints) {

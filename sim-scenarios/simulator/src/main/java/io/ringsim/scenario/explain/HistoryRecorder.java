@@ -230,6 +230,7 @@ public final class HistoryRecorder implements RunListener {
                         .ifPresentOrElse(
                                 node -> observed.onNodeMessage(
                                         node,
+                                        recipient,
                                         message,
                                         actor -> ring.nodeOf(actor).isEmpty()),
                                 () -> observed.onClientMessage(recipient, message)));
