@@ -14,7 +14,7 @@ import io.ringsim.metadata.MetadataMessage.Propose;
 import io.ringsim.metadata.MetadataMessage.Reject;
 import io.ringsim.metadata.MetadataMessage.ToVoter;
 import io.ringsim.metadata.MetadataRequest;
-import io.ringsim.operation.UnsafeRecover;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.Proposal;
 import io.ringsim.ring.NodeId;
@@ -378,7 +378,7 @@ final class MetadataProposer {
                 "no majority for the cluster metadata: " + entry.majority() + " of the voters " + entry.voterNames()
                         + " are required, but " + missing + problem
                         + ". Nothing was changed. Start or reconnect them; if"
-                        + " they are lost for good, see 'ringsim admin " + UnsafeRecover.NAME + "'");
+                        + " they are lost for good, see 'ringsim admin " + OperationKind.UNSAFE_RECOVER + "'");
     }
 
     private static SchemaOutcome unknownOutcome(ClusterMetadata entry, int accepted) {

@@ -1,9 +1,7 @@
 package io.ringsim.node;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.operation.Bootstrap;
-import io.ringsim.operation.Join;
-import io.ringsim.operation.Replace;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RingKnowledge;
 import io.ringsim.ring.Token;
@@ -107,12 +105,11 @@ final class StartupSteps {
     /** Notes the operation by which a new node joins. The operation first waits until the ring is discovered. */
     void operationStarted(Request request, NodeRecord record) {
         var resumed = record.stage() == NodeRecord.Stage.IN_PROGRESS ? "; an earlier attempt was interrupted" : "";
-        if (request instanceof Join) {
-            decision = "no bootstrap: AutoBootstrap is false";
-        } else if (request instanceof Bootstrap) {
-            decision = "bootstrap: " + bootstrapRule() + resumed;
-        } else if (request instanceof Replace) {
-            decision = "bootstrap: the node replaces a dead member" + resumed;
+        if (request.kind().has(Effect.JOINS)) {
+            decision = request.kind().has(Effect.SKIPS_STREAMING)
+                    ? "no bootstrap: AutoBootstrap is false"
+                    : "bootstrap: " + (request.dead().isPresent() ? "the node replaces a dead member" : bootstrapRule())
+                            + resumed;
         }
         if (hasDiscoveredRing) {
             reportDecision();

@@ -47,7 +47,7 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(2);
 
     static final RequestForm FORM = RequestForm.of(
-            "alter",
+            OperationKind.ALTER,
             "Changes the replication factor of a keyspace. Run repair afterwards to populate new replicas.",
             List.of(
                     Field.required(FACTOR, Kind.COUNT, "the new replication factor", "2"),
@@ -61,8 +61,9 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     }
 
     @Override
-    public String name() {
-        return FORM.name();
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.ALTER;
     }
 
     /** Returns the transfers that later repairs need in order to populate the new replicas. */

@@ -5,7 +5,6 @@ import io.ringsim.operation.Operation.Command;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MissingData;
 import io.ringsim.ring.movement.MovementPlan;
@@ -15,7 +14,6 @@ import io.ringsim.ring.movement.SourceChoice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -26,28 +24,14 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Assassinate(NodeId node) implements Request {
     static final RequestForm FORM = RequestForm.forDeadNode(
-            "assassinate",
+            OperationKind.ASSASSINATE,
             "Forcibly removes a dead node from the ring without re-replicating its data.",
             Assassinate::new);
 
     @Override
-    public String name() {
-        return FORM.name();
-    }
-
-    @Override
-    public Optional<NodeId> dead() {
-        return Optional.of(node);
-    }
-
-    @Override
-    public boolean isRunByAnotherNode() {
-        return FORM.isRunByAnotherNode();
-    }
-
-    @Override
-    public List<Status> statuses() {
-        return List.of(Status.REMOVED);
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.ASSASSINATE;
     }
 
     /** Returns a plan that streams nothing. Data that removenode would have re-replicated is listed as missing. */

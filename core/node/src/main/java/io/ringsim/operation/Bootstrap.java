@@ -5,7 +5,6 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
@@ -38,13 +37,9 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     }
 
     @Override
-    public String name() {
-        return "bootstrap";
-    }
-
-    @Override
-    public List<Status> statuses() {
-        return List.of(Status.BOOT, Status.NORMAL);
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.BOOTSTRAP;
     }
 
     @Override

@@ -20,14 +20,15 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Cleanup(NodeId node) implements Request {
     static final RequestForm FORM = RequestForm.of(
-            "cleanup",
+            OperationKind.CLEANUP,
             "Deletes the data of ranges that the node no longer replicates.",
             List.of(),
             values -> new Cleanup(values.node()));
 
     @Override
-    public String name() {
-        return FORM.name();
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.CLEANUP;
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.ringsim.operation.RequestForm.Field;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
@@ -25,19 +24,15 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Decommission(NodeId node, boolean force) implements Request {
     static final RequestForm FORM = RequestForm.of(
-            "decommission",
+            OperationKind.DECOMMISSION,
             "Streams the data of a live node to the new replicas, then removes the node from the ring.",
             List.of(Field.flag("force", "leave even if fewer nodes than the replication factor would remain")),
             values -> new Decommission(values.node(), values.flag("force")));
 
     @Override
-    public String name() {
-        return FORM.name();
-    }
-
-    @Override
-    public List<Status> statuses() {
-        return List.of(Status.LEAVING, Status.LEFT);
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.DECOMMISSION;
     }
 
     @Override

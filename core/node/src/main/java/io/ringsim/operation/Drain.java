@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Drain(NodeId node) implements Request {
     static final RequestForm FORM = RequestForm.of(
-            "drain",
+            OperationKind.DRAIN,
             "Stops serving requests and flushes all memtables, in preparation for a shutdown.",
             List.of(),
             values -> new Drain(values.node()));
@@ -33,13 +33,9 @@ public record Drain(NodeId node) implements Request {
     private static final Duration ANNOUNCE_DELAY = Duration.ofSeconds(2);
 
     @Override
-    public String name() {
-        return FORM.name();
-    }
-
-    @Override
-    public List<Status> statuses() {
-        return List.of(Status.SHUTDOWN);
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.DRAIN;
     }
 
     @Override

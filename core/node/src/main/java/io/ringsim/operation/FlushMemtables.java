@@ -22,14 +22,15 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record FlushMemtables(NodeId node) implements Request {
     static final RequestForm FORM = RequestForm.of(
-            "flush",
+            OperationKind.FLUSH,
             "Writes all memtables of the node to SSTables.",
             List.of(),
             values -> new FlushMemtables(values.node()));
 
     @Override
-    public String name() {
-        return FORM.name();
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.FLUSH;
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
@@ -37,13 +36,9 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
     }
 
     @Override
-    public String name() {
-        return "join";
-    }
-
-    @Override
-    public List<Status> statuses() {
-        return List.of(Status.NORMAL);
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.JOIN;
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.ringsim.operation.RequestForm.Kind;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
@@ -24,19 +23,15 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Move(NodeId node, Token token) implements Request {
     static final RequestForm FORM = RequestForm.of(
-            "move",
+            OperationKind.MOVE,
             "Moves a single-token node to a new token.",
             List.of(Field.required("token", Kind.TOKEN, "the new token", "42")),
             values -> new Move(values.node(), values.token("token")));
 
     @Override
-    public String name() {
-        return FORM.name();
-    }
-
-    @Override
-    public List<Status> statuses() {
-        return List.of(Status.MOVING, Status.NORMAL);
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.MOVE;
     }
 
     @Override

@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<String> keyspace) implements Request {
     static final RequestForm FORM = RequestForm.of(
-            "rebuild",
+            OperationKind.REBUILD,
             "Streams all ranges of the node from other replicas.",
             List.of(
                     Field.optional("from", Kind.DATACENTER, "stream only from this datacenter", "dc1"),
@@ -32,8 +32,9 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
             values -> new Rebuild(values.node(), values.text("from"), values.text("keyspace")));
 
     @Override
-    public String name() {
-        return FORM.name();
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.REBUILD;
     }
 
     @Override

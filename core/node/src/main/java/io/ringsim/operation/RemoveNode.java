@@ -4,7 +4,6 @@ import akka.actor.typed.Behavior;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
-import io.ringsim.ring.Status;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.RangeMovement;
@@ -25,33 +24,19 @@ public record RemoveNode(NodeId node) implements Request {
             "writes that reached only the lost replica are not restored: run repair afterwards";
 
     static final RequestForm FORM = RequestForm.forDeadNode(
-            "remove",
+            OperationKind.REMOVE,
             "Removes a dead node from the ring and re-replicates its data from the remaining replicas.",
             RemoveNode::new);
 
     @Override
-    public String name() {
-        return FORM.name();
-    }
-
-    @Override
-    public List<Status> statuses() {
-        return List.of(Status.REMOVING, Status.REMOVED);
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.REMOVE;
     }
 
     @Override
     public String nodetoolName() {
         return "removenode";
-    }
-
-    @Override
-    public Optional<NodeId> dead() {
-        return Optional.of(node);
-    }
-
-    @Override
-    public boolean isRunByAnotherNode() {
-        return FORM.isRunByAnotherNode();
     }
 
     @Override

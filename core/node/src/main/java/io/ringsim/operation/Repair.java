@@ -25,7 +25,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Repair(NodeId node, RepairOptions options) implements Request {
     static final RequestForm FORM = RequestForm.of(
-            "repair",
+            OperationKind.REPAIR,
             "Compares the node's ranges with their other replicas and streams the differences.",
             List.of(
                     Field.optional("keyspace", Kind.KEYSPACE, "repair only this keyspace", "shop"),
@@ -67,8 +67,9 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
     }
 
     @Override
-    public String name() {
-        return FORM.name();
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.REPAIR;
     }
 
     /**

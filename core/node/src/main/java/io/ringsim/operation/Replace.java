@@ -27,13 +27,14 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public record Replace(NodeId node, NodeId replaced, Location location) implements Request {
     @Override
-    public String name() {
-        return "replace";
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.REPLACE;
     }
 
     @Override
     public List<Status> statuses() {
-        return List.of(node.equals(replaced) ? Status.HIBERNATE : Status.BOOT_REPLACE, Status.NORMAL);
+        return node.equals(replaced) ? List.of(Status.HIBERNATE, Status.NORMAL) : kind().statuses;
     }
 
     @Override

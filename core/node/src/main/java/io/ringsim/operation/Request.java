@@ -1,6 +1,7 @@
 package io.ringsim.operation;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
@@ -18,8 +19,8 @@ import org.apiguardian.api.API;
  * planner estimates them, hosts forward them, and observers use them to identify the running operation. Implementations
  * are immutable.
  *
- * <p>A new kind of operation needs a record that implements this interface, a class with its steps, built on
- * {@link Steps}, and a test. Adding a {@link RequestForm} makes the operation available in scenarios, plans and host
+ * <p>A new kind of operation needs a record that implements this interface, an {@link OperationKind}, a class with its
+ * steps, built on {@link Steps}, and a test. Adding a {@link RequestForm} makes the operation available in scenarios, plans and host
  * commands.
  */
 @API(status = API.Status.EXPERIMENTAL)
@@ -27,8 +28,14 @@ public interface Request {
     /** {@return the node whose ring position or data the operation changes} */
     NodeId node();
 
+    /** {@return the kind of the operation, which states its effects} */
+    @API(status = API.Status.INTERNAL)
+    OperationKind kind();
+
     /** {@return the operation's name in plans, scenarios and reports, such as {@code remove}} */
-    String name();
+    default String name() {
+        return kind().toString();
+    }
 
     /**
      * {@return the operation's name in nodetool and in node logs, such as {@code removenode}} Defaults to
@@ -40,12 +47,12 @@ public interface Request {
 
     /** {@return the member that the operation assumes to be dead, or empty if there is none} */
     default Optional<NodeId> dead() {
-        return Optional.empty();
+        return isRunByAnotherNode() ? Optional.of(node()) : Optional.empty();
     }
 
     /** {@return true if another member runs the operation because the target node is dead} */
     default boolean isRunByAnotherNode() {
-        return false;
+        return kind().has(Effect.TARGETS_DEAD_NODE);
     }
 
     /**
@@ -53,7 +60,7 @@ public interface Request {
      * if the operation does not change the node's status.
      */
     default List<Status> statuses() {
-        return List.of();
+        return kind().statuses;
     }
 
     /**

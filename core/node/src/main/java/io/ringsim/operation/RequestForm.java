@@ -111,13 +111,15 @@ public record RequestForm(
     }
 
     /** Creates the form of an operation that the target node runs itself. */
-    static RequestForm of(String name, String description, List<Field> fields, Function<Arguments, Request> parser) {
-        return new RequestForm(name, description, false, fields, parser);
+    static RequestForm of(
+            OperationKind kind, String description, List<Field> fields, Function<Arguments, Request> parser) {
+        return new RequestForm(kind.toString(), description, false, fields, parser);
     }
 
     /** Creates the form of an operation that another member runs for a dead node. */
-    static RequestForm forDeadNode(String name, String description, Function<NodeId, Request> parser) {
-        return new RequestForm(name, description, true, List.of(), arguments -> parser.apply(arguments.node()));
+    static RequestForm forDeadNode(OperationKind kind, String description, Function<NodeId, Request> parser) {
+        return new RequestForm(
+                kind.toString(), description, true, List.of(), arguments -> parser.apply(arguments.node()));
     }
 
     public Request request(Arguments arguments) {

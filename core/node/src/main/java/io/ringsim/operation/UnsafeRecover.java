@@ -26,18 +26,17 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record UnsafeRecover(NodeId node, boolean force) implements Request {
-    /** The name of the operation in scenarios and admin commands. */
-    public static final String NAME = "unsafe-recover";
 
     static final RequestForm FORM = RequestForm.of(
-            NAME,
+            OperationKind.UNSAFE_RECOVER,
             "Restores schema changes and removals after a majority of the voters is lost for good. May discard changes.",
             List.of(Field.flag("force", "confirm that the missing voters will never return")),
             values -> new UnsafeRecover(values.node(), values.flag("force")));
 
     @Override
-    public String name() {
-        return NAME;
+    @API(status = API.Status.INTERNAL)
+    public OperationKind kind() {
+        return OperationKind.UNSAFE_RECOVER;
     }
 
     @Override

@@ -3,15 +3,13 @@ package io.ringsim.plan;
 import io.ringsim.data.Amounts;
 import io.ringsim.metadata.Voter;
 import io.ringsim.operation.Alter;
-import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
-import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.OperationPreconditions;
 import io.ringsim.operation.OperationPreconditions.Role;
 import io.ringsim.operation.OperationSettings;
-import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.KeyspaceRanges;
@@ -66,7 +64,8 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         if (movement instanceof Refusal refusal) {
             // These operations look for live sources only after they have announced themselves
             // (RangeStreamer#addRanges).
-            boolean announces = request instanceof Bootstrap || request instanceof Replace || request instanceof Move;
+            boolean announces = request.kind().has(Effect.STREAMS_GAINED_RANGES)
+                    && !request.kind().has(Effect.LEAVES);
             NodeId subject = request.dead().orElse(request.node());
             var first = announces
                     ? movement(view, before, request, node -> !node.equals(subject) || before.isUp(node))
@@ -86,7 +85,7 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
 
     private Optional<String> precondition(Topology topology, RingView view, Request request) {
         NodeId node = request.node();
-        boolean joins = request instanceof Bootstrap || request instanceof Join || request instanceof Replace;
+        boolean joins = request.kind().has(Effect.JOINS);
         if (!joins && !request.isRunByAnotherNode() && !topology.ring().isMember(node)) {
             return Optional.of(node + " is not a member of the token ring");
         }
@@ -97,11 +96,10 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
                 return Optional.of(other.getKey() + " is already replacing " + other.getValue());
             }
         }
-        boolean needsMajority = joins
-                || request.dead().isPresent()
-                || request instanceof Decommission
-                || request instanceof Cleanup
-                || request instanceof Alter;
+        boolean needsMajority = switch (request.kind()) {
+            case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, REMOVE, ASSASSINATE, ALTER, CLEANUP -> true;
+            case MOVE, REBUILD, REPAIR, FLUSH, DRAIN, UNSAFE_RECOVER -> false;
+        };
         var own = joins || request.isRunByAnotherNode() ? Optional.<String>empty() : memberRejection(view, request);
         return own.or(
                 () -> operations.removalByMajority() && needsMajority ? missingMajority(topology) : Optional.empty());
@@ -233,7 +231,7 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         for (int i = 0; i < before.userKeyspaces().size(); i++) {
             Keyspace old = before.userKeyspaces().get(i);
             var strategy = after.userKeyspaces().get(i).replication();
-            var affected = request instanceof Alter || request instanceof Move
+            var affected = request.kind().has(Effect.REASSIGNS_RANGES)
                     ? after.ring().ranges()
                     : strategy.rangesOf(after.ring(), request.node());
             var lost = new TreeMap<NodeId, List<TokenRange>>();

@@ -3,10 +3,7 @@ package io.ringsim.sim;
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
 import io.ringsim.operation.Cleanup;
-import io.ringsim.operation.Rebuild;
-import io.ringsim.operation.RemoveNode;
-import io.ringsim.operation.Repair;
-import io.ringsim.operation.Replace;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -55,12 +52,11 @@ final class ByteConservation {
         var streaming = begun.stream().filter(any -> !any.is(Cleanup.class)).toList();
         this.operations = begun.size();
         // only a second operation, a rebuild or a repair can bring a range to a node that has it already
-        this.copiesMax = streaming.size() > 1
-                        || streaming.stream().anyMatch(any -> any.is(Rebuild.class) || any.is(Repair.class))
+        this.copiesMax = streaming.size() > 1 || streaming.stream().anyMatch(any -> any.has(Effect.REFILLS_REPLICAS))
                 ? COPIES_MAX
                 : 1;
         this.streamsFromQuorums = ring.settings().operations().quorumSources()
-                && streaming.stream().anyMatch(any -> any.is(Replace.class) || any.is(RemoveNode.class));
+                && streaming.stream().anyMatch(any -> any.dead().isPresent() && any.has(Effect.STREAMS_GAINED_RANGES));
     }
 
     /** Checks the tables of all members, given the initial store of each initial member. */

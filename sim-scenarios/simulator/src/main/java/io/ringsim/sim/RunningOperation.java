@@ -1,11 +1,10 @@
 package io.ringsim.sim;
 
-import io.ringsim.operation.Cleanup;
-import io.ringsim.operation.FlushMemtables;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Completed;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.Operation.Refused;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
 import io.ringsim.operation.Request;
@@ -191,9 +190,15 @@ public final class RunningOperation {
         return request.filter(kind::isInstance).isPresent();
     }
 
+    /** {@return whether the operation has a request whose kind has the given effect} */
+    @API(status = API.Status.INTERNAL)
+    public boolean has(Effect effect) {
+        return request.filter(asked -> asked.kind().has(effect)).isPresent();
+    }
+
     /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
     public boolean movesRanges() {
-        return !is(Repair.class) && !is(Cleanup.class) && !is(FlushMemtables.class) && !isRestart();
+        return !has(Effect.MAINTENANCE) && !isRestart();
     }
 
     /** {@return whether this is a completed repair of all the node's data} */

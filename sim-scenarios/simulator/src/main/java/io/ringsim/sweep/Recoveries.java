@@ -1,9 +1,6 @@
 package io.ringsim.sweep;
 
-import io.ringsim.operation.Alter;
-import io.ringsim.operation.Assassinate;
-import io.ringsim.operation.Rebuild;
-import io.ringsim.operation.Repair;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.Model;
@@ -68,7 +65,7 @@ final class Recoveries {
     private static boolean recovers(Step recovery, Step cause, Scenario scenario) {
         var action = recovery.action();
         if (action instanceof OperatorAction.Requested asked
-                && (asked.request() instanceof Repair || asked.request() instanceof Rebuild)) {
+                && asked.request().kind().has(Effect.REFILLS_REPLICAS)) {
             return skipsStreaming(cause) || (cause.action() instanceof Fault && needsRepairs(scenario));
         }
         if (cause.action() instanceof Fault fault) {
@@ -99,7 +96,7 @@ final class Recoveries {
         return action instanceof OperatorAction.ForceRemoval
                 || (action instanceof OperatorAction.Bootstrap joining && !joining.streams())
                 || (action instanceof OperatorAction.Requested asked
-                        && (asked.request() instanceof Alter || asked.request() instanceof Assassinate));
+                        && asked.request().kind().has(Effect.SKIPS_STREAMING));
     }
 
     /**

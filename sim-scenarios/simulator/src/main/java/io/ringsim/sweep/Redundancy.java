@@ -1,7 +1,7 @@
 package io.ringsim.sweep;
 
 import io.ringsim.operation.Alter;
-import io.ringsim.operation.Decommission;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -94,8 +94,7 @@ final class Redundancy {
             return isFree ? ring.with(joining.node(), joining.location(), tokens) : ring;
         }
         return step.action() instanceof OperatorAction.Requested asked
-                        && (asked.request() instanceof Decommission
-                                || asked.request().dead().isPresent())
+                        && asked.request().kind().has(Effect.LEAVES)
                 ? ring.without(asked.node())
                 : ring;
     }

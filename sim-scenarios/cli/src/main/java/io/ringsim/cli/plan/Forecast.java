@@ -4,6 +4,7 @@ import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
@@ -272,7 +273,7 @@ record Forecast(
         if (profile != Profile.RINGSIM) {
             throw BadInput.in(
                     ring.file(),
-                    "Cassandra " + profile + " has no " + UnsafeRecover.NAME,
+                    "Cassandra " + profile + " has no " + OperationKind.UNSAFE_RECOVER,
                     "use plan replace or plan remove for lost nodes, or --profile ringsim for a ring of RingSim hosts");
         }
         // A scenario can also lose its voters to a partition.

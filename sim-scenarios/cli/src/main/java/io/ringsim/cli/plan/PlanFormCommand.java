@@ -3,10 +3,10 @@ package io.ringsim.cli.plan;
 import io.ringsim.cli.terminal.Arguments;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.input.FormValues;
+import io.ringsim.operation.OperationKind;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
-import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.OperatorAction;
@@ -67,7 +67,7 @@ public final class PlanFormCommand implements Callable<Integer> {
 
     /** Returns a ring file, and the options with which the operation applies to that ring. */
     private static String exampleRing(RequestForm form) {
-        if (form.name().equals(UnsafeRecover.NAME)) {
+        if (form.name().equals(OperationKind.UNSAFE_RECOVER.toString())) {
             return "node-down.txt --profile ringsim --node 10.0.1.11 --force --down 10.0.2.11,10.0.2.12,10.0.3.11,10.0.3.12";
         }
         return (form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt") + " --node 10.0.1.12";

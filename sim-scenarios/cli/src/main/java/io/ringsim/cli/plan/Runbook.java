@@ -10,11 +10,10 @@ import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
-import io.ringsim.operation.Repair;
 import io.ringsim.operation.Replace;
 import io.ringsim.operation.Request;
-import io.ringsim.operation.UnsafeRecover;
 import io.ringsim.plan.Estimate;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Topology;
@@ -35,6 +34,7 @@ import java.util.stream.Collectors;
 /** The instructions that carry out a change on a Cassandra cluster of the profile's version. */
 final class Runbook {
     private static final String RETURNS = "the command returns";
+    private static final Optional<String> SYSTEM_AUTH = Optional.of("system_auth");
     private static final long MIB = 1 << 20;
 
     /** The commands to run on some nodes, one node at a time, and the sign that they have finished. */
@@ -62,9 +62,9 @@ final class Runbook {
         for (int i = 0; i < steps.size(); i++) {
             Plan plan = steps.get(i).plan();
             // One statement sets the factors of all datacenters.
-            boolean isMerged = plan.operation() instanceof Alter
+            boolean isMerged = plan.operation() instanceof Alter alter
                     && i + 1 < steps.size()
-                    && steps.get(i + 1).plan().label().equals(plan.label());
+                    && alters(steps.get(i + 1).plan(), alter.keyspace());
             if (!isMerged) {
                 step(
                         plan,
@@ -108,6 +108,10 @@ final class Runbook {
         return instructions;
     }
 
+    private static boolean alters(Plan plan, Optional<String> keyspace) {
+        return plan.operation() instanceof Alter alter && alter.keyspace().equals(keyspace);
+    }
+
     private void prepare() {
         Topology before = forecast.before();
         var remaining = forecast.after().ring().datacenters();
@@ -134,7 +138,7 @@ final class Runbook {
                         RETURNS));
             }
             if (!remaining.contains(datacenter)
-                    && forecast.plans().stream().noneMatch(plan -> plan.label().equals("alter system_auth"))) {
+                    && forecast.plans().stream().noneMatch(plan -> alters(plan, SYSTEM_AUTH))) {
                 add(
                         liveNode(forecast.after()),
                         "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
@@ -182,7 +186,7 @@ final class Runbook {
                             profile.isAtLeast(Profile.V3_11)
                                     ? "nodetool bootstrap resume"
                                     : "# empty the data directory, and restart Cassandra"));
-        } else if (request instanceof Bootstrap || request instanceof Join || request instanceof Replace) {
+        } else if (request.kind().has(Effect.JOINS)) {
             add(node, normal + unseed, start(plan));
         } else if (request.isRunByAnotherNode()) {
             add(liveNode(plan.after()), gone + unseed, List.of(removal(plan, action)));
@@ -192,7 +196,7 @@ final class Runbook {
             add(node, plan.estimate().likely().isZero() ? RETURNS : RETURNS + time, List.of(command(request, action)));
         }
         if (request.dead().isPresent()) {
-            var gaining = request instanceof Assassinate
+            var gaining = request.kind().has(Effect.SKIPS_STREAMING)
                     ? plan.after().ring().nodes().stream()
                             .filter(plan.after()::isUp)
                             .toList()
@@ -218,7 +222,7 @@ final class Runbook {
     private List<String> start(Plan plan) {
         Request request = plan.operation();
         Location location = plan.after().ring().location(request.node());
-        boolean streams = !(request instanceof Join);
+        boolean streams = request.kind().has(Effect.STREAMS_GAINED_RANGES);
         var lines = new ArrayList<String>();
         if (profile == Profile.V0_6) {
             return List.of(
@@ -323,7 +327,7 @@ final class Runbook {
         boolean isRebuilt = alter.datacenter()
                 .filter(dc -> forecast.before().nodesIn(dc).isEmpty())
                 .isPresent();
-        if (alter.keyspace().equals(Optional.of("system_auth")) && alter.replicas() > 0 && !isRebuilt) {
+        if (alter.keyspace().equals(SYSTEM_AUTH) && alter.replicas() > 0 && !isRebuilt) {
             instructions.add(new Instruction(
                     plan.after().ring().nodes().stream()
                             .filter(plan.after()::isUp)
@@ -334,28 +338,33 @@ final class Runbook {
     }
 
     private String command(Request request, Step.Action action) {
-        if (request instanceof Rebuild rebuild) {
-            return "nodetool rebuild"
-                    + rebuild.keyspace()
-                            .filter(any -> profile.isAtLeast(Profile.V3_11))
-                            .map(name -> " -ks " + name)
-                            .orElse("")
-                    + rebuild.fromDatacenter().map(name -> " -- " + name).orElse("");
-        }
-        if (request instanceof Move move) {
-            return "nodetool move " + (profile == Profile.V0_6 ? "" : "-- ") + move.token();
-        }
-        if (request instanceof Repair && action instanceof OperatorAction.Requested requested) {
-            return fullRepair()
-                    + requested.values().entrySet().stream()
-                            .filter(value -> !value.getValue().equals("false"))
-                            .sorted(Comparator.comparing(value -> value.getKey().equals("keyspace")))
-                            .map(value -> " " + repairOption(value.getKey(), value.getValue()))
-                            .collect(Collectors.joining());
-        }
-        return request instanceof UnsafeRecover
-                ? "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node()
-                : "nodetool " + request.nodetoolName();
+        return switch (request.kind()) {
+            case REBUILD -> rebuild((Rebuild) request);
+            case MOVE -> "nodetool move " + (profile == Profile.V0_6 ? "" : "-- ") + ((Move) request).token();
+            case REPAIR -> repair((OperatorAction.Requested) action);
+            case UNSAFE_RECOVER -> "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node();
+            case CLEANUP, FLUSH, DRAIN -> "nodetool " + request.nodetoolName();
+            case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, REMOVE, ASSASSINATE, ALTER ->
+                throw new IllegalArgumentException(request.name() + " has its own instructions");
+        };
+    }
+
+    private String rebuild(Rebuild rebuild) {
+        return "nodetool rebuild"
+                + rebuild.keyspace()
+                        .filter(any -> profile.isAtLeast(Profile.V3_11))
+                        .map(name -> " -ks " + name)
+                        .orElse("")
+                + rebuild.fromDatacenter().map(name -> " -- " + name).orElse("");
+    }
+
+    private String repair(OperatorAction.Requested requested) {
+        return fullRepair()
+                + requested.values().entrySet().stream()
+                        .filter(value -> !value.getValue().equals("false"))
+                        .sorted(Comparator.comparing(value -> value.getKey().equals("keyspace")))
+                        .map(value -> " " + repairOption(value.getKey(), value.getValue()))
+                        .collect(Collectors.joining());
     }
 
     private static String repairOption(String field, String value) {

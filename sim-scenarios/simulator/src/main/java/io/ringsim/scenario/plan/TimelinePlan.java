@@ -1,8 +1,7 @@
 package io.ringsim.scenario.plan;
 
 import io.ringsim.operation.Cleanup;
-import io.ringsim.operation.Rebuild;
-import io.ringsim.operation.Repair;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.plan.ClusterState;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.Planner;
@@ -65,8 +64,7 @@ public record TimelinePlan(
 
     /** Returns the members that end as replicas of data which no step has streamed to them. */
     public List<NodeId> unfilled() {
-        return outstanding(
-                Plan::unfilled, plan -> plan.operation() instanceof Rebuild || plan.operation() instanceof Repair);
+        return outstanding(Plan::unfilled, plan -> plan.operation().kind().has(Effect.REFILLS_REPLICAS));
     }
 
     private List<NodeId> outstanding(Function<Plan, Collection<NodeId>> affected, Predicate<Plan> resolves) {

@@ -1,8 +1,8 @@
 package io.ringsim.scenario.run;
 
 import io.ringsim.node.Mode;
-import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
@@ -45,7 +45,7 @@ final class FollowUps {
      * @return a repair step for each replica that the operation reports as missing data
      */
     List<Step> ended(RunningOperation operation, Step step, boolean wasFaultFree) {
-        boolean removesNode = operation.is(Decommission.class) || operation.is(RemoveNode.class);
+        boolean removesNode = operation.has(Effect.LEAVES) && operation.has(Effect.STREAMS_GAINED_RANGES);
         if (removesNode && !wasFaultFree) {
             unconfirmedDepartures.put(operation.node(), step);
         }

@@ -1,10 +1,13 @@
 package io.ringsim.scenario.run;
 
+import static java.util.Map.entry;
+
 import io.ringsim.operation.Alter;
 import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Move;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
@@ -28,7 +31,8 @@ final class RequestSteps {
     /** Returns the action that sends a request to the given node, after the steps of the scenario. */
     static OperatorAction of(Request request, NodeId receiver, Scenario scenario) {
         var node = request.node();
-        if ((request instanceof Bootstrap || request instanceof Replace)
+        if (request.kind().has(Effect.JOINS)
+                && request.kind().has(Effect.STREAMS_GAINED_RANGES)
                 && scenario.step(request.name(), node).isPresent()) {
             return new OperatorAction.Resume(node);
         }
@@ -47,46 +51,57 @@ final class RequestSteps {
                 request, values(request), Optional.of(receiver).filter(any -> request.isRunByAnotherNode()));
     }
 
+    /** Returns the values of the request's form. */
     private static SortedMap<String, String> values(Request request) {
-        var values = new TreeMap<String, String>();
-        if (request instanceof Decommission decommission) {
-            flag(values, "force", decommission.force());
-        } else if (request instanceof UnsafeRecover recover) {
-            flag(values, "force", recover.force());
-        } else if (request instanceof Move move) {
-            values.put("token", move.token().toString());
-        } else if (request instanceof Rebuild rebuild) {
-            rebuild.fromDatacenter().ifPresent(name -> values.put("from", name));
-            rebuild.keyspace().ifPresent(name -> values.put("keyspace", name));
-        } else if (request instanceof Alter alter) {
-            values.put("replication_factor", Integer.toString(alter.replicas()));
-            alter.datacenter().ifPresent(name -> values.put("dc", name));
-            alter.keyspace().ifPresent(name -> values.put("keyspace", name));
-        } else if (request instanceof Repair repair) {
-            var options = repair.options();
-            list(values, "keyspace", options.keyspaces());
-            list(values, "dc", options.datacenters());
-            list(values, "hosts", options.hosts());
-            list(values, "start_token", options.start());
-            list(values, "end_token", options.end());
-            flag(values, "primary_range", options.isPrimaryOnly());
-            flag(values, "sequential", options.parallelism() == RepairOptions.Parallelism.SEQUENTIAL);
-            flag(values, "dc_parallel", options.parallelism() == RepairOptions.Parallelism.DATACENTER_PARALLEL);
-            flag(values, "preview", options.isPreview());
-            flag(values, "incremental", options.isIncremental());
-        }
-        return values;
+        Map<String, String> all = switch (request.kind()) {
+            case DECOMMISSION -> Map.of("force", flag(((Decommission) request).force()));
+            case UNSAFE_RECOVER -> Map.of("force", flag(((UnsafeRecover) request).force()));
+            case MOVE -> Map.of("token", ((Move) request).token().toString());
+            case REBUILD -> values((Rebuild) request);
+            case ALTER -> values((Alter) request);
+            case REPAIR -> values(((Repair) request).options());
+            case REMOVE, ASSASSINATE, CLEANUP, FLUSH, DRAIN -> Map.of();
+            case BOOTSTRAP, JOIN, REPLACE -> throw new IllegalArgumentException(request.name() + " has no form");
+        };
+        var given = new TreeMap<>(all);
+        given.values().removeIf(String::isEmpty);
+        return given;
     }
 
-    private static void flag(Map<String, String> values, String key, boolean isSet) {
-        if (isSet) {
-            values.put(key, "true");
-        }
+    private static Map<String, String> values(Rebuild rebuild) {
+        return Map.of(
+                "from",
+                rebuild.fromDatacenter().orElse(""),
+                "keyspace",
+                rebuild.keyspace().orElse(""));
     }
 
-    private static void list(Map<String, String> values, String key, List<?> items) {
-        if (!items.isEmpty()) {
-            values.put(key, items.stream().map(Object::toString).collect(Collectors.joining(",")));
-        }
+    private static Map<String, String> values(Alter alter) {
+        return Map.ofEntries(
+                entry("replication_factor", Integer.toString(alter.replicas())),
+                entry("dc", alter.datacenter().orElse("")),
+                entry("keyspace", alter.keyspace().orElse("")));
+    }
+
+    private static Map<String, String> values(RepairOptions options) {
+        return Map.ofEntries(
+                entry("keyspace", list(options.keyspaces())),
+                entry("dc", list(options.datacenters())),
+                entry("hosts", list(options.hosts())),
+                entry("start_token", list(options.start())),
+                entry("end_token", list(options.end())),
+                entry("primary_range", flag(options.isPrimaryOnly())),
+                entry("sequential", flag(options.parallelism() == RepairOptions.Parallelism.SEQUENTIAL)),
+                entry("dc_parallel", flag(options.parallelism() == RepairOptions.Parallelism.DATACENTER_PARALLEL)),
+                entry("preview", flag(options.isPreview())),
+                entry("incremental", flag(options.isIncremental())));
+    }
+
+    private static String flag(boolean isSet) {
+        return isSet ? "true" : "";
+    }
+
+    private static String list(List<?> items) {
+        return items.stream().map(Object::toString).collect(Collectors.joining(","));
     }
 }
