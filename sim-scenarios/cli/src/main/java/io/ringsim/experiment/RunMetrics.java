@@ -1,7 +1,6 @@
 package io.ringsim.experiment;
 
 import io.ringsim.experiment.RunMetric.Unit;
-import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
@@ -45,7 +44,7 @@ public final class RunMetrics {
 
     private static Map<RunMetric, Double> of(RunResult run, Predicate<String> isMeasuredStep) {
         var metrics = new RunMetrics();
-        if (StoredRun.isPartial(run)) {
+        if (run.isPartial()) {
             return metrics.values;
         }
         metrics.addOperations(run);

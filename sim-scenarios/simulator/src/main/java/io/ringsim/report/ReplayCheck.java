@@ -1,5 +1,6 @@
 package io.ringsim.report;
 
+import io.ringsim.scenario.log.EarlyEnd;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -43,7 +44,7 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
                     stored,
                     file,
                     Files.newBufferedReader(file),
-                    stored.isPartial() || stored.result().reason().startsWith(RunResult.TEST_FAILED)
+                    stored.isPartial() || stored.result().endedBy(EarlyEnd.Kind.TEST_FAILED)
                             ? Optional.of(lastTimestamp(file))
                             : Optional.empty());
         } catch (IOException unreadable) {

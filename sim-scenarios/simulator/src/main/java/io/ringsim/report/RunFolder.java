@@ -53,7 +53,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     /** The files that the folder of every finished run contains. */
     static final List<String> FILES = List.of(REPORT, VERDICT, LOG, STREAMS, NODES, JUNIT, EVENTS, LOCK);
 
-    static final String INTERRUPTED = "the run was interrupted before it ended";
+    private static final String INTERRUPTED = "the run was interrupted before it ended";
 
     /**
      * The number of progress reports per flush. Hundreds arrive per second, too many to write to the disk each time.

@@ -44,13 +44,7 @@ public record StoredRun(
 
     /** Returns whether the run was interrupted or killed before it finished. */
     public boolean isPartial() {
-        return isPartial(result);
-    }
-
-    /** Returns whether a result is that of an interrupted run. */
-    public static boolean isPartial(RunResult result) {
-        return result.outcome() == RunResult.Verdict.UNDECIDED
-                && (result.reason().startsWith("interrupted") || result.reason().equals(RunFolder.INTERRUPTED));
+        return result.isPartial();
     }
 
     /** Returns the shell command that replays this run. */

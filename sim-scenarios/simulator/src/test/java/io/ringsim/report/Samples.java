@@ -89,7 +89,8 @@ final class Samples {
                 List.of(),
                 after,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
         var events = events(result);
         return new StoredRun(
                 result,
@@ -157,7 +158,8 @@ final class Samples {
                 List.of(),
                 old.nodes(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
         return new StoredRun(result, run.before(), run.recording(), run.events(), run.eventCount(), run.folder());
     }
 
@@ -201,7 +203,8 @@ final class Samples {
                 List.of(),
                 List.of(there),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
         var at = Duration.ofSeconds(1);
         var events = List.<RunEvent>of(
                 new RunEvent.Untyped(at, name, Optional.of(node), new TreeMap<>(Map.of(name, name, "kind_", name))),

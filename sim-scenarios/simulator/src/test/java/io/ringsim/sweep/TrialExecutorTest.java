@@ -44,7 +44,8 @@ class TrialExecutorTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import io.ringsim.cli.terminal.Shell;
 import io.ringsim.experiment.VariantFolder;
 import io.ringsim.report.FolderFiles;
 import io.ringsim.report.RunFolder;
-import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -34,7 +33,7 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
     void save(VariantFolder variant, RunResult result) {
         if (variant.holds(result)) {
             FolderFiles.pointLatest(out, variant.run(result.seed()));
-        } else if (StoredRun.isPartial(result)) {
+        } else if (result.isPartial()) {
             try (var folder = open(variant, result.seed())) {
                 folder.finish(result);
             }

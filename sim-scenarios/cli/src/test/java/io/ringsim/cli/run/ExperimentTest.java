@@ -88,7 +88,8 @@ class ExperimentTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private CommandResult run(String... options) {

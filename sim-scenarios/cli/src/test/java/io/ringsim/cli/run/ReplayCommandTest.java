@@ -67,7 +67,9 @@ class ReplayCommandTest {
                 killed.resolve("verdict.json"),
                 Files.readString(killed.resolve("verdict.json"))
                         .replace("\"outcome\": \"passed\"", "\"outcome\": \"undecided\"")
-                        .replace("\"reason\": \"\"", "\"reason\": \"interrupted\""));
+                        .replace(
+                                "\"reason\": \"\"",
+                                "\"reason\": \"interrupted\", \"earlyEnd\": { \"kind\": \"interrupted\", \"reason\": \"interrupted\" }"));
 
         CommandResult ran = CommandResult.with("replay", killed.toString());
 

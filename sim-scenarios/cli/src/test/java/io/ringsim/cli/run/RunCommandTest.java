@@ -66,7 +66,8 @@ class RunCommandTest {
                     List.of(),
                     List.of(),
                     Optional.empty(),
-                    List.of());
+                    List.of(),
+                    Optional.empty());
         }
     }
 

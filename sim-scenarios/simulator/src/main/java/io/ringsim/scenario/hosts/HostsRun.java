@@ -15,6 +15,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.expectation.ClientThreshold;
 import io.ringsim.scenario.generate.ScenarioGenerator;
+import io.ringsim.scenario.log.EarlyEnd;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
@@ -55,10 +56,10 @@ public final class HostsRun {
     private static final String PROBE = "Probe";
 
     /** Ends the run before all checks are done. */
-    private static final class EarlyEnd extends RuntimeException {
+    private static final class Abort extends RuntimeException {
         private final String reason;
 
-        private EarlyEnd(String reason) {
+        private Abort(String reason) {
             super(reason, null, false, false);
             this.reason = reason;
         }
@@ -137,7 +138,7 @@ public final class HostsRun {
             awaitHints();
             readEverything();
             checkStillAgrees();
-        } catch (EarlyEnd end) {
+        } catch (Abort end) {
             earlyEnd = Optional.of(end.reason);
         } catch (ActorFailed failure) {
             earlyEnd = Optional.of("a host failed"); // the simulation has recorded the exception
@@ -170,7 +171,7 @@ public final class HostsRun {
             report(
                     Check.OPERATIONS_COMPLETE,
                     CheckResult.of(1, List.of(label + " waits for a step that did not finish")));
-            throw new EarlyEnd("a step was never triggered");
+            throw new Abort("a step was never triggered");
         });
     }
 
@@ -182,18 +183,17 @@ public final class HostsRun {
         steps.poll();
         agreement.split().ifPresent(violation -> {
             report(Check.HOSTS_FORM_ONE_RING, CheckResult.of(1, List.of(violation)));
-            throw new EarlyEnd("the ring has split");
+            throw new Abort("the ring has split");
         });
         log.flush(listener);
         var limits = scenario.limits();
         long events = simulation.trace().events();
         if (!listener.onProgress(new RunListener.Progress(agenda.now(), events, List.of(), List.of()))) {
-            throw new EarlyEnd("interrupted");
+            throw new Abort("interrupted");
         } else if (agenda.now().compareTo(limits.virtual()) >= 0) {
-            throw new EarlyEnd(
-                    "the limit of " + Units.formatDuration(limits.virtual()) + " of virtual time was reached");
+            throw new Abort("the limit of " + Units.formatDuration(limits.virtual()) + " of virtual time was reached");
         } else if (events >= limits.events()) {
-            throw new EarlyEnd("the limit of " + limits.events() + " events was reached");
+            throw new Abort("the limit of " + limits.events() + " events was reached");
         }
     }
 
@@ -243,7 +243,7 @@ public final class HostsRun {
                 var reason = notReady().orElse("the ring has not been healthy for " + Amounts.duration(Fleet.RECOVERY));
                 report(Check.HEALTHY_RING_IS_AVAILABLE, CheckResult.of(1, List.of(reason)));
             }
-            throw new EarlyEnd("the ring did not settle");
+            throw new Abort("the ring did not settle");
         }
         settled = Optional.of(agenda.now());
         settlingTook = Optional.of(agenda.now().minus(began));
@@ -418,7 +418,10 @@ public final class HostsRun {
                 steps.steps(),
                 log.nodes(fleet),
                 Optional.of(RunResult.ClientsRun.of(log.requests(), steps.steps(), counts())),
-                List.of());
+                List.of(),
+                limit.map(reached -> reached.equals(EarlyEnd.INTERRUPTED.reason())
+                        ? EarlyEnd.INTERRUPTED
+                        : EarlyEnd.limit(reached)));
     }
 
     private List<RunResult.ExpectationRun> expectations(List<RunResult.InvariantRun> checks, boolean isCutShort) {

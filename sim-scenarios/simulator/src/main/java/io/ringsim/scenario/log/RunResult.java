@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param steps the steps of the timeline that started, in that order
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
  * @param clients the client request statistics; empty without a workload
+ * @param earlyEnd why the run ended before the ring had settled; empty if it did not
  */
 @JsonPropertyOrder({
     "scenario",
@@ -75,9 +76,8 @@ public record RunResult(
         List<NodeRun> nodes,
 
         Optional<ClientsRun> clients,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources) {
-    /** The start of the {@link #reason} of a run that ended because its Java test threw an exception. */
-    public static final String TEST_FAILED = "the test failed: ";
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources,
+        Optional<EarlyEnd> earlyEnd) {
 
     public RunResult {
         operations = List.copyOf(operations);
@@ -116,7 +116,17 @@ public record RunResult(
                 List.of(),
                 nodes,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.of(EarlyEnd.INTERRUPTED));
+    }
+
+    /** Returns whether the run was interrupted or killed before it had a verdict. */
+    public boolean isPartial() {
+        return outcome == Verdict.UNDECIDED && endedBy(EarlyEnd.Kind.INTERRUPTED);
+    }
+
+    public boolean endedBy(EarlyEnd.Kind kind) {
+        return earlyEnd.filter(end -> end.kind() == kind).isPresent();
     }
 
     /** Returns a copy with the given wall-clock time. */
@@ -140,7 +150,8 @@ public record RunResult(
                 steps,
                 nodes,
                 clients,
-                resources);
+                resources,
+                earlyEnd);
     }
 
     /** A run's verdict. */

@@ -32,6 +32,7 @@ import io.ringsim.scenario.check.membership.MembershipChecks;
 import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
+import io.ringsim.scenario.log.EarlyEnd;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
@@ -266,7 +267,7 @@ final class RingRun implements AutoCloseable {
         var expected = operations.checkDeferred(thrown);
         scenario = scenario.withExpect(
                 Stream.concat(scenario.expect().stream(), expected.stream()).toList());
-        testFailure = thrown.map(failure -> RunResult.TEST_FAILED
+        testFailure = thrown.map(failure -> "the test failed: "
                 + String.valueOf(failure instanceof AssertionError ? failure.getMessage() : failure)
                         .strip()
                         .replaceAll("\\s+", " "));
@@ -312,7 +313,7 @@ final class RingRun implements AutoCloseable {
     }
 
     /** Runs the timeline and its follow-up operations. Returns the limit that was reached first, if any. */
-    Optional<String> finishSteps() {
+    Optional<EarlyEnd> finishSteps() {
         if (hasFinishedSteps) {
             return Optional.empty();
         }
@@ -325,7 +326,7 @@ final class RingRun implements AutoCloseable {
     }
 
     /** Like {@link #finishSteps}, and then ends the workload. */
-    Optional<String> finishWorkload() {
+    Optional<EarlyEnd> finishWorkload() {
         var limit = finishSteps();
         ring.stopBackgroundTraffic();
         return limit.isEmpty() && !invariants.hasFatalViolation() ? finishClients() : limit;
@@ -335,7 +336,7 @@ final class RingRun implements AutoCloseable {
      * Runs the timeline until a condition is true or the timeout expires. Returns the limit that was reached first, if any.
      * A timeout counts as a pending step, because the caller may then unblock an operation that seems to hang.
      */
-    Optional<String> runUntil(BooleanSupplier condition, Optional<Duration> within) {
+    Optional<EarlyEnd> runUntil(BooleanSupplier condition, Optional<Duration> within) {
         if (within.isEmpty()) {
             return runTimeline(condition, condition);
         }
@@ -364,7 +365,9 @@ final class RingRun implements AutoCloseable {
 
     private RunResult execute() {
         begin();
-        var limit = testFailure.isPresent() ? Optional.of("the test failed") : finishWorkload();
+        var limit = testFailure.isPresent()
+                ? Optional.of(new EarlyEnd(EarlyEnd.Kind.TEST_FAILED, "the test failed"))
+                : finishWorkload();
         if (limit.isEmpty() && !invariants.hasFatalViolation()) {
             limit = settle();
         }
@@ -386,12 +389,12 @@ final class RingRun implements AutoCloseable {
     }
 
     /**
-     * Runs the timeline and the checks. Returns a description of the limit if one was reached first.
+     * Runs the timeline and the checks. Returns the limit if one was reached first.
      *
      * @param isFinished whether to return; evaluated after each step, check and logged event
      * @param wakeUp whether to evaluate {@code isFinished} now; evaluated after each turn of an actor
      */
-    private Optional<String> runTimeline(BooleanSupplier isFinished, BooleanSupplier wakeUp) {
+    private Optional<EarlyEnd> runTimeline(BooleanSupplier isFinished, BooleanSupplier wakeUp) {
         while (true) {
             sources.poll();
             agenda.runDue(ring.now());
@@ -539,26 +542,27 @@ final class RingRun implements AutoCloseable {
                         .isEmpty();
     }
 
-    private Optional<String> limitReached() {
+    private Optional<EarlyEnd> limitReached() {
         if (isStopped) {
-            return Optional.of("interrupted");
+            return Optional.of(EarlyEnd.INTERRUPTED);
         }
         if (deadline().filter(end -> ring.now().compareTo(end) >= 0).isPresent()) {
-            return Optional.of("the ring did not settle");
+            return Optional.of(EarlyEnd.limit("the ring did not settle"));
         }
         if (isOverdue) {
-            return Optional.of("the deadline of an expectation passed");
+            return Optional.of(EarlyEnd.limit("the deadline of an expectation passed"));
         }
         if (ring.now().compareTo(scenario.limits().virtual()) >= 0) {
-            return Optional.of("the limit of "
-                    + Units.formatDuration(scenario.limits().virtual()) + " of virtual time was reached");
+            return Optional.of(EarlyEnd.limit("the limit of "
+                    + Units.formatDuration(scenario.limits().virtual()) + " of virtual time was reached"));
         }
         if (clients.stream().anyMatch(RunClients::isAtLimit)) {
-            return Optional.of("the limit of " + Amounts.count(Clients.REQUESTS_MAX, "request")
-                    + " (a workload's requests: key replaces it) was reached");
+            return Optional.of(EarlyEnd.limit("the limit of " + Amounts.count(Clients.REQUESTS_MAX, "request")
+                    + " (a workload's requests: key replaces it) was reached"));
         }
         if (ring.simulation().trace().events() >= scenario.limits().events()) {
-            return Optional.of("the limit of " + scenario.limits().events() + " events was reached");
+            return Optional.of(
+                    EarlyEnd.limit("the limit of " + scenario.limits().events() + " events was reached"));
         }
         return Optional.empty();
     }
@@ -589,7 +593,7 @@ final class RingRun implements AutoCloseable {
     }
 
     /** Stops the workload, reads all keys a final time, and checks the client invariants. */
-    private Optional<String> finishClients() {
+    private Optional<EarlyEnd> finishClients() {
         if (clients.isEmpty() || hasFinishedClients) {
             return Optional.empty();
         }
@@ -599,17 +603,17 @@ final class RingRun implements AutoCloseable {
         ring.runUntil(
                 () -> running.stream().allMatch(some -> some.clients().isStopped()) || isInterrupted(),
                 RunClients.FINISHING_MAX);
-        Optional<String> limit = Optional.empty();
+        Optional<EarlyEnd> limit = Optional.empty();
         for (var some : running) {
             limit = limit.or(() -> finishClients(some));
         }
         return limit;
     }
 
-    private Optional<String> finishClients(RunClients stopped) {
+    private Optional<EarlyEnd> finishClients(RunClients stopped) {
         var workloadClients = stopped.clients();
         if (!awaitHints(workloadClients)) {
-            return Optional.of("interrupted");
+            return Optional.of(EarlyEnd.INTERRUPTED);
         }
         invariants.check(Invariant.acknowledgedWritesAreDurable(workloadClients));
         invariants.check(Invariant.repairsReachReplicas(workloadClients));
@@ -620,7 +624,7 @@ final class RingRun implements AutoCloseable {
         workloadClients.finish();
         ring.runUntil(() -> workloadClients.isDone() || isInterrupted(), RunClients.FINISHING_MAX);
         if (isStopped) {
-            return Optional.of("interrupted");
+            return Optional.of(EarlyEnd.INTERRUPTED);
         }
         checkClients(stopped);
         invariants.report(
@@ -684,7 +688,7 @@ final class RingRun implements AutoCloseable {
     }
 
     /** Waits for the ring to settle, then checks the end-of-run invariants. */
-    private Optional<String> settle() {
+    private Optional<EarlyEnd> settle() {
         var end = within(SETTLING_MAX);
         while (ring.now().compareTo(end) < 0) {
             scheduledChecks.runDue(ring.now());
@@ -695,7 +699,7 @@ final class RingRun implements AutoCloseable {
             }
             ring.runUntil(this::isInterrupted, SETTLING_STEP);
             if (isStopped) {
-                return Optional.of("interrupted");
+                return Optional.of(EarlyEnd.INTERRUPTED);
             }
         }
         if (settling.faultFreeSince().isPresent()) {
@@ -766,27 +770,29 @@ final class RingRun implements AutoCloseable {
      *
      * @param limit the limit that ended it early, if any
      */
-    private RunResult conclude(Optional<String> limit, List<History> histories) {
+    private RunResult conclude(Optional<EarlyEnd> limit, List<History> histories) {
         var findings = checker.findings();
         var nodes = nodes();
         invariants.report(
                 Check.NO_ACTOR_THROWS, CheckResult.of(ring.simulation().trace().events(), exceptions()));
         invariants.report(
                 Check.FILES_ARE_READABLE, CheckResult.of(ring.design().hasRows() ? nodes.size() : 0, List.of()));
-        var earlyEnd =
-                limit.or(() -> invariants.hasFatalViolation() ? Optional.of("a check failed") : Optional.empty());
+        var earlyEnd = limit.or(() -> invariants.hasFatalViolation()
+                ? Optional.of(new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "a check failed"))
+                : Optional.empty());
         var expectations = findings.stream()
-                .map(finding -> RunResult.ExpectationRun.of(finding, earlyEnd))
+                .map(finding -> RunResult.ExpectationRun.of(finding, earlyEnd.map(EarlyEnd::reason)))
                 .toList();
         var failure = failureReason(expectations).or(() -> limit.isPresent() ? Optional.empty() : untriggeredStep());
-        var reason = failure.or(() -> limit.map(reached -> reached + open(findings)));
+        var reason = failure.or(() -> limit.map(reached -> reached.reason() + open(findings)));
         var verdict = failure.isPresent()
                 ? RunResult.Verdict.FAILED
                 : limit.isPresent() ? RunResult.Verdict.UNDECIDED : RunResult.Verdict.PASSED;
         return result(
                 verdict,
                 reason.orElse(""),
-                invariants.results(earlyEnd),
+                earlyEnd,
+                invariants.results(earlyEnd.map(EarlyEnd::reason)),
                 expectations,
                 nodes,
                 availability.map(judged -> RunResult.ClientsRun.of(
@@ -801,13 +807,14 @@ final class RingRun implements AutoCloseable {
     private RunResult abort(Check check, String detail) {
         invariants.report(check, CheckResult.of(1, List.of(detail)));
         clients.forEach(this::checkClients);
-        var earlyEnd = "the simulation was abandoned";
-        var checked = invariants.results(Optional.of(earlyEnd));
+        var earlyEnd = new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "the simulation was abandoned");
+        var checked = invariants.results(Optional.of(earlyEnd.reason()));
         var result = result(
                 RunResult.Verdict.FAILED,
                 check.title() + ": " + detail,
+                Optional.of(earlyEnd),
                 checked,
-                checker.skipAll(earlyEnd),
+                checker.skipAll(earlyEnd.reason()),
                 List.of(),
                 Optional.empty());
         ring.simulation().leave();
@@ -817,6 +824,7 @@ final class RingRun implements AutoCloseable {
     private RunResult result(
             RunResult.Verdict verdict,
             String reason,
+            Optional<EarlyEnd> earlyEnd,
             List<RunResult.InvariantRun> checked,
             List<RunResult.ExpectationRun> expectations,
             List<RunResult.NodeRun> nodes,
@@ -840,7 +848,8 @@ final class RingRun implements AutoCloseable {
                 timeline.steps(),
                 nodes,
                 clients,
-                log.resources());
+                log.resources(),
+                earlyEnd);
     }
 
     /**

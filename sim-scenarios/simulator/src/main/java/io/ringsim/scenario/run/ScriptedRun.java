@@ -13,6 +13,7 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.file.StepReader;
 import io.ringsim.scenario.file.StepText;
+import io.ringsim.scenario.log.EarlyEnd;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.sim.InjectedFault;
@@ -99,10 +100,10 @@ public final class ScriptedRun implements RingDriver, AutoCloseable {
     }
 
     /** Executes a phase of the run, and throws if a violation or a limit has ended the run. */
-    private void advance(Supplier<Optional<String>> phase) {
+    private void advance(Supplier<Optional<EarlyEnd>> phase) {
         run.begin();
         var limit = phase.get();
-        var problem = run.fatalViolation().or(() -> limit);
+        var problem = run.fatalViolation().or(() -> limit.map(EarlyEnd::reason));
         if (problem.isPresent()) {
             throw ring.failure(problem.get(), activeFaults());
         }

@@ -39,6 +39,9 @@ class InterruptedRunTest {
             }
         };
 
-        assertThat(new RingRunner().run(scenario, 1, interrupt).reason()).isEqualTo("interrupted");
+        var result = new RingRunner().run(scenario, 1, interrupt);
+
+        assertThat(result.reason()).isEqualTo("interrupted");
+        assertThat(result.isPartial()).isTrue();
     }
 }
