@@ -7,13 +7,16 @@ import java.util.List;
  * Use {@link CheckTally} to build a result piece by piece.
  *
  * @param examined the number of things that the check judged, in the {@link Check#unit} of the check
- * @param violations one message per violation
  * @param tolerated the anomalies that the check found and an exemption covers
  * @param skipped the distinct reasons why the check did not examine something that it applies to
  * @param inapplicable why the check had nothing to examine; empty if it gives no reason
  */
 public record CheckResult(
-        long examined, List<String> violations, List<Tolerated> tolerated, List<String> skipped, String inapplicable) {
+        long examined,
+        List<Violation> violations,
+        List<Tolerated> tolerated,
+        List<String> skipped,
+        String inapplicable) {
     public CheckResult {
         violations = List.copyOf(violations);
         tolerated = List.copyOf(tolerated);
@@ -65,9 +68,9 @@ public record CheckResult(
         }
     }
 
-    /** Returns the result of a check that examined the given number of things. */
+    /** Returns the result of a check that examined the given number of things, and whose violations are not about data. */
     public static CheckResult of(long examined, List<String> violations) {
-        return new CheckResult(examined, violations, List.of(), List.of(), "");
+        return new CheckResult(examined, violations.stream().map(Violation::of).toList(), List.of(), List.of(), "");
     }
 
     /** Returns the result of a check that applies to the run, but cannot judge it. */
@@ -78,6 +81,10 @@ public record CheckResult(
     /** Returns the result of a check whose subject does not occur in the run. */
     public static CheckResult notApplicable(String reason) {
         return new CheckResult(0, List.of(), List.of(), List.of(), reason);
+    }
+
+    public List<String> messages() {
+        return violations.stream().map(Violation::message).toList();
     }
 
     public Status status() {

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Accumulates the {@link CheckResult} of one check. Not thread-safe. */
 public final class CheckTally {
-    private final List<String> violations = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
     private final List<CheckResult.Tolerated> tolerated = new ArrayList<>();
     private final Set<String> skipped = new LinkedHashSet<>();
     private long examined;
@@ -20,7 +20,11 @@ public final class CheckTally {
     }
 
     public CheckTally violation(String message) {
-        violations.add(message);
+        return violation(Violation.of(message));
+    }
+
+    public CheckTally violation(Violation violation) {
+        violations.add(violation);
         return this;
     }
 

@@ -51,6 +51,7 @@ public final class RunJson {
         run.path("operations").forEach(RunJson::upgrade);
         run.path("invariants").forEach(RunJson::upgradeInvariant);
         run.path("expectations").forEach(RunJson::upgradeExpectation);
+        upgradeOffender(run);
         if (run.path("clients") instanceof ObjectNode clients) { // older run folders have no rows per kind of request
             clients.withArrayProperty("requests");
             clients.withArrayProperty("latencies");
@@ -80,6 +81,18 @@ public final class RunJson {
             invariant.put("examined", invariant.path("checks").asLong());
             invariant.put("unit", "evaluation").put("reason", "").put("expected", false);
             invariant.putArray("tolerated");
+        }
+    }
+
+    /** Restores the one location that older run folders have, so that {@code explain} finds their offending key. */
+    private static void upgradeOffender(JsonNode run) {
+        var offender = run.path("offending");
+        for (JsonNode stored : run.path("invariants")) {
+            if (stored instanceof ObjectNode check
+                    && check.path("name").equals(offender.path("check"))
+                    && !check.has("locations")) {
+                check.putObject("locations").set("0", offender);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.scenario;
 
+import io.ringsim.check.DataLocation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
@@ -74,10 +75,17 @@ public interface Expectation {
      * @param name a description of the expectation
      * @param isOpen whether later events can still change the result
      * @param decided the virtual time at which the result was reached, if known
+     * @param location the data that the detail names first, if any
      */
-    record Finding(String name, boolean holds, boolean isOpen, String detail, Optional<Duration> decided) {
+    record Finding(
+            String name,
+            boolean holds,
+            boolean isOpen,
+            String detail,
+            Optional<Duration> decided,
+            Optional<DataLocation> location) {
         public Finding(String name, boolean holds, boolean isOpen, String detail) {
-            this(name, holds, isOpen, detail, Optional.empty());
+            this(name, holds, isOpen, detail, Optional.empty(), Optional.empty());
         }
 
         /** Returns whether the expectation is not met, and later events cannot change that. */
@@ -86,7 +94,11 @@ public interface Expectation {
         }
 
         public Finding since(Optional<Duration> time) {
-            return new Finding(name, holds, isOpen, detail, time);
+            return new Finding(name, holds, isOpen, detail, time, location);
+        }
+
+        public Finding about(Optional<DataLocation> data) {
+            return new Finding(name, holds, isOpen, detail, decided, data);
         }
     }
 

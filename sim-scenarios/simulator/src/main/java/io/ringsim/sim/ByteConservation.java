@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
+import io.ringsim.check.Violation;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.ring.Keyspace;
@@ -112,8 +113,10 @@ final class ByteConservation {
                 var location = new DataLocator(ring, members, keyspace.replication(), table.id())
                         .of(piece)
                         .sentBy(ring.streams().sources(keyspace.name(), piece.right(), node), node);
-                tally.violation(node + " has " + held + " bytes of " + table.id() + " in " + piece
-                        + ", but the initial replicas of that range had " + copies + " " + location);
+                tally.violation(Violation.at(
+                        location,
+                        node + " has " + held + " bytes of " + table.id() + " in " + piece
+                                + ", but the initial replicas of that range had " + copies));
                 return;
             }
         }

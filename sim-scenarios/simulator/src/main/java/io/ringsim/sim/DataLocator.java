@@ -1,5 +1,7 @@
 package io.ringsim.sim;
 
+import io.ringsim.check.DataLocation;
+import io.ringsim.check.Violation;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
@@ -26,7 +28,7 @@ record DataLocator(SimulatedRing ring, TokenRing members, ReplicationStrategy re
 
     /** A check of one table on the disk of a node that replicates the given ranges. */
     interface DiskCheck {
-        Optional<String> violation(DataLocator table, NodeId node, Coverage owned);
+        Optional<Violation> violation(DataLocator table, NodeId node, Coverage owned);
     }
 
     DataLocation of(Key key) {
@@ -60,22 +62,22 @@ record DataLocator(SimulatedRing ring, TokenRing members, ReplicationStrategy re
         return current.size() > 1 ? current : first;
     }
 
-    /** Returns the message for the initial data that a node lacks in its ranges, if there is any. */
-    Optional<String> missing(NodeId node, Coverage owned) {
+    /** Returns the violation for the initial data that a node lacks in its ranges, if there is any. */
+    Optional<Violation> missing(NodeId node, Coverage owned) {
         return ring.node(node).disk().missingData(table, owned).map(finding -> {
             var token = finding.key()
                     .map(Key::token)
                     .orElseGet(() -> widest(finding).get(0).right());
-            return describe(node, finding) + " " + of(finding).sentBy(sources(token, node), node);
+            return Violation.at(of(finding).sentBy(sources(token, node), node), describe(node, finding));
         });
     }
 
-    /** Returns the message for the data that a node has outside its ranges, if there is any. */
-    Optional<String> foreign(NodeId node, Coverage owned) {
+    /** Returns the violation for the data that a node has outside its ranges, if there is any. */
+    Optional<Violation> foreign(NodeId node, Coverage owned) {
         return ring.node(node)
                 .disk()
                 .foreignData(table, owned)
-                .map(finding -> describe(node, finding) + " " + of(finding));
+                .map(finding -> Violation.at(of(finding), describe(node, finding)));
     }
 
     private DataLocation of(DataLocation.Finding finding) {

@@ -285,7 +285,7 @@ public interface Invariant extends Plugin {
             @Override
             public List<String> violations(SimulatedRing ring) {
                 var result = check(ring);
-                return result.equals(noRunningMember()) ? result.skipped() : result.violations();
+                return result.equals(noRunningMember()) ? result.skipped() : result.messages();
             }
 
             @Override

@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
+import io.ringsim.check.Violation;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
@@ -80,15 +81,18 @@ final class ReplicaComparison {
         });
         differences.forEach((node, all) -> {
             var first = all.get(0);
-            tally.violation(node + (ring.node(node).isRunning() ? "" : ", which is down,")
-                    + " differs from the other replicas: it lacks the latest write or deletion of "
-                    + Amounts.count(all.stream().mapToLong(Difference::rows).sum(), "row") + " in "
-                    + Amounts.count(all.size(), "partition") + " of " + table
-                    + ", starting with the " + (first.isDeleted() ? "deletion" : "write") + " of row "
-                    + name(first.row()) + " of key " + Clients.name(first.key()) + " "
-                    + new DataLocator(ring, members, replication, table)
-                            .of(first.key())
-                            .sentBy(first.senders(), node));
+            var location = new DataLocator(ring, members, replication, table)
+                    .of(first.key())
+                    .sentBy(first.senders(), node);
+            tally.violation(Violation.at(
+                    location,
+                    node + (ring.node(node).isRunning() ? "" : ", which is down,")
+                            + " differs from the other replicas: it lacks the latest write or deletion of "
+                            + Amounts.count(
+                                    all.stream().mapToLong(Difference::rows).sum(), "row") + " in "
+                            + Amounts.count(all.size(), "partition") + " of " + table
+                            + ", starting with the " + (first.isDeleted() ? "deletion" : "write") + " of row "
+                            + name(first.row()) + " of key " + Clients.name(first.key())));
         });
     }
 

@@ -2,6 +2,8 @@ package io.ringsim.sim;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
+import io.ringsim.check.DataLocation;
+import io.ringsim.check.Violation;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.operation.Replace;
@@ -142,13 +144,16 @@ final class ReplicaData {
                 var exemption = exemptions.fromAtomicity(attempt);
                 exemption.ifPresentOrElse(tally::skip, () -> tally.examined(1));
                 if (there > 0 && there < parts.size()) {
-                    var message = "the batch that client " + attempt.client() + " wrote through "
-                            + attempt.coordinator()
-                            + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only " + there + " of "
-                            + parts.size()
-                            + " writes were applied " + locateMissing(members, attempt, parts);
+                    var violation = Violation.at(
+                            locateMissing(members, attempt, parts),
+                            "the batch that client " + attempt.client() + " wrote through "
+                                    + attempt.coordinator()
+                                    + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only " + there
+                                    + " of "
+                                    + parts.size()
+                                    + " writes were applied");
                     exemption.ifPresentOrElse(
-                            reason -> tally.tolerate(message, reason), () -> tally.violation(message));
+                            reason -> tally.tolerate(violation.message(), reason), () -> tally.violation(violation));
                 }
             }
         }
@@ -168,7 +173,7 @@ final class ReplicaData {
      */
     private CheckResult lacking(TokenRing members, BiFunction<Attempt, NodeId, Optional<Requirement>> requirement) {
         var tally = new CheckTally();
-        var violations = new TreeMap<String, String>();
+        var violations = new TreeMap<String, Violation>();
         var tolerated = new TreeMap<String, CheckResult.Tolerated>();
         for (var attempt : history.attempts()) {
             if (!(attempt.request() instanceof Write write && attempt.result() instanceof Acknowledged)) {
@@ -182,13 +187,15 @@ final class ReplicaData {
                                     required.exemption().ifPresentOrElse(tally::skip, () -> tally.examined(1));
                                     if (lacks(held, write)) {
                                         var place = replica + " " + write.key();
-                                        var message = lack(replica, held, attempt) + "; " + required.reason() + " "
-                                                + locate(members, attempt, replica);
+                                        var violation = Violation.at(
+                                                locate(members, attempt, replica),
+                                                lack(replica, held, attempt) + "; " + required.reason());
                                         required.exemption()
                                                 .ifPresentOrElse(
                                                         reason -> tolerated.put(
-                                                                place, new CheckResult.Tolerated(message, reason)),
-                                                        () -> violations.put(place, message));
+                                                                place,
+                                                                new CheckResult.Tolerated(violation.message(), reason)),
+                                                        () -> violations.put(place, violation));
                                     }
                                 }));
             }
@@ -286,8 +293,7 @@ final class ReplicaData {
      * them.
      */
     CheckResult unrepaired(TokenRing members) {
-        var violations = new ArrayList<String>();
-        long examined = 0;
+        var tally = new CheckTally();
         for (var read : history.attempts()) {
             if (isLast(read) && read.result() instanceof Found found) {
                 int key = read.request().key();
@@ -295,18 +301,20 @@ final class ReplicaData {
                 var replicas =
                         found.replicas().stream().filter(read::wasKnownReplica).toList();
                 for (var replica : replicas) {
-                    examined += held(replica, key).isPresent() ? 1 : 0;
+                    tally.examined(held(replica, key).isPresent() ? 1 : 0);
                     held(replica, key)
                             .filter(held -> isBehind(key, held.value(), found.value()))
-                            .ifPresent(held -> violations.add(replica + " has " + describe(held.value()) + " for key "
-                                    + history.keys().get(key) + ", although "
-                                    + describe(found.value()) + " was read from " + replicas + " at "
-                                    + Amounts.timestamp(read.ended()) + "; read repair should have updated it "
-                                    + locateRead(members, read, replica)));
+                            .ifPresent(held -> tally.violation(Violation.at(
+                                    locateRead(members, read, replica),
+                                    replica + " has " + describe(held.value()) + " for key "
+                                            + history.keys().get(key) + ", although "
+                                            + describe(found.value()) + " was read from " + replicas + " at "
+                                            + Amounts.timestamp(read.ended())
+                                            + "; read repair should have updated it")));
                 }
             }
         }
-        return CheckResult.of(examined, violations);
+        return tally.result();
     }
 
     private boolean isLast(Attempt attempt) {

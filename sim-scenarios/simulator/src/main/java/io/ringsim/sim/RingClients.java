@@ -1,6 +1,8 @@
 package io.ringsim.sim;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.check.DataLocation;
+import io.ringsim.check.Violation;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.data.Amounts;
 import io.ringsim.node.Node;
@@ -18,7 +20,9 @@ import io.ringsim.workload.WorkloadRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,6 +53,7 @@ public final class RingClients {
     private final NodeTimelines timelines;
     private RequestObserver observer = RequestObserver.NONE;
     private final List<Anomaly> anomalies = new ArrayList<>();
+    private final Map<Anomaly, DataLocation> locations = new HashMap<>();
     private Consumer<Clients.Event> listener = event -> {};
     private final SortedMap<NodeId, List<Gap>> gaps = new TreeMap<>();
     /** The intervals before crashes in which a node acknowledged writes that it may not have synced. */
@@ -149,6 +154,20 @@ public final class RingClients {
                     + Amounts.count(unread.size(), "key") + " failed; restart the replicas and heal the faults first");
         }
         return anomalies.stream().filter(Anomaly::isLoss).count();
+    }
+
+    /** {@return the location of the key of one of the {@link #anomalies}} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<DataLocation> locationOf(Anomaly anomaly) {
+        return Optional.ofNullable(locations.get(anomaly));
+    }
+
+    /** Records the location of an anomaly, and returns the anomaly with the location in its message. */
+    Anomaly locate(Anomaly anomaly, DataLocation location) {
+        var message = Violation.at(location, anomaly.message()).message();
+        var located = new Anomaly(anomaly.kind(), anomaly.at(), anomaly.key(), message, anomaly.toleranceReason());
+        locations.put(located, location);
+        return located;
     }
 
     /** {@return one message for each request that got no response although its coordinator was running throughout} */

@@ -1,6 +1,7 @@
 package io.ringsim.sim;
 
 import akka.actor.typed.Behavior;
+import io.ringsim.check.DataLocation;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.PartitionQuery;

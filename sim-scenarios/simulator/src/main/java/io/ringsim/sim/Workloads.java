@@ -1,5 +1,6 @@
 package io.ringsim.sim;
 
+import io.ringsim.check.DataLocation;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
 import io.ringsim.data.TableId;
@@ -15,7 +16,6 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.storage.engine.SyncMode;
-import io.ringsim.workload.Anomaly;
 import io.ringsim.workload.Clients;
 import io.ringsim.workload.Contact;
 import io.ringsim.workload.History;
@@ -134,7 +134,7 @@ final class Workloads {
                 Clients.sideKeys(clients.workload(), ring.design().partitioner()).stream());
     }
 
-    /** Appends the location of its key to the message of an anomaly. Other events are returned unchanged. */
+    /** Adds the location of its key to an anomaly. Other events are returned unchanged. */
     private Object located(RingClients clients, Object event) {
         if (!(event instanceof Clients.AnomalyDetected detected)) {
             return event;
@@ -150,12 +150,7 @@ final class Workloads {
         for (var replica : replicas) {
             location = location.sentBy(ring.streams().sources(table.table().keyspace(), key.token(), replica), replica);
         }
-        return new Clients.AnomalyDetected(new Anomaly(
-                anomaly.kind(),
-                anomaly.at(),
-                anomaly.key(),
-                anomaly.message() + " " + location,
-                anomaly.toleranceReason()));
+        return new Clients.AnomalyDetected(clients.locate(anomaly, location));
     }
 
     /**

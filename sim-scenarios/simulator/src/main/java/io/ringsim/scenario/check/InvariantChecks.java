@@ -79,7 +79,7 @@ public final class InvariantChecks {
     }
 
     private void logViolations(Duration at, String title, CheckResult result) {
-        for (var violation : result.violations()) {
+        for (var violation : result.messages()) {
             log.violated(at, title, violation);
             if (firstViolation.isEmpty() && !isExpectedToFail(title)) {
                 firstViolation = Optional.of(title + ": " + violation);

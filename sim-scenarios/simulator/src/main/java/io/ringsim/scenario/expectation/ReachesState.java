@@ -63,11 +63,11 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
         var removed = run.removalOf(node).flatMap(RunningOperation::ended);
         if (removed.isPresent() && state == NodeState.LEFT) {
             return new Finding(
-                    name,
-                    !TimeLimits.isLate(removed.get(), within),
-                    false,
-                    "removed at " + TimeLimits.format(removed.get()),
-                    removed);
+                            name,
+                            !TimeLimits.isLate(removed.get(), within),
+                            false,
+                            "removed at " + TimeLimits.format(removed.get()))
+                    .since(removed);
         }
         boolean isOpen = !TimeLimits.isLate(run.ring().now(), within);
         var history = run.modesOf(node);

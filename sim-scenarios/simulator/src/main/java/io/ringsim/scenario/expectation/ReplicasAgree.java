@@ -1,11 +1,13 @@
 package io.ringsim.scenario.expectation;
 
+import io.ringsim.check.Violation;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.sim.Invariant;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,9 +37,13 @@ public record ReplicasAgree() implements Expectation {
     public Finding evaluate(Observations run) {
         var violations = Stream.of(
                         Invariant.replicasHoldTheirRanges(), Invariant.replicasAgree(), Invariant.bytesAreConserved())
-                .flatMap(invariant -> invariant.violations(run.ring()).stream())
+                .flatMap(invariant -> invariant.check(run.ring()).violations().stream())
                 .distinct()
                 .toList();
-        return new Finding("replicas agree", violations.isEmpty(), true, String.join("; ", violations));
+        var detail = violations.stream().map(Violation::message).collect(Collectors.joining("; "));
+        return new Finding("replicas agree", violations.isEmpty(), true, detail)
+                .about(violations.stream()
+                        .flatMap(violation -> violation.location().stream())
+                        .findFirst());
     }
 }

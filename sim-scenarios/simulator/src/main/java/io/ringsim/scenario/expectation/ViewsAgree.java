@@ -47,11 +47,11 @@ public record ViewsAgree(Optional<Duration> within) implements Expectation {
         var early = within.map(run::disagreementsAt).orElse(List.of());
         if (!early.isEmpty()) {
             return new Finding(
-                    name,
-                    false,
-                    false,
-                    "ring views still differed at the deadline: " + String.join("; ", early),
-                    within);
+                            name,
+                            false,
+                            false,
+                            "ring views still differed at the deadline: " + String.join("; ", early))
+                    .since(within);
         }
         var violations = Invariant.viewsAgree().violations(run.ring());
         return new Finding(name, violations.isEmpty(), true, String.join("; ", violations));

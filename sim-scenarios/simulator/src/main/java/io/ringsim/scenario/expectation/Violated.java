@@ -1,6 +1,7 @@
 package io.ringsim.scenario.expectation;
 
 import io.ringsim.check.CheckResult;
+import io.ringsim.check.Violation;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
 import io.ringsim.scenario.Expectation;
@@ -80,9 +81,10 @@ public record Violated(String invariant) implements Expectation {
         String otherwise =
                 result.status() == CheckResult.Status.PASSED ? "the check passed" : "the check examined nothing";
         return new Finding(
-                "the check '" + invariant + "' fails",
-                !found.isEmpty(),
-                found.isEmpty(),
-                found.isEmpty() ? otherwise : found.get(0));
+                        "the check '" + invariant + "' fails",
+                        !found.isEmpty(),
+                        found.isEmpty(),
+                        found.isEmpty() ? otherwise : found.get(0).message())
+                .about(found.stream().findFirst().flatMap(Violation::location));
     }
 }

@@ -78,9 +78,13 @@ public record WritesLost(Bounds bounds) implements Expectation {
                 .collect(Collectors.joining("; "));
         boolean isKnown = unread.isEmpty() || bounds.max() == Long.MAX_VALUE;
         return new Finding(
-                found.name(),
-                found.holds() && isKnown,
-                found.isOpen() && !clients.stream().allMatch(RingClients::isDone),
-                detail);
+                        found.name(),
+                        found.holds() && isKnown,
+                        found.isOpen() && !clients.stream().allMatch(RingClients::isDone),
+                        detail)
+                .about(lost.stream()
+                        .limit(1)
+                        .flatMap(first -> clients.stream().flatMap(some -> some.locationOf(first).stream()))
+                        .findFirst());
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.explain;
 
 import akka.actor.ActorPath;
+import io.ringsim.check.DataLocation;
 import io.ringsim.coordinator.KeyRequests;
 import io.ringsim.input.BadInput;
 import io.ringsim.node.Mode;
@@ -13,7 +14,6 @@ import io.ringsim.scenario.explain.KeyHistory.Kind;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sim.DataLocation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.RangeStreamer;
@@ -150,13 +150,23 @@ public final class HistoryRecorder implements RunListener {
     /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */
     private List<Entry> failures(DataLocation location, RunResult replay) {
         var failures = new ArrayList<Entry>();
-        for (var violation : violations) {
-            if (isAbout(location, violation.detail())) {
-                failures.add(failure(violation.at(), violation.invariant(), violation.detail()));
-            }
+        for (var check : replay.invariants()) {
+            // Each violation of a check is logged once, and in order.
+            var logged = violations.stream()
+                    .filter(event -> event.invariant().equals(check.name()))
+                    .toList();
+            check.locations().forEach((index, named) -> {
+                if (location.hasSameData(named)) {
+                    failures.add(failure(
+                            logged.get(index).at(),
+                            check.name(),
+                            logged.get(index).detail()));
+                }
+            });
         }
         for (var check : replay.expectations()) {
-            if (failures.isEmpty() && isAbout(location, check.detail())) {
+            if (failures.isEmpty()
+                    && check.location().filter(location::hasSameData).isPresent()) {
                 failures.add(failure(check.decided().orElse(replay.virtualTime()), check.name(), check.detail()));
             }
         }
@@ -165,13 +175,6 @@ public final class HistoryRecorder implements RunListener {
 
     private static Entry failure(Duration at, String check, String message) {
         return entry(at, Optional.empty(), Kind.FAILED, check + ": " + message, Optional.empty());
-    }
-
-    private static boolean isAbout(DataLocation location, String message) {
-        return DataLocation.in(message)
-                .filter(named -> named.table().equals(location.table())
-                        && named.subject().equals(location.subject()))
-                .isPresent();
     }
 
     /** Connects the recorders of the subject to a ring. */

@@ -1,5 +1,6 @@
 package io.ringsim.scenario.explain;
 
+import io.ringsim.check.DataLocation;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.input.BadInput;
@@ -12,7 +13,6 @@ import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.trace.RunKeys;
-import io.ringsim.sim.DataLocation;
 import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Clients;

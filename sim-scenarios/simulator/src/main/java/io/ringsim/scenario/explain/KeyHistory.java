@@ -1,7 +1,7 @@
 package io.ringsim.scenario.explain;
 
+import io.ringsim.check.DataLocation;
 import io.ringsim.ring.NodeId;
-import io.ringsim.sim.DataLocation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.ringsim.scenario.explain;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.ringsim.check.DataLocation;
 import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sim.DataLocation;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,14 +22,11 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
     static Stream<Offender> all(RunResult run) {
         var invariants = run.invariants().stream()
                 .sorted(Comparator.comparing(RunResult.InvariantRun::expected))
-                .flatMap(check -> check.violations().stream().flatMap(message -> of(check.name(), message)));
+                .flatMap(check ->
+                        check.locations().values().stream().map(location -> new Offender(check.name(), location)));
         var expectations = run.expectations().stream()
                 .sorted(Comparator.comparing(RunResult.ExpectationRun::passed))
-                .flatMap(check -> of(check.name(), check.detail()));
+                .flatMap(check -> check.location().stream().map(location -> new Offender(check.name(), location)));
         return Stream.concat(invariants, expectations);
-    }
-
-    private static Stream<Offender> of(String check, String message) {
-        return DataLocation.in(message).stream().map(location -> new Offender(check, location));
     }
 }

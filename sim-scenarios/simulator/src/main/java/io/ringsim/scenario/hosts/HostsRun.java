@@ -350,7 +350,7 @@ public final class HostsRun {
             var early = new CheckTally();
             table.checkAvailability(fleet.recoveryPeriods(), calls)
                     .result()
-                    .violations()
+                    .messages()
                     .forEach(failure -> early.tolerate(failure, "the ring had been healthy for less than " + recovery));
             report(Check.HEALTHY_RING_IS_AVAILABLE, early.result());
         }
@@ -359,7 +359,7 @@ public final class HostsRun {
 
     private void report(Check check, CheckResult result) {
         tallies.computeIfAbsent(check, any -> new CheckTally()).add(result);
-        for (var violation : result.violations()) {
+        for (var violation : result.messages()) {
             log.add(new RunEvent.InvariantViolated(agenda.now(), check.title(), violation));
             if (firstViolation.isEmpty() && !isExpectedToFail(check)) {
                 firstViolation = Optional.of(check.title() + ": " + violation);

@@ -1,12 +1,14 @@
 package io.ringsim.scenario.log;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
+import io.ringsim.check.DataLocation;
 import io.ringsim.data.Amounts;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -220,6 +222,7 @@ public record RunResult(
      *     or empty if it left nothing out
      * @param expected whether the scenario expects the check to fail
      * @param tolerated the anomalies that an exemption covers
+     * @param locations the data that violations are about, by their index in {@code violations}
      */
     public record InvariantRun(
             String name,
@@ -230,10 +233,14 @@ public record RunResult(
             String reason,
             boolean expected,
             List<String> violations,
-            List<CheckResult.Tolerated> tolerated) {
+            List<CheckResult.Tolerated> tolerated,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            SortedMap<Integer, DataLocation> locations) {
         public InvariantRun {
             violations = List.copyOf(violations);
             tolerated = List.copyOf(tolerated);
+            locations = Collections.unmodifiableSortedMap(new TreeMap<>(locations));
         }
 
         /** Returns the entry for a check, from the sum of its results. */
@@ -254,6 +261,11 @@ public record RunResult(
             } else if (result.status() == CheckResult.Status.SKIPPED && reason.isEmpty()) {
                 reason = result.tolerated().get(0).reason();
             }
+            var locations = new TreeMap<Integer, DataLocation>();
+            for (int i = 0; i < result.violations().size(); i++) {
+                int index = i;
+                result.violations().get(i).location().ifPresent(location -> locations.put(index, location));
+            }
             return new InvariantRun(
                     name,
                     result.status(),
@@ -262,8 +274,9 @@ public record RunResult(
                     unit,
                     reason,
                     expected,
-                    result.violations(),
-                    result.tolerated());
+                    result.messages(),
+                    result.tolerated(),
+                    locations);
         }
 
         /** Returns whether the check found a violation that the scenario does not expect. */
@@ -368,25 +381,46 @@ public record RunResult(
      *
      * @param status passed, failed, or skipped if the run ended while the result could still change
      * @param decided the virtual time at which the result was reached; empty if only the end of the run decided it
+     * @param location the data that the detail names first, if any
      */
     public record ExpectationRun(
-            String name, CheckResult.Status status, boolean passed, String detail, Optional<Duration> decided) {
-        /** Creates the result of an expectation that was decided. */
+            String name,
+            CheckResult.Status status,
+            boolean passed,
+            String detail,
+            Optional<Duration> decided,
+            Optional<DataLocation> location) {
+        /** Creates the result of an expectation that was decided, and is not about data. */
         public ExpectationRun(String name, boolean passed, String detail, Optional<Duration> decided) {
-            this(name, passed ? CheckResult.Status.PASSED : CheckResult.Status.FAILED, passed, detail, decided);
+            this(name, statusOf(passed), passed, detail, decided, Optional.empty());
+        }
+
+        private static CheckResult.Status statusOf(boolean passed) {
+            return passed ? CheckResult.Status.PASSED : CheckResult.Status.FAILED;
         }
 
         /** Returns the result of a finding, which is skipped if it was still open when the run ended early. */
         public static ExpectationRun of(Expectation.Finding finding, Optional<String> earlyEnd) {
             return earlyEnd.isPresent() && finding.isOpen()
                     ? skipped(finding.name(), earlyEnd.get())
-                    : new ExpectationRun(finding.name(), finding.holds(), finding.detail(), finding.decided());
+                    : new ExpectationRun(
+                            finding.name(),
+                            statusOf(finding.holds()),
+                            finding.holds(),
+                            finding.detail(),
+                            finding.decided(),
+                            finding.location());
         }
 
         /** Returns the result of an expectation that was not decided, because the run ended for the given reason. */
         public static ExpectationRun skipped(String name, String earlyEnd) {
             return new ExpectationRun(
-                    name, CheckResult.Status.SKIPPED, false, "the run ended early: " + earlyEnd, Optional.empty());
+                    name,
+                    CheckResult.Status.SKIPPED,
+                    false,
+                    "the run ended early: " + earlyEnd,
+                    Optional.empty(),
+                    Optional.empty());
         }
 
         public boolean failsRun() {

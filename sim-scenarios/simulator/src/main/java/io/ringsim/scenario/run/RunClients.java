@@ -2,6 +2,7 @@ package io.ringsim.scenario.run;
 
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckTally;
+import io.ringsim.check.Violation;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
@@ -103,7 +104,7 @@ final class RunClients {
             } else if (anomaly.isLoss() && mayLoseWrites) {
                 tally.tolerate(anomaly.message(), "the scenario expects acknowledged_writes_lost");
             } else {
-                tally.violation(anomaly.message());
+                tally.violation(new Violation(anomaly.message(), clients.locationOf(anomaly)));
             }
         }
         succeeded = 0;

@@ -30,7 +30,7 @@ class StrictSourcesTest {
         var transfer = new Transfer("shop", range, new NodeId(source), JOINER);
         var keyspaces = List.of(new Keyspace("shop", new SimpleStrategy(replicas)));
         return StrictSources.check(ring.without(JOINER), ring, keyspaces, List.of(transfer))
-                .violations();
+                .messages();
     }
 
     @Test

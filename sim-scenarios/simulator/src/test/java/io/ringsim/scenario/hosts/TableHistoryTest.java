@@ -53,11 +53,11 @@ class TableHistoryTest {
     }
 
     private List<String> lost() {
-        return history().checkReads().writes().violations();
+        return history().checkReads().writes().messages();
     }
 
     private List<String> resurrected() {
-        return history().checkReads().deletes().violations();
+        return history().checkReads().deletes().messages();
     }
 
     @Test
@@ -136,7 +136,7 @@ class TableHistoryTest {
         read(call(CREATE, Status.UNKNOWN));
 
         assertThat(lost()).isEmpty();
-        assertThat(history().checkSchema().violations()).isEmpty();
+        assertThat(history().checkSchema().messages()).isEmpty();
     }
 
     @Test
@@ -176,7 +176,7 @@ class TableHistoryTest {
         call(ALTER, Status.UNKNOWN);
         read(create, rejected);
 
-        assertThat(history().checkSchema().violations())
+        assertThat(history().checkSchema().messages())
                 .satisfiesExactly(
                         first -> assertThat(first).contains("lacks the column " + acknowledged.column()),
                         second -> assertThat(second).contains("has the column " + rejected.column()));
@@ -187,7 +187,7 @@ class TableHistoryTest {
         call(DROP, Status.REJECTED);
         call(READ, Status.INVALID);
 
-        assertThat(history().checkSchema().violations())
+        assertThat(history().checkSchema().messages())
                 .singleElement()
                 .asString()
                 .contains("is missing");
@@ -202,6 +202,6 @@ class TableHistoryTest {
 
         var result = history().checkAvailability(List.of(oneHostDown), calls).result();
 
-        assertThat(result.violations()).singleElement().asString().contains("1 request;", write.toString());
+        assertThat(result.messages()).singleElement().asString().contains("1 request;", write.toString());
     }
 }

@@ -1,4 +1,4 @@
-package io.ringsim.sim;
+package io.ringsim.check;
 
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
@@ -10,14 +10,11 @@ import io.ringsim.workload.Clients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
- * The place in the ring of the data that a check complains about. Every failure message of a data check ends with this
- * value's text, so that a message alone, wherever it is stored or quoted, tells {@code ringsim explain} what to show:
+ * The place in the ring of the data that a check complains about. It tells {@code ringsim explain} what to show,
+ * and the message of the {@link Violation} ends with its text:
  *
  * <pre>[key k7 of shop.orders, token 81, range (50, 100], replicas n1, n2, n5; n2 should have sent it to n5]</pre>
  *
@@ -27,7 +24,6 @@ import org.apiguardian.api.API;
  * @param replicas the nodes that should hold the data
  * @param senders the nodes that should have sent the data to a replica
  */
-@API(status = API.Status.INTERNAL)
 public record DataLocation(
         String table,
         Optional<String> key,
@@ -35,11 +31,6 @@ public record DataLocation(
         List<String> range,
         List<NodeId> replicas,
         List<Sender> senders) {
-    private static final String SENT = " should have sent it to ";
-    private static final String NONE = "none";
-
-    private static final Pattern TEXT = Pattern.compile(
-            "\\[(?:key (\\S+) of|table) (\\S+), token (.*?), range \\((.*?), (.*?)], replicas ([^;\\]]*)((?:; [^;\\]]*)*)]");
 
     /**
      * A delivery that a replica depended on.
@@ -53,7 +44,7 @@ public record DataLocation(
 
         @Override
         public String toString() {
-            return join(from, " or ") + SENT + to;
+            return join(from, " or ") + " should have sent it to " + to;
         }
     }
 
@@ -69,12 +60,12 @@ public record DataLocation(
             ranges = List.copyOf(ranges);
         }
 
-        static Finding of(String text, Key key) {
+        public static Finding of(String text, Key key) {
             return new Finding(text, Optional.of(key), List.of());
         }
 
         /** Returns the finding for the parts of some ranges that are outside the others. */
-        static Finding of(String text, Coverage some, Coverage others) {
+        public static Finding of(String text, Coverage some, Coverage others) {
             var outside = some.ranges().stream()
                     .flatMap(range -> range.subtract(others.ranges()).stream())
                     .toList();
@@ -101,24 +92,6 @@ public record DataLocation(
                 table.toString(), Optional.empty(), range.right().toString(), ends(range), replicas, List.of());
     }
 
-    /** Returns the first location that a message names, or empty if the message is not about data. */
-    public static Optional<DataLocation> in(String message) {
-        return TEXT.matcher(message)
-                .results()
-                .findFirst()
-                .map(found -> new DataLocation(
-                        found.group(2),
-                        Optional.ofNullable(found.group(1)),
-                        found.group(3),
-                        List.of(found.group(4), found.group(5)),
-                        found.group(6).equals(NONE) ? List.of() : nodes(found.group(6), ", "),
-                        Stream.of(found.group(7).split("; ", -1))
-                                .map(sender -> sender.split(SENT, 2))
-                                .filter(ends -> ends.length == 2)
-                                .map(ends -> new Sender(nodes(ends[0], " or "), new NodeId(ends[1])))
-                                .toList()));
-    }
-
     /** Returns a copy that also says that one of the nodes, if there are any, should have sent the data to a replica. */
     public DataLocation sentBy(List<NodeId> from, NodeId to) {
         var others = from.stream().filter(node -> !node.equals(to)).distinct().toList();
@@ -134,10 +107,15 @@ public record DataLocation(
         return key.orElseGet(this::rangeText);
     }
 
+    /** Returns whether both locations name the same key or range of the same table. */
+    public boolean hasSameData(DataLocation other) {
+        return table.equals(other.table) && subject().equals(other.subject());
+    }
+
     /** Returns the text without its brackets. */
     public String describe() {
         return key.map(name -> "key " + name + " of ").orElse("table ") + table + ", token " + token + ", range "
-                + rangeText() + ", replicas " + (replicas.isEmpty() ? NONE : join(replicas, ", "))
+                + rangeText() + ", replicas " + (replicas.isEmpty() ? "none" : join(replicas, ", "))
                 + senders.stream().map(sender -> "; " + sender).collect(Collectors.joining());
     }
 
@@ -156,9 +134,5 @@ public record DataLocation(
 
     private static String join(List<NodeId> nodes, String separator) {
         return nodes.stream().map(NodeId::value).collect(Collectors.joining(separator));
-    }
-
-    private static List<NodeId> nodes(String names, String separator) {
-        return Stream.of(names.split(separator, -1)).map(NodeId::new).toList();
     }
 }
