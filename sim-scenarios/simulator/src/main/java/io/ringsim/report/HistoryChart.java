@@ -8,6 +8,8 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.explain.KeyHistory.Entry;
 import io.ringsim.scenario.explain.KeyHistory.Kind;
+import io.ringsim.scenario.explain.KeyHistory.Mark;
+import io.ringsim.workload.StoredValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +37,6 @@ final class HistoryChart {
     private static final double CHARACTER = 7.2;
     private static final double GOLDEN_ANGLE = 137.508;
     private static final int TICKS_MAX = 12;
-    private static final String NOTHING = "nothing";
 
     /** The symbol of each kind of event that is drawn in a lane. The table shows the other kinds. */
     private static final Map<Kind, String> SYMBOLS = Stream.of(
@@ -142,8 +143,7 @@ final class HistoryChart {
     private List<Interval> faultsAndOperations() {
         var intervals = new ArrayList<Interval>();
         for (var event : history.events()) {
-            if (event.until().isPresent()
-                    || (event.event() == Kind.FAULT && !event.detail().startsWith(KeyHistory.ENDED))) {
+            if (event.until().isPresent() || (event.event() == Kind.FAULT && !event.has(Mark.FAULT_ENDED))) {
                 String text = event.node().map(node -> node + ": ").orElse("") + event.detail();
                 intervals.add(new Interval(
                         event.at(),
@@ -161,7 +161,7 @@ final class HistoryChart {
         var own = history.events().stream()
                 .filter(event -> event.node().equals(Optional.of(node)))
                 .toList();
-        String holds = NOTHING;
+        String holds = StoredValues.NOTHING;
         var since = Duration.ZERO;
         for (var event : own) {
             if (event.holds().isPresent() && !event.holds().get().equals(holds)) {
@@ -177,8 +177,8 @@ final class HistoryChart {
             String symbol = SYMBOLS.get(event.event());
             if (symbol != null && drawn.add(symbol + Math.round(x(event.at()) / 3))) {
                 boolean isLoss = event.event() == Kind.LOST
-                        || event.detail().startsWith(KeyHistory.PURGED)
-                        || event.detail().startsWith(KeyHistory.EXPIRED);
+                        || event.has(Mark.TOMBSTONE_PURGED)
+                        || event.has(Mark.TOMBSTONE_OMITTED);
                 shapes.add(text(
                                 x(event.at()),
                                 bar - (event.event() == Kind.READ || event.event() == Kind.HINTED ? 15 : 3),
@@ -188,14 +188,14 @@ final class HistoryChart {
                         .add(title(describe(event))));
             }
         }
-        annotate(own, KeyHistory.PURGED, bar - 3, KeyHistory.PURGED);
-        annotate(own, KeyHistory.EXPIRED, bar - 15, "read omits the expired tombstone");
+        annotate(own, Mark.TOMBSTONE_PURGED, bar - 3, "tombstone purged");
+        annotate(own, Mark.TOMBSTONE_OMITTED, bar - 15, "read omits the expired tombstone");
     }
 
-    /** Writes a label to the left of the last event with the given detail. */
-    private void annotate(List<Entry> events, String detail, int y, String label) {
+    /** Writes a label to the left of the last event with the given mark. */
+    private void annotate(List<Entry> events, Mark mark, int y, String label) {
         events.stream()
-                .filter(event -> event.detail().startsWith(detail))
+                .filter(event -> event.has(mark))
                 .reduce((earlier, later) -> later)
                 .ifPresent(event -> shapes.add(
                         text(x(event.at()) - 8, y, label, "faulty halo").with("text-anchor", "end")));
@@ -206,7 +206,9 @@ final class HistoryChart {
         if (from.equals(until)) {
             return;
         }
-        String style = holds.equals(NOTHING) || holds.equals("tombstone") ? holds : "value";
+        String style = holds.equals(StoredValues.NOTHING)
+                ? "nothing"
+                : holds.equals(StoredValues.DELETED) ? "tombstone" : "value";
         var box = box(x(from), y, Math.max(width, 0.5), BAR, style)
                 .add(title(holds + ", from " + Amounts.timestamp(from)));
         shapes.add(style.equals("value") ? box.with("fill", colour(holds)) : box);

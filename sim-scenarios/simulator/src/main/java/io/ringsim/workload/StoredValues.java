@@ -18,6 +18,12 @@ import java.util.stream.Stream;
  * {@code counter 12}. Immutable.
  */
 public final class StoredValues {
+    /** The {@link #visible} data of a replica that has none. */
+    public static final String NOTHING = "nothing";
+
+    /** The {@link #visible} data of a replica that has only a deletion. */
+    public static final String DELETED = "tombstone";
+
     private enum Kind {
         VALUE,
         TOMBSTONE,
@@ -118,7 +124,7 @@ public final class StoredValues {
         var parts = new ArrayList<String>();
         of(Kind.VALUE).forEach(item -> parts.add("value " + item.number()));
         if (parts.isEmpty() && !of(Kind.TOMBSTONE).isEmpty()) {
-            parts.add("tombstone");
+            parts.add(DELETED);
         }
         numbered("row", Kind.QUEUED).ifPresent(parts::add);
         numbered("deleted row", Kind.DEQUEUED).ifPresent(parts::add);
@@ -130,7 +136,7 @@ public final class StoredValues {
                             .map(shard -> shard.name() + "=" + shard.number())
                             .collect(Collectors.joining(" ")));
         }
-        return parts.isEmpty() ? "nothing" : String.join(", ", parts);
+        return parts.isEmpty() ? NOTHING : String.join(", ", parts);
     }
 
     /** Lists the numbers of the writes whose markers are present, including those whose value has been overwritten. */

@@ -21,6 +21,7 @@ final class HistoryDraft {
         private String value = "";
         private Optional<Long> timestamp = Optional.empty();
         private Optional<String> holds = Optional.empty();
+        private Optional<KeyHistory.Mark> mark = Optional.empty();
 
         private Line(Duration at, NodeId node, Kind kind, String detail) {
             this.at = at;
@@ -31,6 +32,10 @@ final class HistoryDraft {
 
         void at(Duration time) {
             at = time;
+        }
+
+        void mark(KeyHistory.Mark special) {
+            mark = Optional.of(special);
         }
 
         void amend(Kind other, String otherDetail) {
@@ -92,7 +97,8 @@ final class HistoryDraft {
                         line.timestamp,
                         line.holds,
                         line.detail,
-                        Optional.empty()))
+                        Optional.empty(),
+                        line.mark))
                 .toList();
     }
 }

@@ -11,6 +11,7 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.scenario.explain.KeyHistory.Entry;
 import io.ringsim.scenario.explain.KeyHistory.Kind;
+import io.ringsim.scenario.explain.KeyHistory.Mark;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -130,11 +131,17 @@ public final class HistoryRecorder implements RunListener {
         String text = fault.fault() + " " + fault.detail();
         var until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
         var began = entry(fault.started(), Optional.empty(), Kind.FAULT, text, until);
-        return until.isEmpty() || fault.ended().equals(end)
-                ? List.of(began)
-                : List.of(
-                        began,
-                        entry(fault.ended(), Optional.empty(), Kind.FAULT, KeyHistory.ENDED + text, Optional.empty()));
+        var ended = new Entry(
+                fault.ended(),
+                Optional.empty(),
+                Kind.FAULT,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                "ended: " + text,
+                Optional.empty(),
+                Optional.of(Mark.FAULT_ENDED));
+        return until.isEmpty() || fault.ended().equals(end) ? List.of(began) : List.of(began, ended);
     }
 
     private static Entry ending(RunResult.OperationRun operation) {
@@ -144,7 +151,7 @@ public final class HistoryRecorder implements RunListener {
     }
 
     private static Entry entry(Duration at, Optional<NodeId> node, Kind kind, String detail, Optional<Duration> until) {
-        return new Entry(at, node, kind, "", Optional.empty(), Optional.empty(), detail, until);
+        return new Entry(at, node, kind, "", Optional.empty(), Optional.empty(), detail, until, Optional.empty());
     }
 
     /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */

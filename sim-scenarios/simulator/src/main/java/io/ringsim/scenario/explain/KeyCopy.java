@@ -9,6 +9,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.explain.KeyHistory.Kind;
+import io.ringsim.scenario.explain.KeyHistory.Mark;
 import io.ringsim.storage.commitlog.CommitLogObserver;
 import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.SimulatedDisk;
@@ -154,7 +155,8 @@ final class KeyCopy {
             if (damage.isEmpty()
                     && !durable.isEmpty()
                     && durable.without(durable.tombstones()).isEmpty()) {
-                add(Kind.COMPACTED, durable, KeyHistory.PURGED + " or lost before the node had started");
+                add(Kind.COMPACTED, durable, "tombstone purged or lost before the node had started")
+                        .mark(Mark.TOMBSTONE_PURGED);
             } else if (!durable.isEmpty()) {
                 add(Kind.LOST, durable, damage.orElse("missing after the restart, although an fsync had been issued"));
             }
@@ -222,7 +224,7 @@ final class KeyCopy {
                 if (purged.isEmpty()) {
                     addRewrite(values(added.values()), detail);
                 } else {
-                    add(Kind.COMPACTED, purged, KeyHistory.PURGED + "; " + detail);
+                    add(Kind.COMPACTED, purged, "tombstone purged; " + detail).mark(Mark.TOMBSTONE_PURGED);
                 }
                 lose(gone.without(purged), "in a compaction");
             }
@@ -282,13 +284,18 @@ final class KeyCopy {
             var found = StoredValues.of(result);
             var readable = StoredValues.of(Partition.of(merge(versions()).purge(store.readPurge())));
             var details = new ArrayList<String>();
-            if (!holds.tombstones().without(readable).without(found).isEmpty()) {
-                details.add(KeyHistory.EXPIRED);
+            boolean omitsTombstone =
+                    !holds.tombstones().without(readable).without(found).isEmpty();
+            if (omitsTombstone) {
+                details.add("omits a tombstone that is older than gc_grace");
             }
             if (isRange) {
                 details.add("range read");
             }
-            add(Kind.READ, found, String.join("; ", details));
+            var line = add(Kind.READ, found, String.join("; ", details));
+            if (omitsTombstone) {
+                line.mark(Mark.TOMBSTONE_OMITTED);
+            }
         }
 
         private boolean isCurrent() {

@@ -28,15 +28,6 @@ public record KeyHistory(
     /** The version of the JSON form. */
     public static final String SCHEMA = "ringsim/explain/1";
 
-    /** The start of the detail of an event at which a fault ends. */
-    public static final String ENDED = "ended: ";
-
-    /** The start of the detail of a compaction that purges a tombstone. */
-    public static final String PURGED = "tombstone purged";
-
-    /** The start of the detail of a read that ignores a tombstone, although no compaction has purged it yet. */
-    public static final String EXPIRED = "omits a tombstone that is older than gc_grace";
-
     public KeyHistory {
         nodes = List.copyOf(nodes);
         events = List.copyOf(events);
@@ -74,6 +65,16 @@ public record KeyHistory(
         }
     }
 
+    /** The events that a chart treats differently from the others of their kind. */
+    public enum Mark {
+        /** The end of a fault. */
+        FAULT_ENDED,
+        /** A compaction that purges a tombstone. */
+        TOMBSTONE_PURGED,
+        /** A read that ignores a tombstone, although no compaction has purged it yet. */
+        TOMBSTONE_OMITTED
+    }
+
     /**
      * An event.
      *
@@ -91,5 +92,10 @@ public record KeyHistory(
             Optional<Long> timestamp,
             Optional<String> holds,
             String detail,
-            Optional<Duration> until) {}
+            Optional<Duration> until,
+            Optional<Mark> mark) {
+        public boolean has(Mark wanted) {
+            return mark.equals(Optional.of(wanted));
+        }
+    }
 }

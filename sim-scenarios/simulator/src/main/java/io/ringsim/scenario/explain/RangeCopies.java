@@ -11,6 +11,7 @@ import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.disk.SimulatedDisk;
 import io.ringsim.storage.engine.StorageEngine;
 import io.ringsim.storage.sized.SizedStore;
+import io.ringsim.workload.StoredValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +80,7 @@ final class RangeCopies implements DiskObserver {
                 kind,
                 Amounts.bytes(moved),
                 Optional.empty(),
-                bytes == 0 ? "nothing" : Amounts.bytes(bytes),
+                bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes),
                 detail);
     }
 }
