@@ -27,6 +27,7 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.MovementWarning;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
@@ -80,6 +81,10 @@ final class Steps {
     /** Reports the current step to the operator. */
     void report(String text) {
         operation.owner().tell(new Step(text));
+    }
+
+    void report(MovementWarning warning) {
+        report(warning.toString());
     }
 
     ActorRef<Command> self() {

@@ -223,27 +223,47 @@ public final class ImportedCluster {
                 + " with " + strategy.name();
     }
 
-    /** Returns what no input shows, each with the option that supplies it. */
-    public List<String> unknowns() {
-        var unknowns = new ArrayList<String>();
+    /** A property of the cluster that no input shows. {@link #toString} also names the option that supplies it. */
+    public enum Unknown {
+        REPLICATION("replication (--replication)"),
+        LOADS("loads (--with status.txt)"),
+        FREE_SPACE("free space (--with df.txt)"),
+        COMPACTION("compaction (--with schema.cql)"),
+        TABLE_SIZES("table sizes (--with tablestats.txt)"),
+        THROUGHPUT("throughput limits (--with cassandra.yaml)");
+
+        private final String text;
+
+        Unknown(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    public List<Unknown> unknowns() {
+        var unknowns = new ArrayList<Unknown>();
         List<ClusterTable> tables = tables();
         if (keyspaces.isEmpty()) {
-            unknowns.add("replication (--replication)");
+            unknowns.add(Unknown.REPLICATION);
         }
         if (reported.loads().isEmpty()) {
-            unknowns.add("loads (--with status.txt)");
+            unknowns.add(Unknown.LOADS);
         }
         if (files.disks().isEmpty()) {
-            unknowns.add("free space (--with df.txt)");
+            unknowns.add(Unknown.FREE_SPACE);
         }
         if (tables.stream().anyMatch(table -> table.compaction().isEmpty())) {
-            unknowns.add("compaction (--with schema.cql)");
+            unknowns.add(Unknown.COMPACTION);
         }
         if (tables.size() > 1 && !files.hasTableSizes()) {
-            unknowns.add("table sizes (--with tablestats.txt)");
+            unknowns.add(Unknown.TABLE_SIZES);
         }
         if (files.config().isEmpty()) {
-            unknowns.add("throughput limits (--with cassandra.yaml)");
+            unknowns.add(Unknown.THROUGHPUT);
         }
         return unknowns;
     }

@@ -19,6 +19,7 @@ import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.MovementWarning;
 import io.ringsim.ring.movement.QuorumSources;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
@@ -154,10 +155,14 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         Topology before = cluster.topology();
         Topology after = next.topology();
         var disks = new Disks(storage, next);
-        var warnings = new ArrayList<>(movement.warnings());
+        var warnings = new ArrayList<String>();
         // A dead receiver matters only if it is sent data, and is then the reason of a failure.
-        warnings.replaceAll(
-                warning -> warning.replaceFirst(": streaming to it will fail.*", "; repair it when it is back"));
+        for (var warning : movement.warnings()) {
+            warnings.add(
+                    warning instanceof MovementWarning.DownReceiver down
+                            ? down.problem() + "; repair it when it is back"
+                            : warning.toString());
+        }
         warnings.addAll(Risks.ofStep(request, movement, before, after, operations));
         streams.received()
                 .keySet()

@@ -107,13 +107,14 @@ final class DecommissionPlanner {
                         chosen.put(new Change(range, gaining), new Transfer(keyspace.name(), range, source, gaining))));
         var transfers = restorable.stream().map(chosen::get).toList();
         var missing = new ArrayList<>(MissingData.of(toDownNodes, "it was down"));
-        var warnings = new ArrayList<String>();
-        missing.forEach(
-                down -> warnings.add("Endpoint " + down.replica() + " is down and will not receive data of keyspace "
-                        + keyspace.name() + " for re-replication of " + dead));
+        var warnings = new ArrayList<MovementWarning>();
+        missing.forEach(down -> warnings.add(new MovementWarning.Other(
+                "Endpoint " + down.replica() + " is down and will not receive data of keyspace " + keyspace.name()
+                        + " for re-replication of " + dead)));
         if (!lost.isEmpty()) {
             missing.addAll(MissingData.of(lost, "no other replica was alive"));
-            warnings.add("no replica is left alive for " + lost.size() + " ranges of keyspace " + keyspace.name());
+            warnings.add(new MovementWarning.Other(
+                    "no replica is left alive for " + lost.size() + " ranges of keyspace " + keyspace.name()));
         }
         return new RangeMovement(dead, transfers, missing, warnings);
     }

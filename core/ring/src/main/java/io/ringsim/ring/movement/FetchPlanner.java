@@ -76,8 +76,8 @@ record FetchPlanner(
                 node,
                 transfers,
                 List.of(new MissingData(node, keyspace.name(), without, "no replica was available as a source")),
-                List.of("Unable to find sufficient sources for streaming " + without.size() + " ranges in keyspace "
-                        + keyspace.name() + " with RF=1. Keyspace might be missing data."));
+                List.of(new MovementWarning.Other("Unable to find sufficient sources for streaming " + without.size()
+                        + " ranges in keyspace " + keyspace.name() + " with RF=1. Keyspace might be missing data.")));
     }
 
     private List<NodeId> nearestOf(List<NodeId> replicas) {

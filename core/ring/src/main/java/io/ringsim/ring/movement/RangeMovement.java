@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param missing the data that cannot be streamed; the change proceeds without it
  * @param warnings the warnings to show the operator before the change
  */
-public record RangeMovement(NodeId node, List<Transfer> transfers, List<MissingData> missing, List<String> warnings)
+public record RangeMovement(
+        NodeId node, List<Transfer> transfers, List<MissingData> missing, List<MovementWarning> warnings)
         implements MovementPlan {
     public RangeMovement {
         transfers = List.copyOf(transfers);
@@ -167,8 +168,7 @@ public record RangeMovement(NodeId node, List<Transfer> transfers, List<MissingD
                 .filter(alive.negate())
                 .forEach(receiver -> down.merge(receiver, 1, Integer::sum));
         var all = new ArrayList<>(warnings);
-        down.forEach((receiver, ranges) -> all.add(receiver + " is down but must receive " + ranges
-                + (ranges == 1 ? " range" : " ranges") + ": streaming to it will fail, and so will the operation"));
+        down.forEach((receiver, ranges) -> all.add(new MovementWarning.DownReceiver(receiver, ranges)));
         return new RangeMovement(node, transfers, missing, all);
     }
 
@@ -176,7 +176,7 @@ public record RangeMovement(NodeId node, List<Transfer> transfers, List<MissingD
     static MovementPlan combine(NodeId node, List<MovementPlan> plans) {
         var transfers = new ArrayList<Transfer>();
         var missing = new ArrayList<MissingData>();
-        var warnings = new ArrayList<String>();
+        var warnings = new ArrayList<MovementWarning>();
         for (var plan : plans) {
             if (plan instanceof RangeMovement movement) {
                 transfers.addAll(movement.transfers());

@@ -37,10 +37,10 @@ final class ReplicationChangePlanner {
         }
         int wanted = after.replication().replicationFactor(ring);
         int nodes = ring.nodes().size();
-        var warnings = wanted <= nodes
-                ? List.<String>of()
-                : List.of("Your replication factor " + wanted + " for keyspace " + after.name()
-                        + " is higher than the number of nodes " + nodes);
+        List<MovementWarning> warnings = wanted <= nodes
+                ? List.of()
+                : List.of(new MovementWarning.Other("Your replication factor " + wanted + " for keyspace "
+                        + after.name() + " is higher than the number of nodes " + nodes));
         return new RangeMovement(coordinator, transfers, MissingData.of(lost, "no other replica was alive"), warnings)
                 .withDownReceiverWarnings(choice.alive());
     }

@@ -39,9 +39,9 @@ final class SystemKeyspaceChecks {
                             .filter(choice.alive().negate())
                             .filter(down -> movement.transfers().stream()
                                     .noneMatch(any -> any.to().equals(down)))
-                            .map(down ->
+                            .map(down -> new MovementWarning.Other(
                                     down + " is down but gains ranges of the system keyspaces: the operation fails if"
-                                            + " those ranges hold rows, such as roles or repair history")
+                                            + " those ranges hold rows, such as roles or repair history"))
                             .toList());
         });
     }
@@ -61,8 +61,9 @@ final class SystemKeyspaceChecks {
                         system instanceof RangeMovement small
                                 ? small.warnings()
                                 : List.of(
-                                        "if the system keyspaces still use SimpleStrategy, the rebuild fails with \"Unable to find"
-                                                + " sufficient sources\": alter them to NetworkTopologyStrategy first")));
+                                        new MovementWarning.Other(
+                                                "if the system keyspaces still use SimpleStrategy, the rebuild fails with \"Unable to find"
+                                                        + " sufficient sources\": alter them to NetworkTopologyStrategy first"))));
     }
 
     private static MovementPlan plan(
@@ -77,7 +78,7 @@ final class SystemKeyspaceChecks {
                 : plan;
     }
 
-    private static RangeMovement withWarnings(RangeMovement movement, List<String> more) {
+    private static RangeMovement withWarnings(RangeMovement movement, List<? extends MovementWarning> more) {
         return new RangeMovement(
                 movement.node(),
                 movement.transfers(),

@@ -119,6 +119,7 @@ class RefusalTest {
         var empty = (RangeMovement) bootstrap(three(), simple(1), 15, nobody);
         assertThat(empty.transfers()).isEmpty();
         assertThat(empty.warnings())
+                .map(Object::toString)
                 .containsExactly("Unable to find sufficient sources for streaming 1 ranges in keyspace k with RF=1."
                         + " Keyspace might be missing data.");
         assertRefused(
@@ -246,6 +247,7 @@ class RefusalTest {
                         RangeMovement.decommission(three(), simple(2), N1, false, down),
                         RangeMovement.move(three(), simple(1), N2, tokens(5).get(0), down)))
                 .allSatisfy(plan -> assertThat(((RangeMovement) plan).warnings())
+                        .map(Object::toString)
                         .containsExactly("n3 is down but must receive 1 range: streaming to it will fail, and so will"
                                 + " the operation"));
         assertThat(((RangeMovement) RangeMovement.decommission(three(), simple(1), N1, false, down)).warnings())
@@ -276,12 +278,15 @@ class RefusalTest {
         var movement = (RangeMovement) RangeMovement.remove(three(), simple(1), N1, dead);
 
         assertThat(movement.transfers()).isEmpty();
-        assertThat(movement.warnings()).containsExactly("no replica is left alive for 1 ranges of keyspace k");
+        assertThat(movement.warnings())
+                .map(Object::toString)
+                .containsExactly("no replica is left alive for 1 ranges of keyspace k");
         assertThat(movement.missing())
                 .hasToString("[n2 is missing (30, 10] of keyspace k: no other replica was alive]");
         var bothDown = RELAXED.withAlive(N3::equals);
         var down = (RangeMovement) RangeMovement.remove(three(), simple(2), N1, bothDown);
         assertThat(down.warnings())
+                .map(Object::toString)
                 .contains("Endpoint n2 is down and will not receive data of keyspace k for re-replication of n1");
     }
 

@@ -90,7 +90,7 @@ record LoadedRing(
                 .toList();
     }
 
-    List<String> unknowns() {
+    List<ImportedCluster.Unknown> unknowns() {
         return ofCluster(ImportedCluster::unknowns);
     }
 

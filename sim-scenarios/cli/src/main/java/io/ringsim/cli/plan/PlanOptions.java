@@ -256,9 +256,13 @@ final class PlanOptions {
 
     private List<String> unknowns(LoadedRing loaded) {
         return loaded.unknowns().stream()
-                .filter(what -> free.stream().allMatch(value -> value.contains("=")) || !what.startsWith("free space"))
-                .filter(what -> compaction.isEmpty() || !what.startsWith("compaction"))
-                .filter(what -> throughput.isEmpty() || !what.startsWith("throughput"))
+                .filter(what -> switch (what) {
+                    case FREE_SPACE -> free.stream().allMatch(value -> value.contains("="));
+                    case COMPACTION -> compaction.isEmpty();
+                    case THROUGHPUT -> throughput.isEmpty();
+                    case REPLICATION, LOADS, TABLE_SIZES -> true;
+                })
+                .map(Object::toString)
                 .toList();
     }
 

@@ -102,7 +102,7 @@ record RingSummary(
                         .toList(),
                 operations(loaded),
                 warnings,
-                loaded.unknowns(),
+                loaded.unknowns().stream().map(Object::toString).toList(),
                 next(loaded, arguments));
     }
 

@@ -13,7 +13,7 @@ import java.util.function.Function;
  *
  * @param group the nodes that are named together with this one; they need not mark each other down
  */
-record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implements Condition {
+public record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implements Condition {
     static Optional<Function<NodeId, Condition>> read(String description, List<NodeId> group) {
         boolean up = description.matches("is (up|UP)( again)?");
         return up || description.matches("is (down|DOWN)")

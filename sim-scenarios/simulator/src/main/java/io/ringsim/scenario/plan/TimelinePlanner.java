@@ -27,6 +27,7 @@ import io.ringsim.scenario.StepOrder;
 import io.ringsim.scenario.condition.HasReceived;
 import io.ringsim.scenario.condition.InState;
 import io.ringsim.scenario.condition.Streams;
+import io.ringsim.scenario.condition.UpOrDownMark;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.scenario.plan.TimelinePlan.Entry;
 import java.time.Duration;
@@ -180,11 +181,9 @@ final class TimelinePlanner {
         }
         boolean holds = condition instanceof InState in
                 ? isIn(in.node(), in.state())
-                : condition.isAboutLiveness()
-                        && hasStopped.stream()
-                                .anyMatch(node -> condition
-                                        .text()
-                                        .equals(node + (cluster.topology().isUp(node) ? " is up" : " is down")));
+                : condition instanceof UpOrDownMark mark
+                        && hasStopped.contains(mark.node())
+                        && cluster.topology().isUp(mark.node()) == mark.up();
         return holds ? Optional.of(Duration.ZERO) : Optional.empty();
     }
 
