@@ -172,6 +172,17 @@ public interface Operation {
     @API(status = API.Status.EXPERIMENTAL)
     record Ended(Outcome outcome) implements Event {}
 
+    /** The causes of a rejection or failure that have a remedy of their own. */
+    @API(status = API.Status.EXPERIMENTAL)
+    enum Cause {
+        /** The ring already has a member with the name of the joining node. */
+        NAME_TAKEN,
+        /** The node's CQL server cannot bind its address. */
+        CANNOT_BIND,
+        /** Any other cause, or none. */
+        OTHER
+    }
+
     /** The result of an operation: completed, failed or rejected. Immutable. */
     @API(status = API.Status.EXPERIMENTAL)
     sealed interface Outcome permits Completed, Failed, Refused {
@@ -182,6 +193,11 @@ public interface Operation {
 
         /** {@return why the operation did not fully succeed, or an empty string if it did} */
         String reason();
+
+        /** {@return the kind of the {@link #reason}} */
+        default Cause cause() {
+            return Cause.OTHER;
+        }
     }
 
     /**
@@ -221,14 +237,33 @@ public interface Operation {
      * @param sessions the results of the stream sessions, in order of completion
      */
     @API(status = API.Status.EXPERIMENTAL)
-    record Failed(String reason, List<SessionResult> sessions) implements Outcome {
+    record Failed(Cause cause, String reason, List<SessionResult> sessions) implements Outcome {
         /** Creates the outcome with an unmodifiable copy of the list. */
         public Failed {
             sessions = List.copyOf(sessions);
+        }
+
+        /**
+         * Creates an outcome with the cause {@link Cause#OTHER}.
+         *
+         * @param reason why the operation failed
+         * @param sessions the results of the stream sessions, in order of completion
+         */
+        public Failed(String reason, List<SessionResult> sessions) {
+            this(Cause.OTHER, reason, sessions);
         }
     }
 
     /** The outcome of an operation that was rejected before it started. Nothing has changed. */
     @API(status = API.Status.EXPERIMENTAL)
-    record Refused(String reason) implements Outcome {}
+    record Refused(Cause cause, String reason) implements Outcome {
+        /**
+         * Creates an outcome with the cause {@link Cause#OTHER}.
+         *
+         * @param reason why the operation was rejected
+         */
+        public Refused(String reason) {
+            this(Cause.OTHER, reason);
+        }
+    }
 }

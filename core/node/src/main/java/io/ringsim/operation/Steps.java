@@ -107,9 +107,11 @@ final class Steps {
      */
     Behavior<Command> checkForCollision(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         return now.view().ring().isMember(operation.node())
-                ? refused("A node with address " + operation.node()
-                        + " already exists, cancelling join. Use replace"
-                        + " if you want to replace this node.")
+                ? ended(new Refused(
+                        Operation.Cause.NAME_TAKEN,
+                        "A node with address " + operation.node()
+                                + " already exists, cancelling join. Use replace"
+                                + " if you want to replace this node."))
                 : next.apply(now);
     }
 

@@ -144,8 +144,10 @@ class ReplaceTest {
             for (var outcomes : List.of(ring.bootstrap("n3", 250), ring.join("n3", 250))) {
                 assertThat(outcomes)
                         .singleElement()
-                        .isEqualTo(new Operation.Refused("A node with address n3 already exists, cancelling join. Use"
-                                + " replace if you want to replace this node."));
+                        .isEqualTo(new Operation.Refused(
+                                Operation.Cause.NAME_TAKEN,
+                                "A node with address n3 already exists, cancelling join. Use"
+                                        + " replace if you want to replace this node."));
             }
             assertThat(ring.state("n3").mode()).isEqualTo(Mode.STARTING);
             assertThat(ring.disk("n3").record().stage()).isEqualTo(Stage.NEEDS_BOOTSTRAP);

@@ -129,7 +129,7 @@ final class CqlListener extends AbstractBehavior<CqlListener.Command> {
 
     private Behavior<Command> onFailed(ChildFailed failed) {
         var problem = "its CQL server failed: " + failed.cause();
-        return scheduleRetry(problem, new CqlServer.Closed(problem));
+        return scheduleRetry(problem, new CqlServer.Closed(false, problem));
     }
 
     private Behavior<Command> scheduleRetry(String problem, CqlServer.Closed result) {

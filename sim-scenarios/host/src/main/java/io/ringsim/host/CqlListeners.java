@@ -161,7 +161,10 @@ final class CqlListeners {
     Optional<Operation.Outcome> outcome(NodeId node) {
         return Optional.ofNullable(results.get(node))
                 .map(result -> result instanceof CqlServer.Closed closed
-                        ? new Operation.Failed(node + " cannot listen: " + closed.reason(), List.of())
+                        ? new Operation.Failed(
+                                closed.isBindFailure() ? Operation.Cause.CANNOT_BIND : Operation.Cause.OTHER,
+                                node + " cannot listen: " + closed.reason(),
+                                List.of())
                         : new Operation.Completed(List.of()));
     }
 

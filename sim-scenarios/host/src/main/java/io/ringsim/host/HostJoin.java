@@ -101,11 +101,12 @@ final class HostJoin {
     }
 
     /** Adds the host's setting to Cassandra's message about a name that is taken. */
-    private static String withRemedy(String reason, NodeId node) {
-        return reason.startsWith("A node with address " + node + " already exists")
-                ? reason + " If " + node + " has lost its directory, restart this host with ringsim.host.replace { "
-                        + node + " = " + node + " }"
-                : reason;
+    private static String withRemedy(Operation.Outcome outcome, NodeId node) {
+        return outcome.cause() == Operation.Cause.NAME_TAKEN
+                ? outcome.reason() + " If " + node
+                        + " has lost its directory, restart this host with ringsim.host.replace { " + node + " = "
+                        + node + " }"
+                : outcome.reason();
     }
 
     private Behavior<Command> onEnded(
@@ -122,7 +123,7 @@ final class HostJoin {
             context.unwatch(candidate.actor());
             return next(rest);
         }
-        var reason = withRemedy(outcome.reason(), candidate.node());
+        var reason = withRemedy(outcome, candidate.node());
         owner.tell(new JoinResult(candidate.node(), Optional.of(reason)));
         var retry = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : retryAfter;
         if (!reason.equals(logged)) {

@@ -39,7 +39,7 @@ class CqlListenerTest {
     }
 
     private static Behavior<?> closed(ActorRef<CqlServer.BindStatus> opened) {
-        opened.tell(new CqlServer.Closed("taken"));
+        opened.tell(new CqlServer.Closed(true, "taken"));
         return Behaviors.stopped();
     }
 

@@ -72,7 +72,7 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
      * The server has stopped because it could not bind (for example, the port is in use or the address is not local),
      * or because its listening socket closed.
      */
-    public record Closed(String reason) implements BindStatus {}
+    public record Closed(boolean isBindFailure, String reason) implements BindStatus {}
 
     private final ActorRef<Node.Command> node;
     private final InetSocketAddress address;
@@ -142,14 +142,16 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                 .onMessage(Bound.class, this::onBound)
                 .onMessage(
                         BindFailed.class,
-                        failed -> close(String.valueOf(failed.reason().getMessage())))
+                        failed -> close(true, String.valueOf(failed.reason().getMessage())))
                 .onMessage(
                         ListenerTerminated.class,
-                        terminated -> close("the server stopped listening"
-                                + terminated
-                                        .reason()
-                                        .map(why -> ": " + why.getMessage())
-                                        .orElse("")))
+                        terminated -> close(
+                                false,
+                                "the server stopped listening"
+                                        + terminated
+                                                .reason()
+                                                .map(why -> ": " + why.getMessage())
+                                                .orElse("")))
                 .onSignal(PostStop.class, stop -> {
                     binding.ifPresent(CqlServer::unbind);
                     return this;
@@ -257,8 +259,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         binding.thenCompose(Tcp.ServerBinding::unbind);
     }
 
-    private Behavior<Command> close(String why) {
-        statusSubscriber.tell(new Closed(why));
+    private Behavior<Command> close(boolean isBindFailure, String why) {
+        statusSubscriber.tell(new Closed(isBindFailure, why));
         return Behaviors.stopped();
     }
 

@@ -349,9 +349,9 @@ public final class EmbeddedRing implements AutoCloseable {
         if (!(outcome instanceof Operation.Completed)) {
             // A node that cannot listen would otherwise keep running, and could not be restarted.
             run(replyTo -> new RingHost.StopNode(node, replyTo));
-            // An outcome has no cause, but Akka's description of a failed bind names the exception.
-            boolean isBindFailure = outcome.reason().contains(BindException.class.getName());
-            throw isBindFailure ? new BindException(outcome.reason()) : new IOException(outcome.reason());
+            throw outcome.cause() == Operation.Cause.CANNOT_BIND
+                    ? new BindException(outcome.reason())
+                    : new IOException(outcome.reason());
         }
         running.put(node, found.node().orElseThrow());
     }
