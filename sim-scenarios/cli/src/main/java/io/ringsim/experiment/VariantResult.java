@@ -42,6 +42,10 @@ public final class VariantResult {
         return folder;
     }
 
+    public int runCount() {
+        return seeds.size();
+    }
+
     /** Returns the results in seed order. */
     public Stream<RunResult> runs() {
         return seeds.stream().map(results::apply);

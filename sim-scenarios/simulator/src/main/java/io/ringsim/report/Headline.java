@@ -20,7 +20,7 @@ final class Headline {
                 : run.outcome() == RunResult.Verdict.FAILED ? "\u2718" : "?";
         var scenarioSummary = scenarioSummary(stored);
         if (!run.reason().isEmpty()) {
-            scenarioSummary = scenarioSummary.add(element("p", "reason").text(reason(run)));
+            scenarioSummary = scenarioSummary.add(element("p", "reason").text(capitalised(run.reason())));
         }
         var expected = Checks.expectedViolations(run);
         boolean isExpected = run.outcome() == RunResult.Verdict.PASSED && !expected.isEmpty();
@@ -66,26 +66,6 @@ final class Headline {
                 .add(element("dl", "num")
                         .add(fact("Time", element("dd").with("id", "length").text(Amounts.duration(run.virtualTime()))))
                         .add(fact("Streamed", element("dd").with("id", "moved").text(Amounts.bytes(0)))));
-    }
-
-    /**
-     * Returns the reason for the verdict without the leading invariant name, which the table of checks already shows.
-     */
-    static String reason(RunResult run) {
-        return run.invariants().stream()
-                .map(invariant -> invariant.name() + ": ")
-                .filter(run.reason()::startsWith)
-                .findFirst()
-                .map(name -> capitalised(simplify(run.reason().substring(name.length()))))
-                .orElse(simplify(run.reason()));
-    }
-
-    /**
-     * Removes the redundant parts of a reason such as {@code Stream failed: n4: connection with n4 lost: connection
-     * reset by n4}.
-     */
-    static String simplify(String reason) {
-        return reason.replace("Stream failed: ", "").replaceAll("(\\S+): (connection with \\1 lost)[^;]*", "$2");
     }
 
     /** Returns the details needed to replay the run or to compare it with another run. */

@@ -42,10 +42,10 @@ final class TraceDiagram {
 
     private static Row arrow(TracedMessage message, boolean showsContent) {
         boolean isClean = message.trouble().isEmpty();
-        boolean isRetry = message.verb().equals("RETRY")
-                || (message.verb().equals("STREAM_FINISHED") && message.text().contains("resend "));
-        var style =
-                isRetry || message.verb().equals("SESSION_FAILED") ? Style.FAILED : isClean ? Style.NORMAL : Style.LATE;
+
+        var style = message.isRetry() || message.verb().equals("SESSION_FAILED")
+                ? Style.FAILED
+                : isClean ? Style.NORMAL : Style.LATE;
         return new Row(
                 Amounts.timestamp(message.sent()),
                 message.from().value(),
@@ -53,7 +53,7 @@ final class TraceDiagram {
                 message.verb() + (isClean ? "" : ": " + message.trouble()),
                 message.verb() + " " + message.text(),
                 message.arrived().isEmpty() ? Style.LOST : style,
-                isRetry,
+                message.isRetry(),
                 showsContent ? message.text().lines().toList() : List.of());
     }
 

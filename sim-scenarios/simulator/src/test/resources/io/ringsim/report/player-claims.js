@@ -4,7 +4,7 @@
     const [is, should] = [value, expected].map(each => JSON.stringify(each));
     if (is !== should) failures.push(`${name}: expected ${should} but was ${is}`);
   };
-  const { duration, list, simplify, size, timestamp } = $format;
+  const { capitalized, duration, list, size, timestamp } = $format;
   check('sizes have three digits', [0, 1023, 1536, 2 ** 30 * 12.34, 2 ** 40 * 512].map(size), ['0 B', '1023 B', '1.50 KiB', '12.3 GiB', '512 TiB']);
   check('durations match Amounts.duration', [0, .3, 250, 12500, 65000, 933438, 3600000, 7361774, 183600000].map(duration),
     ['0s', '300us', '250ms', '12.5s', '1m5s', '15m33s', '1h', '2h2m', '2d3h']);
@@ -12,7 +12,7 @@
     ['0s', '0.25s', '12.5s', '1m00s', '15m33.438s', '1h00m00s', '3h12m05.25s']);
   check('a long list of names becomes a count', [list(['a']), list(['a', 'b', 'c']), list(['a', 'b', 'c', 'd', 'e'])], ['a', 'a, b and c', '5 nodes']);
 
-  check('redundant parts of a reason are removed', ['Stream failed: n4: connection with n4 lost: reset by n4', '', 'no room'].map(simplify), ['Connection with n4 lost', '', 'No room']);
+  check('a node name is not capitalized', ['n4 is down', '', 'no room'].map(capitalized), ['n4 is down', '', 'No room']);
 
   const curve = [10, 0, 20, 100, 40, 100];
   check('a curve is interpolated linearly', [0, 15, 20, 30, 99].map(t => $run.interpolate(curve, t)), [0, 50, 100, 100, 100]);

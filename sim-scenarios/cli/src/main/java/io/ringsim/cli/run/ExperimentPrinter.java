@@ -7,6 +7,7 @@ import io.ringsim.data.Amounts;
 import io.ringsim.experiment.ExperimentResult;
 import io.ringsim.experiment.MetricSelection;
 import io.ringsim.experiment.RunMetric;
+import io.ringsim.experiment.SampleMean;
 import io.ringsim.experiment.VariantResult;
 import io.ringsim.report.Csv;
 import io.ringsim.report.Json;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Prints the results of {@code run}: a table that compares the variants, or one row of data for each run. */
@@ -77,10 +79,10 @@ final class ExperimentPrinter {
         }
         String table = (result.keys().isEmpty() ? rowPerMetric() : rowPerVariant()).toString();
         shell.out().print(shell.terminal().fit(table) + "\n");
-        if (table.contains("+/-")) {
+        if (showsAnyMean((mean, runs) -> mean.ci95().isPresent())) {
             shell.out().print("Values are means over the seeds +/- their 95% confidence intervals.\n");
         }
-        if (table.contains("(n=")) {
+        if (showsAnyMean((mean, runs) -> mean.count() < runs)) {
             shell.out()
                     .print(
                             "n is the number of runs that have the metric; an operation has a duration only if it completed.\n");
@@ -89,6 +91,14 @@ final class ExperimentPrinter {
         if (hidden > 0 && selection.patterns().isEmpty()) {
             shell.out().print("--metric or --format csv shows " + Amounts.count(hidden, "more metric") + ".\n");
         }
+    }
+
+    /** Returns whether a mean in the table, together with the number of runs of its variant, passes a test. */
+    private boolean showsAnyMean(BiPredicate<SampleMean, Integer> test) {
+        return result.variants().stream()
+                .anyMatch(variant -> metrics.stream()
+                        .map(variant.means()::get)
+                        .anyMatch(mean -> mean != null && test.test(mean, variant.runCount())));
     }
 
     private void details(VariantResult variant) {

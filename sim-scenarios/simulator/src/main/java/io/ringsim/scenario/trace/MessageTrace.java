@@ -90,7 +90,9 @@ public final class MessageTrace implements RunListener {
                     verb,
                     text,
                     phase,
-                    packet.map(PacketFields::of));
+                    packet.map(PacketFields::of),
+                    message instanceof StreamMessage.Retry
+                            || (message instanceof StreamMessage.StreamFinished end && end.again()));
         }
     }
 

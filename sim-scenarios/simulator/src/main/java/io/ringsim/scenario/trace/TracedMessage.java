@@ -1,5 +1,6 @@
 package io.ringsim.scenario.trace;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.ringsim.gossip.cassandra.PacketFields;
 import io.ringsim.ring.NodeId;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param text the content; an abbreviation states what it leaves out. In a gossip round, each state has its own line.
  * @param phase the phase of the stream session; present only in the trace of a session
  * @param packet the serialized message; present only if the query asks for it
+ * @param isRetry whether the message asks the peer to send a file again
  */
 @JsonPropertyOrder({"sent", "arrived", "from", "to", "kind", "verb"})
 public record TracedMessage(
@@ -28,5 +30,6 @@ public record TracedMessage(
         String verb,
         String text,
         Optional<String> phase,
-        Optional<PacketFields> packet)
+        Optional<PacketFields> packet,
+        @JsonIgnore boolean isRetry)
         implements TraceRow {}

@@ -43,10 +43,7 @@ export function timestamp(ms) {
   return `${minutes < 60 ? minutes : `${Math.floor(minutes / 60)}h${padded(minutes % 60)}`}m${padded(seconds)}s`;
 }
 
-/** Removes the redundant parts of a reason such as "Stream failed: n4: connection with n4 lost: reset by n4". */
-export function simplify(reason) {
-  const plain = reason.replace(/^Stream failed: /, '').replace(/(^|; )(\S+): (connection with \2 lost)[^;]*/g, '$1$3');
-  return /^\S*[\d:]/.test(plain) ? plain : plain && plain[0].toUpperCase() + plain.slice(1); // node names are not capitalized
-}
+/** Capitalizes the first letter, unless the text starts with a node name. */
+export const capitalized = text => /^\S*[\d:]/.test(text) ? text : text && text[0].toUpperCase() + text.slice(1);
 
 export const sentence = text => text && !/[.!?]$/.test(text) ? `${text}.` : text;

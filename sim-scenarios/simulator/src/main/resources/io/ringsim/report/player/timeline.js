@@ -1,4 +1,4 @@
-import { duration, list, simplify, sentence, size, sum } from './format.js';
+import { capitalized, duration, list, sentence, size, sum } from './format.js';
 import { failedSession, isCut, isGone, moved, stateOf } from './run.js';
 import { faultTexts } from './faults.js';
 
@@ -137,7 +137,7 @@ function addOperation(run, o, place, add) {
   if (!o.outcome || o.outcome === 'unfinished') return;
   const cause = o.end <= o.start ? CAUSE.instantaneous : good ? CAUSE.completed : CAUSE.failed;
   if (good) add(o.end, 8, (ENDS[o.name] ?? (() => `${o.name} ${o.node} has completed`))(o), o.reason, { cause });
-  else add(o.end, 9, `${o.node}’s ${NOUNS[o.name] ?? o.name} ${OUTCOMES[o.outcome] ?? o.outcome}`, simplify(o.reason), { fault: true, failure: true, cause, session: failedSession(run, own)?.place });
+  else add(o.end, 9, `${o.node}’s ${NOUNS[o.name] ?? o.name} ${OUTCOMES[o.outcome] ?? o.outcome}`, capitalized(o.reason), { fault: true, failure: true, cause, session: failedSession(run, own)?.place });
 }
 
 function addSession(run, s, i, add) {
