@@ -39,6 +39,12 @@ import java.util.function.Consumer;
  * not coordinate. Responses to requests that have already ended are dropped.
  */
 public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
+    /** The name of the actor within its node. */
+    public static final String NAME = "coordinator";
+
+    /** The name of the only child that does not serve a request. */
+    public static final String HINTS_NAME = "hints";
+
     /**
      * The dependencies and settings of a coordinator.
      *
@@ -365,7 +371,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                     requests.plans().schema(),
                     requests.discards(),
                     getContext().getSelf());
-            hints = Optional.of(getContext().spawn(hintsActor, "hints"));
+            hints = Optional.of(getContext().spawn(hintsActor, HINTS_NAME));
             hints.ifPresent(writes::enableHints);
         }
         hints.ifPresent(hintsActor -> hintsActor.tell(new Hints.RingChanged(change.ring())));

@@ -276,7 +276,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         var self = getContext().messageAdapter(Coordinator.ForNode.class, PeerRequest::new);
         var setup = new Coordinator.Setup(
                 settings.node(), generation, network, store, localState.schema(), self, settings.requests(), requests);
-        return getContext().spawn(Coordinator.create(setup), "coordinator");
+        return getContext().spawn(Coordinator.create(setup), Coordinator.NAME);
     }
 
     private ActorRef<Repairs.Command> spawnRepairs() {

@@ -1,5 +1,6 @@
 package io.ringsim.sim;
 
+import io.ringsim.coordinator.Coordinator;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,9 +10,9 @@ import java.util.List;
  */
 final class OpenRequests {
     /** The actor path prefix of requests. Every child of the coordinator serves one request, except the hints actor. */
-    private static final String REQUESTS = "coordinator/";
+    private static final String REQUESTS = Coordinator.NAME + "/";
 
-    private static final String HINTS = REQUESTS + "hints";
+    private static final String HINTS = REQUESTS + Coordinator.HINTS_NAME;
 
     private OpenRequests() {}
 

@@ -1,6 +1,7 @@
 package io.ringsim.sweep;
 
 import io.ringsim.check.Check;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Expectation.Outcome;
@@ -13,8 +14,6 @@ import io.ringsim.scenario.log.RunResult.OperationRun;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -106,14 +105,21 @@ final class SameFailure {
         var outcomes = before.stream().map(OperationRun::outcome).toList();
         return last(now).outcome() == last(before).outcome()
                 && now.stream().map(OperationRun::outcome).allMatch(outcomes::contains)
-                && (last(now).expected() || blamed(last(before), original).containsAll(blamed(last(now), run)));
+                && (last(now).expected() || hasSameCause(last(before), last(now)));
     }
 
-    /** Returns the nodes that an operation's reason names. A failure that moves to another node has another cause. */
-    private static Set<String> blamed(OperationRun operation, RunResult run) {
-        var names = new TreeSet<>(List.of(operation.reason().split("[^\\w-]+", -1)));
-        names.retainAll(run.nodes().stream().map(node -> node.node().value()).toList());
-        return names;
+    /** A failure that moves to another node has another cause. A rejection has no sessions, so it must be identical. */
+    private static boolean hasSameCause(OperationRun before, OperationRun now) {
+        return now.outcome() == Outcome.REFUSED
+                ? now.reason().equals(before.reason())
+                : failedPeers(before).containsAll(failedPeers(now));
+    }
+
+    private static List<NodeId> failedPeers(OperationRun operation) {
+        return operation.sessions().stream()
+                .filter(session -> !session.failure().isEmpty())
+                .map(RunResult.SessionRun::peer)
+                .toList();
     }
 
     private static List<String> failures(RunResult run) {

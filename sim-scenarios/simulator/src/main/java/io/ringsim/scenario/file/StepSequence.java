@@ -150,7 +150,7 @@ final class StepSequence {
             item.error("every", "every needs repeat", "use repeat: 3");
         }
         boolean isSequence = actions.batches().size() - actions.gaps().size() > 1
-                || actions.label().startsWith(TimelineReader.ROLLING_RESTART)
+                || TimelineReader.is(item, "do", TimelineReader.ROLLING_RESTART)
                 || (item.has("repeat") && !item.has("every"));
         if (item.has("pause") && !isSequence) {
             item.error(

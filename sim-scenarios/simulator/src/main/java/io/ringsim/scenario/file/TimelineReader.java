@@ -171,7 +171,7 @@ final class TimelineReader {
         return is(step, "do", operation) && !is(step, "resume", "true");
     }
 
-    private static boolean is(Keys step, String key, String text) {
+    static boolean is(Keys step, String key, String text) {
         return step.value(key)
                 .filter(value ->
                         value instanceof Yaml.Scalar scalar && scalar.text().equals(text))
