@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
+import io.ringsim.network.wire.UnreadableException;
+import io.ringsim.network.wire.WireCodec;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.ScenarioReader;
@@ -170,7 +172,18 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void aMissedWriteIsNamedWithItsKeyAndItsCoordinator() {
+    void aCoordinatorThatRepairsItsOwnReplicaIsShownAsAReadRepair() {
+        var run = Run.of(RING + """
+                model: { commitlog_sync: batch, ring_delay: 5s }
+                workload: { clients: 1, rate: 10/s, mix: { writes: 50%, reads: 50% }, keys: { count: 1 }, for: 5s }
+                timeline: [{ at: 1s, fault: delay-message, message: MUTATION, to: n3, delay: 1s, for: 3s }]
+                """);
+
+        assertHas(run.explain("k0", ""), "n3 repaired .* / read repair from n3");
+    }
+
+    @Test
+    void aMissedWriteIsNamedWithItsKeyAndItsCoordinator() throws UnreadableException {
         var run = Run.of(RING + """
                 model: { commitlog_sync: batch, max_hint_window: 1s, ring_delay: 5s }
                 workload: { clients: 1, rate: 1/s, mix: { writes: 100% }, keys: { count: 1 }, for: 30s }
@@ -184,5 +197,7 @@ class HistoryRecorderTest {
                 .allMatch(text ->
                         text.matches("key k0 of shop.orders, token .*; (n1 or )?n[12] should have sent it to n3"));
         assertHas(run.explain("", ""), "n. unhinted value .* the hint for n3 was neither stored nor sent");
+        var codec = new WireCodec(1 << 20);
+        assertThat(codec.read(RunResult.class, codec.write(run.result()))).isEqualTo(run.result());
     }
 }
