@@ -27,6 +27,7 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.movement.MovementPlan;
+import io.ringsim.ring.movement.MovementWarning;
 import io.ringsim.ring.movement.RangeMovement;
 import io.ringsim.ring.movement.Refusal;
 import io.ringsim.ring.movement.SourceChoice;
@@ -82,6 +83,10 @@ final class Steps {
         operation.owner().tell(new Step(text));
     }
 
+    void report(MovementWarning warning) {
+        report(warning.toString());
+    }
+
     ActorRef<Command> self() {
         return context.getSelf();
     }
@@ -102,9 +107,11 @@ final class Steps {
      */
     Behavior<Command> checkForCollision(RingKnowledge now, Function<RingKnowledge, Behavior<Command>> next) {
         return now.view().ring().isMember(operation.node())
-                ? refused("A node with address " + operation.node()
-                        + " already exists, cancelling join. Use replace"
-                        + " if you want to replace this node.")
+                ? ended(new Refused(
+                        Operation.Cause.NAME_TAKEN,
+                        "A node with address " + operation.node()
+                                + " already exists, cancelling join. Use replace"
+                                + " if you want to replace this node."))
                 : next.apply(now);
     }
 

@@ -54,6 +54,7 @@ public final class RunJson {
         run.path("invariants").forEach(RunJson::upgradeInvariant);
         run.path("expectations").forEach(RunJson::upgradeExpectation);
         run.path("faults").forEach(RunJson::upgradeFault);
+        upgradeOffender(run);
         if (run.path("clients") instanceof ObjectNode clients) { // older run folders have no rows per kind of request
             clients.withArrayProperty("requests");
             clients.withArrayProperty("latencies");
@@ -84,6 +85,18 @@ public final class RunJson {
             invariant.put("examined", invariant.path("checks").asLong());
             invariant.put("unit", "evaluation").put("reason", "").put("expected", false);
             invariant.putArray("tolerated");
+        }
+    }
+
+    /** Restores the one location that older run folders have, so that {@code explain} finds their offending key. */
+    private static void upgradeOffender(JsonNode run) {
+        var offender = run.path("offending");
+        for (JsonNode stored : run.path("invariants")) {
+            if (stored instanceof ObjectNode check
+                    && check.path("name").equals(offender.path("check"))
+                    && !check.has("locations")) {
+                check.putObject("locations").set("0", offender);
+            }
         }
     }
 

@@ -92,7 +92,8 @@ final class Samples {
                 List.of(),
                 after,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
         var events = events(result);
         return new StoredRun(
                 result,
@@ -174,7 +175,8 @@ final class Samples {
                 List.of(),
                 old.nodes(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
         return new StoredRun(result, run.before(), run.recording(), run.events(), run.eventCount(), run.folder());
     }
 
@@ -233,7 +235,8 @@ final class Samples {
                 List.of(),
                 List.of(there),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
         var at = Duration.ofSeconds(1);
         var events = List.<RunEvent>of(
                 new RunEvent.Untyped(at, name, Optional.of(node), new TreeMap<>(Map.of(name, name, "kind_", name))),
@@ -339,6 +342,7 @@ final class Samples {
 
     static InvariantRun invariant(String name, long checks, List<String> violations) {
         var status = CheckResult.of(checks, violations).status();
-        return new InvariantRun(name, status, checks, checks, "view", "", false, violations, List.of());
+        return new InvariantRun(
+                name, status, checks, checks, "view", "", false, violations, List.of(), new TreeMap<>());
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.explain;
 
 import akka.actor.ActorPath;
+import io.ringsim.check.DataLocation;
 import io.ringsim.coordinator.KeyRequests;
 import io.ringsim.input.BadInput;
 import io.ringsim.node.Mode;
@@ -10,10 +11,10 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import io.ringsim.scenario.explain.KeyHistory.Entry;
 import io.ringsim.scenario.explain.KeyHistory.Kind;
+import io.ringsim.scenario.explain.KeyHistory.Mark;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
-import io.ringsim.sim.DataLocation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.RangeStreamer;
@@ -129,11 +130,17 @@ public final class HistoryRecorder implements RunListener {
         String text = fault.fault() + " " + fault.detail();
         var until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
         var began = entry(fault.started(), Optional.empty(), Kind.FAULT, text, until);
-        return until.isEmpty() || fault.ended().equals(end)
-                ? List.of(began)
-                : List.of(
-                        began,
-                        entry(fault.ended(), Optional.empty(), Kind.FAULT, KeyHistory.ENDED + text, Optional.empty()));
+        var ended = new Entry(
+                fault.ended(),
+                Optional.empty(),
+                Kind.FAULT,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                "ended: " + text,
+                Optional.empty(),
+                Optional.of(Mark.FAULT_ENDED));
+        return until.isEmpty() || fault.ended().equals(end) ? List.of(began) : List.of(began, ended);
     }
 
     private static Entry ending(RunResult.OperationRun operation) {
@@ -143,19 +150,29 @@ public final class HistoryRecorder implements RunListener {
     }
 
     private static Entry entry(Duration at, Optional<NodeId> node, Kind kind, String detail, Optional<Duration> until) {
-        return new Entry(at, node, kind, "", Optional.empty(), Optional.empty(), detail, until);
+        return new Entry(at, node, kind, "", Optional.empty(), Optional.empty(), detail, until, Optional.empty());
     }
 
     /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */
     private List<Entry> failures(DataLocation location, RunResult replay) {
         var failures = new ArrayList<Entry>();
-        for (var violation : violations) {
-            if (isAbout(location, violation.detail())) {
-                failures.add(failure(violation.at(), violation.invariant(), violation.detail()));
-            }
+        for (var check : replay.invariants()) {
+            // Each violation of a check is logged once, and in order.
+            var logged = violations.stream()
+                    .filter(event -> event.invariant().equals(check.name()))
+                    .toList();
+            check.locations().forEach((index, named) -> {
+                if (location.hasSameData(named)) {
+                    failures.add(failure(
+                            logged.get(index).at(),
+                            check.name(),
+                            logged.get(index).detail()));
+                }
+            });
         }
         for (var check : replay.expectations()) {
-            if (failures.isEmpty() && isAbout(location, check.detail())) {
+            if (failures.isEmpty()
+                    && check.location().filter(location::hasSameData).isPresent()) {
                 failures.add(failure(check.decided().orElse(replay.virtualTime()), check.name(), check.detail()));
             }
         }
@@ -164,13 +181,6 @@ public final class HistoryRecorder implements RunListener {
 
     private static Entry failure(Duration at, String check, String message) {
         return entry(at, Optional.empty(), Kind.FAILED, check + ": " + message, Optional.empty());
-    }
-
-    private static boolean isAbout(DataLocation location, String message) {
-        return DataLocation.in(message)
-                .filter(named -> named.table().equals(location.table())
-                        && named.subject().equals(location.subject()))
-                .isPresent();
     }
 
     /** Connects the recorders of the subject to a ring. */
@@ -229,6 +239,7 @@ public final class HistoryRecorder implements RunListener {
                         .ifPresentOrElse(
                                 node -> observed.onNodeMessage(
                                         node,
+                                        recipient,
                                         message,
                                         actor -> ring.nodeOf(actor).isEmpty()),
                                 () -> observed.onClientMessage(recipient, message)));

@@ -16,6 +16,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.expectation.ClientThreshold;
 import io.ringsim.scenario.generate.ScenarioGenerator;
+import io.ringsim.scenario.log.EarlyEnd;
 import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
@@ -56,10 +57,10 @@ public final class HostsRun {
     private static final String PROBE = "Probe";
 
     /** Ends the run before all checks are done. */
-    private static final class EarlyEnd extends RuntimeException {
+    private static final class Abort extends RuntimeException {
         private final String reason;
 
-        private EarlyEnd(String reason) {
+        private Abort(String reason) {
             super(reason, null, false, false);
             this.reason = reason;
         }
@@ -138,7 +139,7 @@ public final class HostsRun {
             awaitHints();
             readEverything();
             checkStillAgrees();
-        } catch (EarlyEnd end) {
+        } catch (Abort end) {
             earlyEnd = Optional.of(end.reason);
         } catch (ActorFailed failure) {
             earlyEnd = Optional.of("a host failed"); // the simulation has recorded the exception
@@ -172,7 +173,7 @@ public final class HostsRun {
             report(
                     Check.OPERATIONS_COMPLETE,
                     CheckResult.of(1, List.of(label + " waits for a step that did not finish")));
-            throw new EarlyEnd("a step was never triggered");
+            throw new Abort("a step was never triggered");
         });
     }
 
@@ -184,18 +185,17 @@ public final class HostsRun {
         steps.poll();
         agreement.split().ifPresent(violation -> {
             report(Check.HOSTS_FORM_ONE_RING, CheckResult.of(1, List.of(violation)));
-            throw new EarlyEnd("the ring has split");
+            throw new Abort("the ring has split");
         });
         log.flush(listener);
         var limits = scenario.limits();
         long events = simulation.trace().events();
         if (!listener.onProgress(new RunListener.Progress(agenda.now(), events, List.of(), List.of()))) {
-            throw new EarlyEnd("interrupted");
+            throw new Abort("interrupted");
         } else if (agenda.now().compareTo(limits.virtual()) >= 0) {
-            throw new EarlyEnd(
-                    "the limit of " + Units.formatDuration(limits.virtual()) + " of virtual time was reached");
+            throw new Abort("the limit of " + Units.formatDuration(limits.virtual()) + " of virtual time was reached");
         } else if (events >= limits.events()) {
-            throw new EarlyEnd("the limit of " + limits.events() + " events was reached");
+            throw new Abort("the limit of " + limits.events() + " events was reached");
         }
     }
 
@@ -245,7 +245,7 @@ public final class HostsRun {
                 var reason = notReady().orElse("the ring has not been healthy for " + Amounts.duration(Fleet.RECOVERY));
                 report(Check.HEALTHY_RING_IS_AVAILABLE, CheckResult.of(1, List.of(reason)));
             }
-            throw new EarlyEnd("the ring did not settle");
+            throw new Abort("the ring did not settle");
         }
         settled = Optional.of(agenda.now());
         settlingTook = Optional.of(agenda.now().minus(began));
@@ -352,7 +352,7 @@ public final class HostsRun {
             var early = new CheckTally();
             table.checkAvailability(fleet.recoveryPeriods(), calls)
                     .result()
-                    .violations()
+                    .messages()
                     .forEach(failure -> early.tolerate(failure, "the ring had been healthy for less than " + recovery));
             report(Check.HEALTHY_RING_IS_AVAILABLE, early.result());
         }
@@ -361,7 +361,7 @@ public final class HostsRun {
 
     private void report(Check check, CheckResult result) {
         tallies.computeIfAbsent(check, any -> new CheckTally()).add(result);
-        for (var violation : result.violations()) {
+        for (var violation : result.messages()) {
             log.add(new RunEvent.InvariantViolated(agenda.now(), check.title(), violation));
             if (firstViolation.isEmpty() && !isExpectedToFail(check)) {
                 firstViolation = Optional.of(check.title() + ": " + violation);
@@ -420,7 +420,10 @@ public final class HostsRun {
                 steps.steps(),
                 log.nodes(fleet),
                 Optional.of(RunResult.ClientsRun.of(log.requests(), steps.steps(), counts())),
-                List.of());
+                List.of(),
+                limit.map(reached -> reached.equals(EarlyEnd.INTERRUPTED.reason())
+                        ? EarlyEnd.INTERRUPTED
+                        : EarlyEnd.limit(reached)));
     }
 
     private List<RunResult.ExpectationRun> expectations(List<RunResult.InvariantRun> checks, boolean isCutShort) {

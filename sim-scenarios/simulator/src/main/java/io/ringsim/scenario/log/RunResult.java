@@ -1,12 +1,14 @@
 package io.ringsim.scenario.log;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.ringsim.check.Check;
 import io.ringsim.check.CheckResult;
+import io.ringsim.check.DataLocation;
 import io.ringsim.data.Amounts;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -39,6 +41,7 @@ import java.util.stream.Stream;
  * @param steps the steps of the timeline that started, in that order
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
  * @param clients the client request statistics; empty without a workload
+ * @param earlyEnd why the run ended before the ring had settled; empty if it did not
  */
 @JsonPropertyOrder({
     "scenario",
@@ -78,9 +81,8 @@ public record RunResult(
         List<NodeRun> nodes,
 
         Optional<ClientsRun> clients,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources) {
-    /** The start of the {@link #reason} of a run that ended because its Java test threw an exception. */
-    public static final String TEST_FAILED = "the test failed: ";
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources,
+        Optional<EarlyEnd> earlyEnd) {
 
     public RunResult {
         operations = List.copyOf(operations);
@@ -119,7 +121,17 @@ public record RunResult(
                 List.of(),
                 nodes,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.of(EarlyEnd.INTERRUPTED));
+    }
+
+    /** Returns whether the run was interrupted or killed before it had a verdict. */
+    public boolean isPartial() {
+        return outcome == Verdict.UNDECIDED && endedBy(EarlyEnd.Kind.INTERRUPTED);
+    }
+
+    public boolean endedBy(EarlyEnd.Kind kind) {
+        return earlyEnd.filter(end -> end.kind() == kind).isPresent();
     }
 
     /** Returns a copy with the given wall-clock time. */
@@ -143,7 +155,8 @@ public record RunResult(
                 steps,
                 nodes,
                 clients,
-                resources);
+                resources,
+                earlyEnd);
     }
 
     /** A run's verdict. */
@@ -220,6 +233,7 @@ public record RunResult(
      *     or empty if it left nothing out
      * @param expected whether the scenario expects the check to fail
      * @param tolerated the anomalies that an exemption covers
+     * @param locations the data that violations are about, by their index in {@code violations}
      */
     public record InvariantRun(
             String name,
@@ -230,10 +244,14 @@ public record RunResult(
             String reason,
             boolean expected,
             List<String> violations,
-            List<CheckResult.Tolerated> tolerated) {
+            List<CheckResult.Tolerated> tolerated,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            SortedMap<Integer, DataLocation> locations) {
         public InvariantRun {
             violations = List.copyOf(violations);
             tolerated = List.copyOf(tolerated);
+            locations = Collections.unmodifiableSortedMap(new TreeMap<>(locations));
         }
 
         /** Returns the entry for a check, from the sum of its results. */
@@ -254,6 +272,11 @@ public record RunResult(
             } else if (result.status() == CheckResult.Status.SKIPPED && reason.isEmpty()) {
                 reason = result.tolerated().get(0).reason();
             }
+            var locations = new TreeMap<Integer, DataLocation>();
+            for (int i = 0; i < result.violations().size(); i++) {
+                int index = i;
+                result.violations().get(i).location().ifPresent(location -> locations.put(index, location));
+            }
             return new InvariantRun(
                     name,
                     result.status(),
@@ -262,8 +285,9 @@ public record RunResult(
                     unit,
                     reason,
                     expected,
-                    result.violations(),
-                    result.tolerated());
+                    result.messages(),
+                    result.tolerated(),
+                    locations);
         }
 
         /** Returns whether the check found a violation that the scenario does not expect. */
@@ -368,25 +392,46 @@ public record RunResult(
      *
      * @param status passed, failed, or skipped if the run ended while the result could still change
      * @param decided the virtual time at which the result was reached; empty if only the end of the run decided it
+     * @param location the data that the detail names first, if any
      */
     public record ExpectationRun(
-            String name, CheckResult.Status status, boolean passed, String detail, Optional<Duration> decided) {
-        /** Creates the result of an expectation that was decided. */
+            String name,
+            CheckResult.Status status,
+            boolean passed,
+            String detail,
+            Optional<Duration> decided,
+            Optional<DataLocation> location) {
+        /** Creates the result of an expectation that was decided, and is not about data. */
         public ExpectationRun(String name, boolean passed, String detail, Optional<Duration> decided) {
-            this(name, passed ? CheckResult.Status.PASSED : CheckResult.Status.FAILED, passed, detail, decided);
+            this(name, statusOf(passed), passed, detail, decided, Optional.empty());
+        }
+
+        private static CheckResult.Status statusOf(boolean passed) {
+            return passed ? CheckResult.Status.PASSED : CheckResult.Status.FAILED;
         }
 
         /** Returns the result of a finding, which is skipped if it was still open when the run ended early. */
         public static ExpectationRun of(Expectation.Finding finding, Optional<String> earlyEnd) {
             return earlyEnd.isPresent() && finding.isOpen()
                     ? skipped(finding.name(), earlyEnd.get())
-                    : new ExpectationRun(finding.name(), finding.holds(), finding.detail(), finding.decided());
+                    : new ExpectationRun(
+                            finding.name(),
+                            statusOf(finding.holds()),
+                            finding.holds(),
+                            finding.detail(),
+                            finding.decided(),
+                            finding.location());
         }
 
         /** Returns the result of an expectation that was not decided, because the run ended for the given reason. */
         public static ExpectationRun skipped(String name, String earlyEnd) {
             return new ExpectationRun(
-                    name, CheckResult.Status.SKIPPED, false, "the run ended early: " + earlyEnd, Optional.empty());
+                    name,
+                    CheckResult.Status.SKIPPED,
+                    false,
+                    "the run ended early: " + earlyEnd,
+                    Optional.empty(),
+                    Optional.empty());
         }
 
         public boolean failsRun() {
