@@ -9,6 +9,7 @@ import akka.stream.stage.AbstractOutHandler;
 import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStageLogic;
 import io.ringsim.network.wire.Malformed;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.streaming.StreamMessage.File;
 import io.ringsim.streaming.channel.InboundChannel;
 import java.io.EOFException;
@@ -106,7 +107,9 @@ final class DataChannelSource
                 session.accept(new StreamSession.ContentFailed("cannot receive content from " + wire.peer() + where()
                         + ": " + DataChannelContent.describe(broken)));
             } catch (Malformed e) {
-                session.accept(new StreamSession.ProtocolViolated("sent a malformed file header: " + e.getMessage()));
+                session.accept(new StreamSession.ContentFailed(
+                        FailureCause.CORRUPT_TRANSFER,
+                        wire.peer() + " sent a malformed file header: " + e.getMessage()));
             }
         }
 

@@ -74,7 +74,8 @@ final class SessionLifecycle {
         return builder.onMessage(KeepAlive.class, fromPeer(keepAlive -> Behaviors.same()))
                 .onMessageEquals(Tick.INSTANCE, () -> onTick(tally))
                 .onMessage(
-                        SessionFailed.class, peer -> failed(setup.peer() + " reported: " + peer.reason(), tally, false))
+                        SessionFailed.class,
+                        peer -> failed(peer.cause(), setup.peer() + " reported: " + peer.reason(), tally, false))
                 .onMessage(
                         ConnectionLost.class,
                         lost -> failed("connection with " + setup.peer() + " lost: " + lost.reason(), tally, false))
@@ -145,7 +146,7 @@ final class SessionLifecycle {
 
     Behavior<Command> failed(FailureCause cause, String reason, SessionCounters tally, boolean tellPeer) {
         if (tellPeer) {
-            setup.wire().send(new SessionFailed(setup.id(), reason));
+            setup.wire().send(new SessionFailed(setup.id(), cause, reason));
         }
         return ended(tally.failed(setup.peer(), cause, reason));
     }

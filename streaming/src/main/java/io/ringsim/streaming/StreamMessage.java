@@ -5,6 +5,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.util.List;
 
 /**
@@ -277,10 +278,17 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     record Complete(SessionId session) implements StreamMessage {}
 
     /** Reports that the session failed at the sender's end. The receiver never replies. */
-    record SessionFailed(SessionId session, String reason) implements StreamMessage {
+    record SessionFailed(SessionId session, FailureCause cause, String reason) implements StreamMessage {
         /** Replaces malformed Unicode, which cannot be serialized. The reason may quote a corrupted message. */
         public SessionFailed {
             reason = Bytes.utf8(reason).toUtf8();
+            if (cause == FailureCause.NONE) {
+                throw new IllegalArgumentException("a failed session needs a cause");
+            }
+        }
+
+        public SessionFailed(SessionId session, String reason) {
+            this(session, FailureCause.OTHER, reason);
         }
 
         @Override

@@ -105,9 +105,13 @@ public interface RangeStreamer {
         NO_SPACE,
         /** The peer requested or sent ranges of which this node is not a replica. */
         NOT_A_REPLICA,
+        /** The source of a file transfer does not offer the requested set of files. */
+        NOT_OFFERED,
+        /** The source of a file transfer cannot list or read its files. */
+        SOURCE_FAILED,
         /** The plan was cancelled. */
         CANCELLED,
-        /** Any other cause, such as a timeout, a lost connection, or a failure that the peer reported. */
+        /** Any other cause, such as a timeout or a lost connection. */
         OTHER
     }
 

@@ -19,6 +19,7 @@ import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.movement.Transfer;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.RangeStreamer;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.streaming.files.FileStreamingException.Reason;
 import io.ringsim.streaming.files.FileTransfer.Step;
@@ -262,10 +263,12 @@ final class FileFetch extends AbstractBehavior<FileFetch.Command> {
             return step == Step.LISTING ? onListed() : onInterrupted("the member did not send all files");
         }
         // A restarted member may answer before its application has offered the set again.
-        return FileSetRequest.Rejection.findIn(result.failure())
-                .filter(rejection -> rejection.reason() != Reason.UNKNOWN_SET || step != Step.RESUMING || isOverdue())
-                .map(rejection -> fail(rejection.reason(), rejection.detail(), null))
-                .orElseGet(() -> onInterrupted(result.failure()));
+        if (result.cause() == FailureCause.NOT_OFFERED && (step != Step.RESUMING || isOverdue())) {
+            return fail(Reason.UNKNOWN_SET, result.failure(), null);
+        }
+        return result.cause() == FailureCause.SOURCE_FAILED
+                ? fail(Reason.SOURCE_FAILED, result.failure(), null)
+                : onInterrupted(result.failure());
     }
 
     private Behavior<Command> onListed() {

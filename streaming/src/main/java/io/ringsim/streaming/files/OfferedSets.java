@@ -11,10 +11,10 @@ import akka.util.ByteString;
 import io.ringsim.data.TableId;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.RangeStreamer.FailureCause;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.StreamStore;
 import io.ringsim.storage.StreamableFile;
-import io.ringsim.streaming.files.FileStreamingException.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,7 @@ final class OfferedSets extends AbstractBehavior<LocalStore.Command> {
         var set = offers.get(request.set());
         if (set == null) {
             var detail = "the member does not offer this set; it offers " + offers.keySet();
-            select.replyTo().tell(new FileSetRequest.Rejection(Reason.UNKNOWN_SET, detail).toReply());
+            select.replyTo().tell(new StreamStore.IoFailed(FailureCause.NOT_OFFERED, detail));
             return this;
         }
         beingListed.add(select.selection());
@@ -174,6 +174,6 @@ final class OfferedSets extends AbstractBehavior<LocalStore.Command> {
     }
 
     private static StreamStore.IoFailed sourceFailed(String detail) {
-        return new FileSetRequest.Rejection(Reason.SOURCE_FAILED, detail).toReply();
+        return new StreamStore.IoFailed(FailureCause.SOURCE_FAILED, detail);
     }
 }
