@@ -704,14 +704,18 @@
             <exclude>io/ringsim/host/HostMetrics.java</exclude>
             <exclude>io/ringsim/host/HostParts.java</exclude>
             <exclude>io/ringsim/host/LiveRing.java</exclude>
+            <exclude>io/ringsim/host/NodeHooks.java</exclude>
             <exclude>io/ringsim/host/ObservedNode.java</exclude>
             <exclude>io/ringsim/host/Readiness.java</exclude>
+            <exclude>io/ringsim/host/Setting.java</exclude>
+            <exclude>io/ringsim/host/SettingTable.java</exclude>
             <exclude>io/ringsim/host/SimulatedHostDisks.java</exclude>
             <exclude>io/ringsim/host/UsersFile.java</exclude>
             <exclude>io/ringsim/node/Launch.java</exclude>
             <exclude>io/ringsim/node/MembershipObserver.java</exclude>
             <exclude>io/ringsim/node/NodeSettings.java</exclude>
             <exclude>io/ringsim/node/Subsystems.java</exclude>
+            <exclude>io/ringsim/operation/OperationKind.java</exclude>
             <exclude>io/ringsim/plugin/ConfiguredPlugin.java</exclude>
             <exclude>io/ringsim/plugin/InstalledPlugin.java</exclude>
             <exclude>io/ringsim/plugin/InvalidPluginOptions.java</exclude>
@@ -748,11 +752,15 @@
             <exclude>io/ringsim/runtime/WorldTimer.java</exclude>
             <exclude>io/ringsim/runtime/junit/AgentLoader.java</exclude>
             <exclude>io/ringsim/runtime/junit/SeededTests.java</exclude>
-            <exclude>io/ringsim/sim/DataLocation.java</exclude>
+            <exclude>io/ringsim/sim/CqlClient.java</exclude>
+            <exclude>io/ringsim/sim/CqlReply.java</exclude>
             <exclude>io/ringsim/sim/DiskObserver.java</exclude>
+            <exclude>io/ringsim/sim/HostConfigs.java</exclude>
+            <exclude>io/ringsim/sim/HostLayout.java</exclude>
             <exclude>io/ringsim/sim/LibraryConfig.java</exclude>
             <exclude>io/ringsim/sim/RingDriver.java</exclude>
-            <exclude>io/ringsim/sim/SimulatedHosts.java</exclude>
+            <exclude>io/ringsim/sim/Shutdown.java</exclude>
+            <exclude>io/ringsim/sim/SimulatedHost.java</exclude>
             <exclude>io/ringsim/sim/StreamLedger.java</exclude>
             <exclude>io/ringsim/sim/TokenAllocation.java</exclude>
             <exclude>io/ringsim/sim/UnreadableDisk.java</exclude>

@@ -13,7 +13,7 @@ keyspaces:
 timeline:
   - { at: 1s, do: write, node: n1, key: alice, value: paid }
   - { at: 12s, fault: crash, node: n2 }
-  - { at: 15s, fault: restart, node: n2 }
+  - { at: 15s, do: start, node: n2 }
   - { at: 20s, do: bootstrap, node: n3 }
   - { at: 3m, do: bootstrap, node: n4, tokens: [1000], auto_bootstrap: false }
 expect:

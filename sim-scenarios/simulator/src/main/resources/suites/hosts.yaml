@@ -1,13 +1,32 @@
-# Complete hosts, as `ringsim node` runs them: Akka Cluster, file channels and CQL servers, on simulated sockets and disks.
+# Whole hosts, as `ringsim node` runs them: Akka Cluster, file channels and CQL servers, on simulated sockets and disks.
 ringsim: 1
 name: hosts
-description: Complete hosts with CQL clients, under random starts, faults, operations and schema changes.
+description: Whole hosts with CQL clients found a ring, under random faults, operations and schema changes.
 hosts:
-  count: 4
-  seeds: 3
+  count: 5
+  seeds: 4
   nodes: 2
   num_tokens: 4
+  config: akka.cluster.split-brain-resolver.stable-after = 7s # so that short faults get hosts downed
+keyspaces:
+  shop:
+    replication: { class: NetworkTopologyStrategy, dc1: 3 }
+    tables:
+      orders: { rows: 60, row: 100B }
+model:
+  ring_delay: 10s
   stream_throughput_outbound: 2KiB/s # slow, so that faults hit running streams
-  clients: { for: 3m, every: 200ms, keys: 100 }
-  random: { mix: all, until: 2m30s }
+  commitlog_sync: batch
+workload:
+  transport: cql
+  clients: 2
+  rate: 4/s
+  mix: { writes: 55%, deletes: 15%, batches: 10% }
+  keys: { count: 20 }
+  value: 30B
+  for: 2m30s
+operations: { mix: [all, schema], from: 15s, until: 2m }
+faults: { mix: all, from: 15s, until: 2m30s }
+expect:
+  - { settles_within: 10m }
 limits: { virtual: 1h, events: 50M }

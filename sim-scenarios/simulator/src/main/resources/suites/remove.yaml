@@ -19,7 +19,7 @@ timeline:
   - { at: 10s, fault: crash, node: n2 }
   - { at: 1m, do: remove, node: n2, by: n5 }
   - { at: 2m, do: remove, node: n3 }
-  - { when: "n2 is LEFT", fault: restart, node: n2 }
+  - { when: "n2 is LEFT", do: start, node: n2 }
 expect:
   - { operation: remove n2, outcome: completed, within: 2h }
   - { operation: remove n3, outcome: refused }

@@ -3,14 +3,15 @@
 ringsim: 1
 name: alter-on-the-minority-side
 description: A host that is cut off rejects schema changes, so the rows of the majority survive the partition.
-hosts: { count: 3, num_tokens: 4, token_allocator: random }
+hosts: { count: 3, num_tokens: 4 }
+model: { token_allocator: random, ring_delay: 10s, commitlog_sync: batch }
 timeline:
-  - { at: 0s, do: start, host: [host1, host2, host3] }
-  - { at: 30s, do: create, table: t, via: host1 }
-  - { at: 35s, fault: partition, host: host3, for: 1m25s }
-  - { at: 1m10s, do: drop, table: t, via: host1 }
-  - { at: 1m12s, do: create, table: t, via: host1 }
-  - { at: 1m15s, do: write, table: t, via: host1, rows: 200 }
-  - { at: 1m45s, do: alter, table: t, via: host3 }
-  - { at: 1m47s, do: alter, table: t, via: host3 }
-  - { at: 1m49s, do: alter, table: t, via: host3 }
+  - { at: 0s, do: start, node: [host1, host2, host3] }
+  - { at: 30s, do: create, table: t, node: host1 }
+  - { at: 35s, fault: partition, between: [host3, all], for: 1m25s }
+  - { at: 1m10s, do: drop, table: t, node: host1 }
+  - { at: 1m12s, do: create, table: t, node: host1 }
+  - { at: 1m15s, do: write, table: t, node: host1, rows: 200 }
+  - { at: 1m45s, do: alter, table: t, node: host3 }
+  - { at: 1m47s, do: alter, table: t, node: host3 }
+  - { at: 1m49s, do: alter, table: t, node: host3 }

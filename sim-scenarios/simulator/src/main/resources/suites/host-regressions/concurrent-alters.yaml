@@ -3,17 +3,18 @@
 ringsim: 1
 name: concurrent-alters
 description: Concurrent ALTER statements through two hosts all take effect.
-hosts: { count: 3, num_tokens: 4, token_allocator: random }
+hosts: { count: 3, num_tokens: 4 }
+model: { token_allocator: random, ring_delay: 10s, commitlog_sync: batch }
 timeline:
-  - { at: 0s, do: start, host: [host1, host2, host3] }
-  - { at: 30s, do: create, table: t, via: host1 }
-  - { at: 35s, do: alter, table: t, via: host1 }
-  - { at: 35s, do: alter, table: t, via: host2 }
-  - { at: 36s, do: alter, table: t, via: host1 }
-  - { at: 36s, do: alter, table: t, via: host2 }
-  - { at: 37s, do: alter, table: t, via: host1 }
-  - { at: 37s, do: alter, table: t, via: host2 }
-  - { at: 38s, do: alter, table: t, via: host1 }
-  - { at: 38s, do: alter, table: t, via: host2 }
-  - { at: 39s, do: alter, table: t, via: host1 }
-  - { at: 39s, do: alter, table: t, via: host2 }
+  - { at: 0s, do: start, node: [host1, host2, host3] }
+  - { at: 30s, do: create, table: t, node: host1 }
+  - { at: 35s, do: alter, table: t, node: host1 }
+  - { at: 35s, do: alter, table: t, node: host2 }
+  - { at: 36s, do: alter, table: t, node: host1 }
+  - { at: 36s, do: alter, table: t, node: host2 }
+  - { at: 37s, do: alter, table: t, node: host1 }
+  - { at: 37s, do: alter, table: t, node: host2 }
+  - { at: 38s, do: alter, table: t, node: host1 }
+  - { at: 38s, do: alter, table: t, node: host2 }
+  - { at: 39s, do: alter, table: t, node: host1 }
+  - { at: 39s, do: alter, table: t, node: host2 }

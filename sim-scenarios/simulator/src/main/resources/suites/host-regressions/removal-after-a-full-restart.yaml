@@ -2,16 +2,17 @@
 ringsim: 1
 name: removal-after-a-full-restart
 description: A removal completes although the hosts have saved different generations of the dead node.
-hosts: { count: 4, seeds: 3, nodes: 1, num_tokens: 4, ring_delay: 2s, token_allocator: random }
+hosts: { count: 4, seeds: 3, nodes: 1, num_tokens: 4 }
+model: { token_allocator: random, ring_delay: 2s, commitlog_sync: batch }
 timeline:
-  - { at: 0s, do: start, host: [host1, host2, host3] }
-  - { at: 15s, do: start, host: host4 }
-  - { at: 35s, do: stop, host: host4 }
-  - { at: 45s, do: start, host: host4 }
-  - { at: 60s, fault: lose-disk, host: host3 }
-  - { at: 75s, do: replace, host: host3 }
-  - { at: 100s, fault: kill, host: [host1, host2, host3, host4] }
-  - { at: 101s, do: start, host: [host1, host2] }
-  - { at: 130s, do: start, host: host3 }
-  - { at: 145s, do: remove, host: host4 }
+  - { at: 0s, do: start, node: [host1, host2, host3] }
+  - { at: 15s, do: start, node: host4 }
+  - { at: 35s, do: stop, node: host4 }
+  - { at: 45s, do: start, node: host4 }
+  - { at: 60s, fault: lose-disk, node: host3 }
+  - { at: 75s, do: replace, dead: host3, retry: 5s }
+  - { at: 100s, fault: kill, node: [host1, host2, host3, host4] }
+  - { at: 101s, do: start, node: [host1, host2] }
+  - { at: 130s, do: start, node: host3 }
+  - { at: 145s, do: remove, node: host4, retry: 5s }
 expect: [{ settles_within: 2m }]

@@ -3,12 +3,13 @@
 ringsim: 1
 name: replacement-misses-writes
 description: A replacement receives the writes that only one of the survivors has.
-hosts: { count: 4, nodes: 1, num_tokens: 8, ring_delay: 2s, token_allocator: random }
+hosts: { count: 4, seeds: 4, nodes: 1, num_tokens: 8 }
+model: { token_allocator: random, ring_delay: 2s, commitlog_sync: batch }
 timeline:
-  - { at: 0s, do: start, host: [host1, host2, host3, host4] }
-  - { at: 40s, do: create, table: t, via: host1 }
-  - { at: 45s, fault: kill, host: host1 }
-  - { at: 46s, do: write, table: t, via: host3, rows: 100 }
-  - { at: 50s, fault: lose-disk, host: host3 }
-  - { at: 51s, do: start, host: host1 }
-  - { at: 1m30s, do: replace, host: host3 }
+  - { at: 0s, do: start, node: [host1, host2, host3, host4] }
+  - { at: 40s, do: create, table: t, node: host1 }
+  - { at: 45s, fault: kill, node: host1 }
+  - { at: 46s, do: write, table: t, node: host3, rows: 100 }
+  - { at: 50s, fault: lose-disk, node: host3 }
+  - { at: 51s, do: start, node: host1 }
+  - { at: 1m30s, do: replace, dead: host3, retry: 5s }

@@ -2,13 +2,14 @@
 ringsim: 1
 name: undeliverable-hint
 description: "Hints for a dropped table do not block other hints."
-hosts: { count: 3, num_tokens: 4, token_allocator: random }
+hosts: { count: 3, num_tokens: 4 }
+model: { token_allocator: random, ring_delay: 10s, commitlog_sync: batch }
 timeline:
-  - { at: 0s, do: start, host: [host1, host2, host3] }
-  - { at: 30s, do: create, table: a, via: host1 }
-  - { at: 31s, do: create, table: b, via: host1 }
-  - { at: 35s, do: stop, host: host3 }
-  - { at: 45s, do: write, table: a, via: host1, rows: 20 }
-  - { at: 47s, do: drop, table: a, via: host1 }
-  - { at: 50s, do: write, table: b, via: host1, rows: 200 }
-  - { at: 1m, do: start, host: host3 }
+  - { at: 0s, do: start, node: [host1, host2, host3] }
+  - { at: 30s, do: create, table: a, node: host1 }
+  - { at: 31s, do: create, table: b, node: host1 }
+  - { at: 35s, do: stop, node: host3 }
+  - { at: 45s, do: write, table: a, node: host1, rows: 20 }
+  - { at: 47s, do: drop, table: a, node: host1 }
+  - { at: 50s, do: write, table: b, node: host1, rows: 200 }
+  - { at: 1m, do: start, node: host3 }

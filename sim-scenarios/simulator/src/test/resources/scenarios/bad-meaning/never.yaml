@@ -5,4 +5,4 @@ timeline:
   - { when: "n1 is LEFT", fault: crash, node: n2 }
   - { when: "n1 is JOINING", fault: crash, node: n2 }
   - { at: 1s, do: resume, node: n1 }
-  - { at: 1s, fault: restart, node: n3 }
+  - { at: 1s, do: start, node: n3 }

@@ -50,7 +50,7 @@ timeline:
   - { at: 1s, do: bootstrap, node: x9, dc: dc3, num_tokens: 3, resume: false }
   - { when: x7 streams, fault: crash, node: n3, restart_after: 5m }
   - { when: "x7 is streaming", fault: crash, node: n4 }
-  - { at: 1h, fault: restart, node: n4 }
+  - { at: 1h, do: start, node: n4 }
   - { when: "x7 has received 30%", fault: partition, groups: [[n1, n2], [n3], n5], for: 1m30s }
   - { at: 1h, fault: partition, between: [[n1, n2], n3], one_way: true }
   - { at: 2h, fault: hold, between: [n1, n2], for: 1s }

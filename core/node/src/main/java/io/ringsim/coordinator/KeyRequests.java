@@ -78,6 +78,8 @@ public final class KeyRequests {
 
     private record Origin(NodeId node, String purpose) {}
 
+    private record Sent(NodeId to, Partition update) {}
+
     /** The origins of updates by node. Equal updates may have different origins, so they are compared by identity. */
     private static final class Origins {
         private final Map<NodeId, IdentityHashMap<Partition, Origin>> byNode = new TreeMap<>();
@@ -99,6 +101,9 @@ public final class KeyRequests {
     private final Origins coordinating = new Origins();
     private final Origins hinting = new Origins();
     private final Origins arriving = new Origins();
+
+    /** The latest origin of each sent update, by value: an update that travels between hosts arrives as a copy. */
+    private final Map<Sent, Origin> sentOrigins = new HashMap<>();
 
     public KeyRequests(TableId table, Key key, Listener listener) {
         this.table = table;
@@ -172,6 +177,7 @@ public final class KeyRequests {
                 var origin = Optional.ofNullable(hinting.at(to).remove(update))
                         .orElseGet(() -> coordinating.at(from).getOrDefault(update, new Origin(from, READ_REPAIR)));
                 arriving.at(to).put(update, origin);
+                sentOrigins.put(new Sent(to, update), origin);
                 listener.sent(from, to, message, origin.purpose(), update);
             });
         } else if (message instanceof StorageMessage.Propose propose) {
@@ -293,6 +299,8 @@ public final class KeyRequests {
         update(apply.mutation()).ifPresent(update -> {
             var origin = Optional.ofNullable(arriving.at(node).remove(update))
                     .or(() -> Optional.ofNullable(coordinating.at(node).get(update)))
+                    .or(() -> Optional.ofNullable(sentOrigins.get(new Sent(node, update)))
+                            .filter(any -> !isRead(apply.replyTo())))
                     .orElseGet(() -> new Origin(node, isRead(apply.replyTo()) ? READ_REPAIR : "counter shard"));
             listener.applying(node, origin.node(), origin.purpose(), update);
         });

@@ -101,7 +101,7 @@ public final class SimulatedTarget implements Target {
 
     /** Starts the initial ring of a scenario. The scenario's timeline is not executed. */
     public static SimulatedTarget of(Scenario scenario, long seed) {
-        var start = ScenarioRing.of(scenario, seed);
+        var start = ScenarioRing.of(scenario.requireRing(), seed);
         return new SimulatedTarget(
                 SimulatedRing.start(
                         withRows(start.design()),

@@ -6,6 +6,7 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.expectation.RequestSelector;
 import io.ringsim.scenario.log.RequestGroup;
@@ -77,16 +78,15 @@ public final class RunMetrics {
         metrics.addDurations(operations, name -> name, any -> Duration.ZERO);
         metrics.addDurations(scenario.timeline().stream(), step -> "step." + word(step.label()), any -> Duration.ZERO);
         metrics.addTotals(RunResult.undecided(scenario.name(), 0, "", Duration.ZERO, List.of()));
-        if (scenario.hasHosts() || !scenario.workloads().isEmpty()) {
+        if (!Statement.of(scenario.timeline()).isEmpty()
+                || !scenario.workloads().isEmpty()) {
             var none = RequestStats.of(List.of(), any -> true);
             metrics.addRequests(CLIENTS, none);
             for (var by : Dimension.values()) {
                 groupNames(scenario, by).forEach(name -> metrics.addGroup(new RequestGroup(by, name, none, List.of())));
             }
         }
-        if (!scenario.hasHosts()) {
-            Stream.of(NodeResource.values()).forEach(resource -> metrics.addResource(resource, 0, 0, Duration.ZERO));
-        }
+        Stream.of(NodeResource.values()).forEach(resource -> metrics.addResource(resource, 0, 0, Duration.ZERO));
         return List.copyOf(metrics.values.keySet());
     }
 
@@ -102,7 +102,7 @@ public final class RunMetrics {
     }
 
     private static boolean isRandom(Scenario scenario) {
-        return scenario.hasHosts()
+        return scenario.ring().hosts().isPresent()
                 || scenario.operations().isPresent()
                 || scenario.faults().isPresent();
     }

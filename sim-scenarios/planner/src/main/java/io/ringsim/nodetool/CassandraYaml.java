@@ -10,6 +10,7 @@ import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,8 @@ public final class CassandraYaml {
     private static final String HINT_THROTTLE = "hinted_handoff_throttle";
 
     /** The settings whose names in scenarios are not Cassandra's. */
-    private static final Map<String, String> RENAMED = Map.of("storage.commitlog_segment", "commitlog_segment_size");
+    private static final Map<String, String> RENAMED =
+            Collections.singletonMap("storage.commitlog_segment", "commitlog_segment_size");
 
     /** Before version 4.1, the unit of a setting was a suffix of its key, and the value a plain number. */
     private record Suffix(String text, UnaryOperator<String> withUnit) {}

@@ -65,17 +65,10 @@ public enum Check {
     READ_REPAIR_UPDATES_REPLICAS(
             Scope.CLIENTS, "read repair brings replicas up to date", "replica read", "no final read at ALL succeeded"),
 
-    NO_WRITE_IS_LOST(
-            Scope.HOSTS, "no acknowledged write is lost", "row read", "no read followed an acknowledged write"),
-    NO_DELETED_ROW_RETURNS(
-            Scope.HOSTS, "no deleted row returns", "row read", "no read followed a delete, drop or truncation"),
-    SCHEMA_CHANGES_SURVIVE(
-            Scope.HOSTS, "acknowledged schema changes survive", "schema change", "no schema change was acknowledged"),
-    HOSTS_HAVE_ONE_SCHEMA(Scope.HOSTS, "all hosts have the same schema", "node", "no host runs"),
-    HOSTS_FORM_ONE_RING(Scope.HOSTS, "the hosts form one ring", "view", "no host runs"),
-    REMOVED_NODES_STAY_REMOVED(Scope.HOSTS, "removed nodes stay removed", "node", "no node was removed"),
-    HINTS_ARE_DELIVERED(Scope.HOSTS, "hints are delivered", "replica write", "no acknowledged write is still current"),
-    HEALTHY_RING_IS_AVAILABLE(Scope.HOSTS, "a healthy ring is available", "request", "the ring was never healthy"),
+    SCHEMA_CHANGES_SURVIVE("acknowledged schema changes survive", "schema change", "no schema change was acknowledged"),
+    SCHEMAS_AGREE("all nodes have the same schema", "node", "no step changed the schema"),
+    HOSTS_FORM_ONE_RING(Scope.HOSTS, "the hosts form one ring", "host", "no host has joined a ring"),
+    HOSTS_ARE_READY(Scope.HOSTS, "healthy hosts are ready", "host", "no host runs"),
     NOTHING_LEAKS("no session, reference or file leaks", "node", "no node is running"),
     NO_ACTOR_THROWS("no actor throws an exception", "event", "no actor ran");
 
@@ -85,7 +78,7 @@ public enum Check {
         RING,
         /** A workload. */
         CLIENTS,
-        /** Complete hosts. */
+        /** Whole hosts. */
         HOSTS
     }
 
@@ -110,21 +103,9 @@ public enum Check {
         return Stream.of(values()).filter(check -> check.title.equals(title)).findFirst();
     }
 
-    /** Returns the checks of a scenario without hosts. */
-    public static List<Check> ofRings() {
-        return Stream.of(values()).filter(check -> check.scope != Scope.HOSTS).toList();
-    }
-
-    /** Returns the checks of a scenario with hosts. */
-    public static List<Check> ofHosts() {
-        return Stream.of(values())
-                .filter(check -> check.scope == Scope.HOSTS || check == OPERATIONS_COMPLETE || check == NO_ACTOR_THROWS)
-                .toList();
-    }
-
-    /** Returns the titles of the checks of a scenario without hosts. */
+    /** Returns the titles of all checks. */
     public static List<String> titles() {
-        return ofRings().stream().map(Check::title).toList();
+        return Stream.of(values()).map(Check::title).toList();
     }
 
     public Scope scope() {

@@ -1,7 +1,6 @@
 package io.ringsim.report;
 
 import io.ringsim.data.Amounts;
-import io.ringsim.runtime.Clock;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.explain.KeyHistory;
 import io.ringsim.scenario.file.ScenarioLock;
@@ -9,6 +8,7 @@ import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.log.RunResult.NodeRun;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.Edn;
 import io.ringsim.workload.History;
 import java.io.BufferedWriter;
@@ -126,8 +126,8 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     @Override
-    public void onHosts(Clock clock) {
-        hasHosts = true;
+    public void onRing(SimulatedRing ring) {
+        hasHosts = ring.hasHosts();
     }
 
     /** Adds a message that a host logged at the given virtual time to {@code hosts.log}. */

@@ -2,10 +2,12 @@ package io.ringsim.scenario;
 
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
+import io.ringsim.sim.MembershipKind;
 import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A node or network fault. Each implementation is a record that injects, parses and writes the fault;
@@ -32,6 +34,38 @@ public non-sealed interface Fault extends Step.Action, FaultPlugin {
 
     /** Returns what the fault does to its target. */
     Impact impact();
+
+    /**
+     * The memberships under which a fault can have an effect.
+     *
+     * @param reason why it has none under the others
+     */
+    record Need(List<MembershipKind> memberships, String reason) {
+        public static Need wholeHosts(String reason) {
+            return new Need(List.of(MembershipKind.AKKA_CLUSTER), reason);
+        }
+
+        public static Need modelledNetwork(String reason) {
+            return new Need(List.of(MembershipKind.CLUSTER, MembershipKind.GOSSIP), reason);
+        }
+
+        /** Returns the setting that would allow the fault. */
+        public String remedy() {
+            return memberships.stream()
+                    .map(Object::toString)
+                    .collect(Collectors.joining(" or ", "use membership: ", ""));
+        }
+    }
+
+    /** Returns what the fault needs from the ring under test; empty if it applies to every ring. */
+    default Optional<Need> need() {
+        return Optional.empty();
+    }
+
+    /** Returns the need of this fault, if a ring with the given membership does not meet it. */
+    default Optional<Need> unmetNeed(MembershipKind membership) {
+        return need().filter(need -> !need.memberships().contains(membership));
+    }
 
     /** Returns the directed links on which a network fault acts. */
     default LinkSet linkSet() {

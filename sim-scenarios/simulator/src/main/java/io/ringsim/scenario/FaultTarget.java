@@ -2,8 +2,8 @@ package io.ringsim.scenario;
 
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.ring.NodeId;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,7 +53,7 @@ public record FaultTarget(List<List<NodeId>> groups, boolean oneWay) {
             return LinkSet.all();
         }
         if (groups.size() == 1) {
-            var nodes = Set.copyOf(groups.get(0));
+            var nodes = new HashSet<>(groups.get(0));
             return (from, to) -> nodes.contains(from) || nodes.contains(to);
         }
         if (oneWay) {

@@ -11,6 +11,7 @@ import io.ringsim.sim.ServiceCosts;
 import io.ringsim.streaming.StreamingSettings;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -114,5 +115,13 @@ public record Model(
                 TableOptions.defaults().gcGrace(),
                 false,
                 ModelPlugins.NONE);
+    }
+
+    /** Returns the timeout of the clients of steps, which exceeds all timeouts of a coordinator. */
+    public Duration clientTimeout() {
+        var limits = tuning.requests();
+        return Collections.max(List.of(
+                        limits.writeRequestTimeout(), limits.readRequestTimeout(), limits.rangeRequestTimeout()))
+                .plusSeconds(2);
     }
 }

@@ -8,6 +8,7 @@ import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.workload.MeasuredRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ public interface Observations {
 
     /** Returns the clients of each workload. */
     List<RingClients> clients();
+
+    /** Returns the requests of all workloads and statements that have ended. */
+    List<MeasuredRequest> requests();
 
     /** Returns the steps that have started, in that order. */
     List<? extends StepTimes> steps();

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The initial ring of a scenario. Without hosts, all its nodes start as running members that already hold their data.
  *
- * @param hosts the complete hosts that run the nodes, if the scenario has {@code hosts:} instead of {@code ring:}
+ * @param hosts the whole hosts that run the nodes, if the scenario has {@code hosts:} instead of {@code ring:}
  */
 public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Optional<HostsSpec> hosts) {
     public RingSpec(Partitioner partitioner, List<Datacenter> datacenters) {
@@ -71,5 +71,33 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Op
         return datacenters.stream()
                 .flatMap(datacenter -> datacenter.nodes().stream())
                 .toList();
+    }
+
+    /** Returns the nodes that are members from the start, or that found the ring. */
+    public List<Node> members() {
+        return hosts.map(spec -> nodes().subList(0, spec.seeds() * spec.nodes()))
+                .orElseGet(this::nodes);
+    }
+
+    /** Returns the nodes that start, pause and stop together with the given one, including that node. */
+    public List<NodeId> sharingProcess(NodeId node) {
+        return hosts.stream()
+                .flatMap(spec -> spec.processes().stream())
+                .filter(process -> process.contains(node))
+                .findFirst()
+                .orElse(List.of(node));
+    }
+
+    /** Returns the given nodes, and those that share a process with them. */
+    public List<NodeId> sharingProcess(List<NodeId> some) {
+        return some.stream()
+                .flatMap(node -> sharingProcess(node).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the first node of each process that runs one of the given nodes. */
+    public List<NodeId> onePerProcess(List<NodeId> some) {
+        return some.stream().map(node -> sharingProcess(node).get(0)).distinct().toList();
     }
 }

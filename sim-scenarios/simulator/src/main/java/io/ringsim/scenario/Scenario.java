@@ -166,9 +166,24 @@ public record Scenario(
                 alternatives);
     }
 
-    /** Returns whether complete hosts run the nodes. The timeline then consists of {@link HostStep}s. */
+    /** Returns whether whole hosts run the nodes. */
     public boolean hasHosts() {
-        return ring.hosts().isPresent();
+        return membership == MembershipKind.AKKA_CLUSTER;
+    }
+
+    /**
+     * Returns this scenario, for a use that starts from an existing ring.
+     *
+     * @throws BadInput if the hosts of {@code hosts:} have yet to found the ring
+     */
+    public Scenario requireRing() {
+        if (ring.hosts().isPresent()) {
+            throw BadInput.in(
+                    name,
+                    "this command needs a ring, and the hosts of hosts: found theirs only during a run",
+                    "use ring: with membership: akka-cluster");
+        }
+        return this;
     }
 
     /** Returns a warning for plans if the scenario has load that only a run takes into account. */
@@ -182,27 +197,12 @@ public record Scenario(
     }
 
     /**
-     * Returns this scenario, for a command that needs direct access to the simulated nodes.
-     *
-     * @throws BadInput if the scenario has hosts
-     */
-    public Scenario requireRing() {
-        if (hasHosts()) {
-            throw BadInput.in(
-                    name,
-                    "this command does not support scenarios with hosts:",
-                    "use run, replay, shrink and report; events.ndjson of a run lists every CQL request and response");
-        }
-        return this;
-    }
-
-    /**
      * Returns this scenario, for a caller that is about to run it.
      *
      * @throws BadInput if the scenario only describes a ring
      */
     public Scenario requireActivity(String file) {
-        if (!hasHosts()
+        if (ring.hosts().isEmpty()
                 && timeline.isEmpty()
                 && workloads.isEmpty()
                 && operations.isEmpty()
@@ -236,7 +236,7 @@ public record Scenario(
                 all.add(replacing.node());
             }
         });
-        return List.copyOf(all);
+        return all.stream().distinct().toList();
     }
 
     /**

@@ -11,6 +11,7 @@ import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
+import io.ringsim.sim.MembershipKind;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,8 @@ public final class ScenarioSymbols {
     private final List<String> checks = new ArrayList<>(Check.titles());
     private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
     private List<TableId> rowTables = List.of();
+    private List<TableId> sizedTables = List.of();
+    private boolean hasHosts;
     private List<String> keyspaces = List.of();
     private List<String> systemKeyspaces = List.of();
     private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
@@ -64,16 +68,33 @@ public final class ScenarioSymbols {
                 .map(Keyspace::name)
                 .toList();
         keyspaces = specs.stream().map(KeyspaceSpec::name).toList();
+        sizedTables = specs.stream()
+                .flatMap(spec -> spec.tables().stream().map(table -> new TableId(spec.name(), table.name())))
+                .toList();
         rowTables = specs.stream()
                 .flatMap(spec -> spec.rowTables().stream().map(table -> new TableId(spec.name(), table.name())))
                 .toList();
+    }
+
+    public void membership(MembershipKind membership) {
+        hasHosts = membership == MembershipKind.AKKA_CLUSTER;
+    }
+
+    /** Returns whether whole hosts run the nodes. */
+    public boolean hasHosts() {
+        return hasHosts;
+    }
+
+    /** Returns whether {@code keyspaces:} declares the table. */
+    public boolean isTable(TableId table) {
+        return rowTables.contains(table) || sizedTables.contains(table);
     }
 
     public List<TableId> rowTables() {
         return rowTables;
     }
 
-    /** Records that the scenario has clients. The list is empty with hosts, or if the workloads are invalid. */
+    /** Records that the scenario has clients. The list is empty if the workloads are invalid. */
     public void clients(List<Workload> valid) {
         hasClients = true;
         workloads = List.copyOf(valid);
@@ -175,6 +196,9 @@ public final class ScenarioSymbols {
         var groups = new TreeMap<>(racks.stream().collect(Collectors.groupingBy(Location::rack)));
         racks.forEach(rack -> groups.put(qualified(rack), List.of(rack)));
         groups.putAll(racks.stream().collect(Collectors.groupingBy(Location::datacenter)));
+        ring.hosts()
+                .ifPresent(hosts -> IntStream.rangeClosed(1, hosts.count())
+                        .forEach(host -> groups.put(HostsSpec.name(host), List.of(HostsSpec.location(host)))));
         groups.put("all", racks);
         return groups;
     }
@@ -183,7 +207,7 @@ public final class ScenarioSymbols {
         return rack.datacenter() + "/" + rack.rack();
     }
 
-    /** Returns whether the name is {@code all}, a datacenter or a rack, and not also the name of a node. */
+    /** Returns whether the name is {@code all}, a datacenter, a rack or a host, and not also the name of a node. */
     public boolean isGroup(String name) {
         return groups().containsKey(name)
                 && nodes.keySet().stream().noneMatch(node -> node.value().equals(name));

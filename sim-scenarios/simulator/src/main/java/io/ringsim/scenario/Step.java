@@ -56,8 +56,8 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
                 : Optional.empty();
     }
 
-    /** An operator action, a fault, a client step, or a step of a scenario with hosts. */
-    public sealed interface Action permits OperatorAction, Fault, ClientStep, HostStep {
+    /** An operator action, a fault, a client step or a CQL statement. */
+    public sealed interface Action permits OperatorAction, Fault, ClientStep, Statement {
         /** Returns the name used in scenario files and reports. */
         String name();
 

@@ -81,11 +81,6 @@ public final class StepOrder {
         return Optional.of(new Range(first, first + 1));
     }
 
-    /** Returns the steps that can start, each after those that it waits for. */
-    public List<Integer> inDependencyOrder() {
-        return List.copyOf(earliest.keySet());
-    }
-
     /** Returns a time before which the step cannot start, or empty if it depends on a cycle or an unknown step. */
     public Optional<Duration> earliestStart(int index) {
         return Optional.ofNullable(earliest.get(index));

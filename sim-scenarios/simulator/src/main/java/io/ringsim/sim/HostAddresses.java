@@ -90,7 +90,7 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
         ring.simulation().network().resumeHeld();
     }
 
-    /** Only file content is corrupted, as in the model of the network. */
+    /** Only data channels are corrupted: they carry the files, and their content has checksums. */
     @Override
     public boolean corrupts(String from, String to, int port) {
         var route = port == HostConfigs.STREAM_PORT ? route(from, to) : null;

@@ -14,6 +14,10 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record HostLayout(List<Host> hosts, int seeds, String config) {
-    /** A host whose nodes have {@code numTokens} tokens each. */
-    public record Host(List<NodeId> nodes, Location location, int numTokens, boolean hasRandomTokens) {}
+    /**
+     * A host whose nodes have {@code numTokens} tokens each.
+     *
+     * @param allocateFor the replication factor for which they allocate tokens; 0 for random tokens
+     */
+    public record Host(List<NodeId> nodes, Location location, int numTokens, int allocateFor) {}
 }

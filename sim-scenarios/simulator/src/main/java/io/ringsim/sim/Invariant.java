@@ -120,7 +120,7 @@ public interface Invariant extends Plugin {
                 Check.FILES_ARE_INTACT,
                 ring ->
                         CheckResult.of(
-                                ring.design().hasRows() ? ring.nodes().size() : 0,
+                                ring.storesRows() ? ring.nodes().size() : 0,
                                 ring.nodes().stream()
                                         .flatMap(node -> node
                                                 .disk()
@@ -422,7 +422,11 @@ public interface Invariant extends Plugin {
         }
         for (var member : view.get().ring().nodes()) {
             var node = ring.node(member);
-            if (node.isRunning() && !node.isPaused() && node.mode() == Mode.STARTING && !node.startsAgain()) {
+            if (node.isRunning()
+                    && !node.isPaused()
+                    && node.mode() == Mode.STARTING
+                    && !node.startsAgain()
+                    && !ring.hasLostDisk(member)) {
                 violations.add(node + " is a member, but has been stuck in STARTING since its restart");
             }
         }
@@ -445,6 +449,9 @@ public interface Invariant extends Plugin {
                         + (member
                                 ? " is a member although its " + last.get().name() + " failed"
                                 : " joined but is not a member"));
+            }
+            if (leaves && !member && node.isRunning() && node.mode() == Mode.NORMAL && ring.hasHosts()) {
+                violations.add(node + " was removed, but is NORMAL and serves clients");
             }
             boolean left =
                     hasCompletedMeanwhile(ring, last.get()) || node.disk().stage() == NodeRecord.Stage.DECOMMISSIONED;

@@ -26,7 +26,6 @@ final class NodeDisks {
 
     private final RingDesign design;
 
-    /** Whether the disks have a storage engine. A host always needs one, for its own records. */
     private final boolean hasEngine;
 
     private final TokenRing members;
@@ -35,9 +34,9 @@ final class NodeDisks {
     private final SortedMap<NodeId, SizedStore> initial;
     private final RowsNodeDisk.Shared shared;
 
-    NodeDisks(RingDesign design, RingSettings ring, Simulation simulation) {
+    NodeDisks(RingDesign design, RingSettings ring, boolean hasEngine, Simulation simulation) {
         this.design = design;
-        this.hasEngine = design.hasRows() || ring.membership() == MembershipKind.AKKA_CLUSTER;
+        this.hasEngine = hasEngine;
         this.members = design.ring();
         this.settings = ring.storage();
         this.simulation = simulation;
@@ -53,7 +52,9 @@ final class NodeDisks {
                         .withMemory(MEMORY)
                         .withEntireSSTables(settings.model().entireSSTables()),
                 tables,
-                design.tables().stream().map(RingDesign.Table::id).toList(),
+                design.tables().stream()
+                        .flatMap(table -> Stream.of(table.id(), BackgroundTraffic.newRowsOf(table.id())))
+                        .toList(),
                 bytes -> ring.costs().readNanos(bytes, ring.storage()));
     }
 

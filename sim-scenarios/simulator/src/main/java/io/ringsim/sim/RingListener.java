@@ -56,4 +56,8 @@ public interface RingListener {
     /** Called when a host begins an attempt to join that no caller has requested. */
     @API(status = API.Status.INTERNAL)
     default void onAutomaticOperation(Duration now, RunningOperation operation) {}
+
+    /** Called before the process of a node ends by itself. It is started again. */
+    @API(status = API.Status.INTERNAL)
+    default void onProcessExit(Duration now, SimulatedNode node, String reason) {}
 }

@@ -13,7 +13,9 @@ import io.ringsim.host.CqlHooks;
 import io.ringsim.host.HostDisks;
 import io.ringsim.host.HostParts;
 import io.ringsim.host.HostSettings;
+import io.ringsim.host.LiveRing;
 import io.ringsim.host.NodeHooks;
+import io.ringsim.host.Readiness;
 import io.ringsim.host.RingHost;
 import io.ringsim.host.cluster.ClusterFormation;
 import io.ringsim.host.cluster.LinesFile;
@@ -25,6 +27,7 @@ import io.ringsim.node.NodeSettings;
 import io.ringsim.node.Subsystems;
 import io.ringsim.operation.Join;
 import io.ringsim.operation.Operation;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
@@ -45,6 +48,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /**
  * One whole host across its restarts, and its service manager: a process that ends by itself is started again, unless
@@ -53,9 +57,12 @@ import java.util.function.Supplier;
  * <p>A host makes its nodes members by itself, and retries until that succeeds. A request to bootstrap or replace
  * therefore only configures the host, and receives the outcome of its next attempt.
  */
-final class SimulatedHost implements HostDisks {
+@API(status = API.Status.INTERNAL)
+public final class SimulatedHost implements HostDisks {
     /** The time between the decision to start a process and its start, in which it can still be configured. */
     private static final Duration LAUNCH_TIME = Duration.ofMillis(1);
+
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final SimulatedRing ring;
     private final Simulation simulation;
@@ -108,12 +115,25 @@ final class SimulatedHost implements HostDisks {
     }
 
     /** Returns the error with which the host has exited for good, if it has not been started since. */
-    Optional<String> refusal() {
+    public Optional<String> refusal() {
         return refusal;
     }
 
+    /** Returns the problem that {@code /ready} would report. Runs the simulation until the host responds. */
+    public Optional<String> notReadyReason() {
+        var states = new ArrayList<RingHost.State>();
+        system().ifPresent(system ->
+                system.tell(new RingHost.GetState(ring.spawnHelper(SimulatedRing.once(states::add)))));
+        simulation.runUntil(() -> !states.isEmpty(), RESPONSE_TIMEOUT);
+        if (states.isEmpty()) {
+            return Optional.of("it does not respond");
+        }
+        var seen = LiveRing.source(states.get(0)).map(ring::node).flatMap(ring::peek);
+        return Readiness.notReadyReason(new LiveRing(ring.design().partitioner(), states.get(0), seen));
+    }
+
     /** Returns the identity of the ring that the host has stored. */
-    Optional<String> ringIdentity() {
+    public Optional<String> ringIdentity() {
         try {
             return new LinesFile(ownDisk, ClusterFormation.IDENTITY)
                     .read().stream().findFirst();
@@ -130,9 +150,9 @@ final class SimulatedHost implements HostDisks {
         launchSoon();
         return Behaviors.receiveMessage(command -> {
             if (command instanceof Node.Operate operate
-                    && SimulatedRing.joins(operate.request())
+                    && operate.request().kind().has(Effect.JOINS)
                     && !node.hasBeenNormal()) {
-                join(node, operate);
+                join(operate);
             } else {
                 actorOf(node.id())
                         .ifPresentOrElse(
@@ -144,11 +164,11 @@ final class SimulatedHost implements HostDisks {
         });
     }
 
-    /** An operator who changes the way in which a host joins must restart the host. */
-    private void join(SimulatedNode node, Node.Operate operate) {
+    /** An operator who changes the way in which a host joins must restart it. Once one node has begun, the others follow. */
+    private void join(Node.Operate operate) {
         joins.add(operate);
         join = Optional.of(operate.request());
-        if (node.mode() == Mode.STARTING
+        if (nodes.stream().allMatch(any -> any.mode() == Mode.STARTING)
                 && live().filter(running -> !running.settings.equals(settings(running.settings)))
                         .isPresent()) {
             halt(Shutdown.KILL);
@@ -196,6 +216,11 @@ final class SimulatedHost implements HostDisks {
         });
     }
 
+    /** Returns whether the host has received SIGTERM, and its process has not ended yet. */
+    public boolean isShuttingDown() {
+        return process.isPresent() && live().isEmpty();
+    }
+
     /** Returns the process, unless it is shutting down. */
     private Optional<Incarnation> live() {
         return process.filter(running -> !running.isStopping);
@@ -231,6 +256,9 @@ final class SimulatedHost implements HostDisks {
             for (var node : nodes) {
                 ring.network().detach(node.id());
                 ring.releaseDisk(node, shutdown == Shutdown.POWER_LOSS);
+                if (!node.isRunning()) {
+                    ring.onProcessChanged(node);
+                }
             }
         });
     }
@@ -344,11 +372,17 @@ final class SimulatedHost implements HostDisks {
                     Optional.ofNullable(early.remove(node.id()))
                             .ifPresent(waiting -> waiting.forEach(context.getSelf()::tell));
                 }
-                return MembershipObserver.intercept(Node.create(own, hosts.decorated(subsystems), watcher), event -> {
-                    if (!isStopping) {
-                        ring.onMembershipEvent(node, event);
-                    }
-                });
+                var observed =
+                        MembershipObserver.intercept(Node.create(own, hosts.decorated(subsystems), watcher), event -> {
+                            if (!isStopping) {
+                                ring.onMembershipEvent(node, event);
+                            }
+                        });
+                return Behaviors.transformMessages(
+                        Node.Command.class,
+                        observed,
+                        commands ->
+                                commands.matchAny(command -> ring.cqlTransport().tap(node.id(), command)));
             });
         }
 

@@ -65,6 +65,7 @@ public final class SimulatedNode {
     private @Nullable RunningOperation operation;
     private @Nullable NodeId replaced;
     private @Nullable Runnable pause;
+    private @Nullable CqlClient cql;
     private boolean startsAgain;
     private boolean isMember;
     private boolean hasJoined;
@@ -385,6 +386,22 @@ public final class SimulatedNode {
         return ring.deployment().sharingProcess(this);
     }
 
+    /** {@return the whole host that runs the node, or empty if the ring has no hosts} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<SimulatedHost> host() {
+        return ring.deployment() instanceof WholeHosts hosts ? Optional.of(hosts.hostOf(this)) : Optional.empty();
+    }
+
+    /** {@return an open connection for CQL statements} On a host it uses the native protocol. */
+    @API(status = API.Status.INTERNAL)
+    public CqlClient cql() {
+        if (cql == null || cql.isClosed()) {
+            cql = host().<CqlClient>map(host -> new CqlSocket(ring.system(), host.cqlAddress(this)))
+                    .orElseGet(() -> new DirectCqlClient(ring, this));
+        }
+        return cql;
+    }
+
     /** Returns whether the node has been a member since its process started. */
     boolean hasBeenNormal() {
         return hasBeenNormal;
@@ -412,7 +429,7 @@ public final class SimulatedNode {
         if (isRunning()) {
             throw new IllegalStateException(id + " is already running");
         }
-        ring.perform(run -> run.step(fault("restart")), () -> ring.start(this));
+        ring.perform(run -> run.step("do: start, node: " + YamlText.quoted(id.value())), () -> ring.start(this));
     }
 
     /**
@@ -519,6 +536,9 @@ public final class SimulatedNode {
 
     void stopped() {
         process = null;
+        if (cql != null) {
+            cql.close("the node has stopped"); // after a power loss, only a driver's heartbeat would notice
+        }
         ring.onProcessChanged(this);
     }
 

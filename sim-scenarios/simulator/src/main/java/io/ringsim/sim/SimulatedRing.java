@@ -3,6 +3,9 @@ package io.ringsim.sim;
 import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
@@ -17,14 +20,12 @@ import io.ringsim.node.Launch;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
-import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Cleanup;
-import io.ringsim.operation.Join;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Failed;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.Operation.PersistState;
-import io.ringsim.operation.Replace;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
@@ -37,6 +38,7 @@ import io.ringsim.runtime.SimulationSettings;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
+import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.Streamer;
@@ -119,9 +121,12 @@ public final class SimulatedRing implements AutoCloseable {
     private final NodeDisks disks;
     private final StreamLedger streams = new StreamLedger();
     private final Workloads workloads;
+    private final CqlTransport cqlTransport = new CqlTransport(this);
+    private final List<DiskLoss> diskLosses = new ArrayList<>();
     private final LatencySampler requestTime;
     private final BackgroundTraffic traffic;
     private final long seed;
+    private int helpers;
     private Duration began = Duration.ZERO;
     private @Nullable RingDriver driver;
     private final SortedMap<NodeId, Launch.TokenOrigin> tokenOrigins = new TreeMap<>();
@@ -142,7 +147,7 @@ public final class SimulatedRing implements AutoCloseable {
         this.network = new SimulatedNetwork(
                 simulation.clock(), simulation.events(), simulation.randomness().fork("network"), settings.network());
 
-        this.disks = new NodeDisks(design, settings, simulation);
+        this.disks = new NodeDisks(design, settings, storesRows(), simulation);
         this.deployment = hasHosts() ? new WholeHosts(this, layout, subsystems) : new SharedSystem(this, subsystems);
         this.system = simulation.start(
                 "ringsim",
@@ -222,6 +227,16 @@ public final class SimulatedRing implements AutoCloseable {
         return settings.membership() == MembershipKind.AKKA_CLUSTER;
     }
 
+    /** {@return the membership protocol of the nodes} */
+    public MembershipKind membership() {
+        return settings.membership();
+    }
+
+    /** {@return whether the nodes have a storage engine, and not only size-only tables} A host always has one. */
+    public boolean storesRows() {
+        return design.hasRows() || hasHosts();
+    }
+
     /** Makes the current time the ring's time zero. */
     void resetTime() {
         began = simulation.now();
@@ -233,6 +248,27 @@ public final class SimulatedRing implements AutoCloseable {
 
     NodeProbes probes() {
         return probes;
+    }
+
+    /** Spawns an actor that belongs to no node. The caller can use it at once, even inside another actor. */
+    <T> ActorRef<T> spawnHelper(Behavior<T> behavior) {
+        return system.systemActorOf(behavior, "helper-" + ++helpers, Props.empty());
+    }
+
+    /** Returns an actor that passes its first message to a callback, and stops. */
+    static <T> Behavior<T> once(Consumer<T> callback) {
+        return Behaviors.receiveMessage(message -> {
+            callback.accept(message);
+            return Behaviors.stopped();
+        });
+    }
+
+    ActorSystem<?> system() {
+        return system;
+    }
+
+    CqlTransport cqlTransport() {
+        return cqlTransport;
     }
 
     /**
@@ -342,6 +378,7 @@ public final class SimulatedRing implements AutoCloseable {
 
     NodeDisk emptyDisk(NodeId id) {
         if (nodes.containsKey(id)) {
+            recordLoss(id, Duration.ZERO, true);
             workloads.diskLost(id);
         }
         var disk = disks.empty(id);
@@ -352,6 +389,32 @@ public final class SimulatedRing implements AutoCloseable {
             disk.observe(id, observer);
         });
         return disk;
+    }
+
+    /**
+     * The loss of what a node wrote to its disk in a period.
+     *
+     * @param isTotal whether the disk is empty now, and not merely without what was not fsynced
+     */
+    @API(status = API.Status.INTERNAL)
+    public record DiskLoss(NodeId node, Duration from, Duration at, boolean isTotal) {}
+
+    void recordLoss(NodeId node, Duration from, boolean isTotal) {
+        diskLosses.add(new DiskLoss(node, from, now(), isTotal));
+    }
+
+    /** {@return the losses of data on the nodes' disks so far, oldest first} */
+    @API(status = API.Status.INTERNAL)
+    public List<DiskLoss> diskLosses() {
+        return List.copyOf(diskLosses);
+    }
+
+    /** {@return whether a node's disk was emptied, and the node has not become a member again} */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasLostDisk(NodeId id) {
+        return diskLosses.stream()
+                        .anyMatch(loss -> loss.isTotal() && loss.node().equals(id))
+                && node(id).disk().stage() != NodeRecord.Stage.COMPLETED;
     }
 
     /**
@@ -436,6 +499,7 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     void restartLater(SimulatedNode node, Shutdown shutdown, String reason, Duration delay) {
+        listeners.forEach(listener -> listener.onProcessExit(now(), node, reason));
         endProcess(node, shutdown, reason);
         node.sharingProcess().forEach(ended -> ended.startsAgain(true));
         simulation.events().schedule(delay.toNanos(), () -> {
@@ -545,7 +609,9 @@ public final class SimulatedRing implements AutoCloseable {
 
     RunningOperation operate(SimulatedNode node, Request request) {
         var automatic = node.operation()
-                .filter(last -> last.isAutomatic() && joins(request) && (!last.isDone() || last.hasCompleted()));
+                .filter(last -> last.isAutomatic()
+                        && request.kind().has(Effect.JOINS)
+                        && (!last.isDone() || last.hasCompleted()));
         if (automatic.isPresent()) {
             return automatic.get();
         }
@@ -556,11 +622,6 @@ public final class SimulatedRing implements AutoCloseable {
         return operation;
     }
 
-    /** Returns whether an operation makes its node a member. */
-    static boolean joins(Request request) {
-        return request instanceof Bootstrap || request instanceof Join || request instanceof Replace;
-    }
-
     /**
      * Records an attempt to join that a host has begun by itself, after a failure or a restart. Refusals, which
      * a host retries every two seconds, are left out.
@@ -569,7 +630,10 @@ public final class SimulatedRing implements AutoCloseable {
         var node = node(progress.node());
         boolean isAccepted =
                 !(progress.event() instanceof Operation.Step || progress.event() instanceof Operation.Ended);
-        if (hasHosts() && joins(progress.request()) && isAccepted && !unfinished.containsValue(node)) {
+        if (hasHosts()
+                && progress.request().kind().has(Effect.JOINS)
+                && isAccepted
+                && !unfinished.containsValue(node)) {
             var operation = RunningOperation.automatic(this, progress.request());
             track(node, operation);
             listeners.forEach(listener -> listener.onAutomaticOperation(now(), operation));

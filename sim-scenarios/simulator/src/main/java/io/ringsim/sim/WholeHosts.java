@@ -68,8 +68,7 @@ final class WholeHosts implements Deployment {
                 .map(id ->
                         ring.find(id).orElseGet(() -> ring.enter(id, host.location(), List.of(), ring.emptyDisk(id))))
                 .toList();
-        var usual = HostSettings.Joining.defaults();
-        add(nodes, usual.withTokens(host.numTokens(), host.hasRandomTokens() ? 0 : usual.allocateFor()));
+        add(nodes, HostSettings.Joining.defaults().withTokens(host.numTokens(), host.allocateFor()));
     }
 
     private SimulatedHost add(List<SimulatedNode> nodes, HostSettings.Joining joining) {

@@ -71,6 +71,9 @@ final class Workloads {
         if (!ring.design().hasRows(table)) {
             throw new IllegalArgumentException("a workload needs a table with rows, but " + table + " has none");
         }
+        if (workload.transport() == Workload.Transport.CQL && !ring.hasHosts()) {
+            throw new IllegalArgumentException("only whole hosts have CQL servers; use membership akka-cluster");
+        }
         workload.datacenter().ifPresent(home -> {
             if (ring.nodes().stream()
                             .noneMatch(node -> node.location().datacenter().equals(home))
@@ -98,7 +101,7 @@ final class Workloads {
                         replication,
                         ring.design().ring(),
                         requests,
-                        this::contacts,
+                        () -> contacts(workload.transport()),
                         (replica, key, since) -> value(clients, replica, key, since),
                         key -> agreed(clients, key),
                         clients::onRequest,
@@ -232,7 +235,7 @@ final class Workloads {
     }
 
     /** Returns the running members that clients can use as coordinators. */
-    private List<Contact> contacts() {
+    private List<Contact> contacts(Workload.Transport transport) {
         var serving = ring.nodes().stream()
                 .filter(node -> node.isRunning() && Role.of(node.mode()) == Role.SERVING)
                 .toList();
@@ -242,7 +245,7 @@ final class Workloads {
         var all = List.copyOf(members);
         return serving.stream()
                 .filter(SimulatedNode::acceptsClients)
-                .map(node -> contact(node, all))
+                .map(node -> contact(node, transport, all))
                 .toList();
     }
 
@@ -254,12 +257,12 @@ final class Workloads {
         return operation.is(Bootstrap.class) && operation.isBegun() && operation.isDone() && !operation.hasCompleted();
     }
 
-    private Contact contact(SimulatedNode node, List<NodeId> members) {
+    private Contact contact(SimulatedNode node, Workload.Transport transport, List<NodeId> members) {
         var known = views.of(node.id());
         return new Contact(
                 node.id(),
                 node.location().datacenter(),
-                node.process(),
+                transport == Workload.Transport.CQL ? ring.cqlTransport().to(node) : node.process(),
                 known.view(),
                 known.changes(),
                 members,
@@ -292,6 +295,7 @@ final class Workloads {
             var unsafe = ring.now().minus(disk.faultHistory().oldestUnsynced(period.plus(period.dividedBy(2))));
             var reason = node + " crashed, and it fsyncs its commit log only every " + period.toMillis() + " ms";
             damaged.add(node);
+            ring.recordLoss(node, unsafe, false);
             running.forEach(clients -> clients.recordUnsynced(node, unsafe, ring.now()));
             tolerate(losses -> Optional.of(losses.ofUnsyncedWrites(node, unsafe, reason)));
         }

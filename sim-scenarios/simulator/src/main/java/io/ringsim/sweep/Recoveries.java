@@ -24,9 +24,7 @@ final class Recoveries {
 
     /** Returns the candidate without the steps whose recovery it has dropped from the given scenario. */
     static Scenario withoutUnrecovered(Scenario candidate, Scenario before) {
-        if (before.hasHosts()) {
-            return candidate; // such a run restarts, replaces and repairs by itself after its timeline
-        }
+
         var dropped = before.timeline().stream()
                 .filter(step -> count(candidate, step) < count(before, step))
                 .toList();

@@ -41,7 +41,7 @@ enum Reduction {
     DATA;
 
     List<Scenario> of(Scenario scenario) {
-        if (scenario.hasHosts() && this != STEPS) {
+        if (scenario.ring().hosts().isPresent() && (this == NODES || this == TOKENS)) {
             return List.of();
         }
         return switch (this) {

@@ -38,10 +38,7 @@ final class Redundancy {
     /** Follows the ring through the topology changes of the timeline, with the tokens of the scenario's seed. */
     Redundancy(Scenario scenario) {
         this.scenario = scenario;
-        if (scenario.hasHosts()) { // fewer steps leave no fewer hosts than replicas, and lose no more disks
-            this.keyspaces = List.of();
-            return;
-        }
+
         var start = ScenarioRing.of(scenario, scenario.seed());
         this.keyspaces = start.design().keyspaces();
         for (var step : scenario.timeline()) {

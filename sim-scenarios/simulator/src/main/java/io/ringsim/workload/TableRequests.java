@@ -39,8 +39,10 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Translates workload requests into node commands, and their outcomes into attempt results. Each key has three rows,
@@ -53,6 +55,8 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
     static final List<Bytes> NAMES = List.of(Bytes.utf8("a"), Bytes.utf8("b"), Bytes.utf8("c"));
     private static final Slice ALL_NAMES =
             new Slice(Position.before(NAMES.get(0)), Position.after(NAMES.get(NAMES.size() - 1)));
+    private static final String NAMES_IN_CQL =
+            " AND column1 >= " + blob(NAMES.get(0)) + " AND column1 <= " + blob(NAMES.get(NAMES.size() - 1));
     static final Bytes COLUMN = Bytes.utf8("value");
     static final String MARK = "write ";
     private static final int WAYS_TO_DELETE = 4;
@@ -264,5 +268,55 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
         long number = value.size() == valueBytes ? value.longAt(0) : Found.UNKNOWN;
         boolean isWhole = values.equals(Collections.nCopies(NAMES.size(), value));
         return isWhole && number > 0 && value.equals(value(number, valueBytes)) ? number : Found.UNKNOWN;
+    }
+
+    /** Returns the CQL statements with the effect of a write. CQL sees the table as {@code (key, column1, value)}. */
+    public static Stream<String> cql(Mutation write) {
+        return write.updates().stream().flatMap(update -> cql(update.table(), update.partition()).stream());
+    }
+
+    private static List<String> cql(TableId table, Partition update) {
+        var key = blob(update.key().bytes());
+        LongFunction<String> delete =
+                timestamp -> "DELETE FROM " + quoted(table) + " USING TIMESTAMP " + timestamp + " WHERE key = " + key;
+        var statements = new ArrayList<String>();
+        if (!update.deletion().isLive()) {
+            statements.add(delete.apply(update.deletion().markedForDeleteAt()));
+        }
+        update.rangeTombstones()
+                .forEach(range -> statements.add(delete.apply(range.deletion().markedForDeleteAt()) + NAMES_IN_CQL));
+        for (var row : update.rows()) {
+            var name = blob(row.clustering());
+            var cell = row.cell(COLUMN);
+            long timestamp = cell.map(Cell::timestamp).orElse(row.deletion().markedForDeleteAt());
+            statements.add(cell.filter(any -> any.isLive(0))
+                    .map(live -> "INSERT INTO " + quoted(table) + " (key, column1, value) VALUES (" + key + ", " + name
+                            + ", " + blob(live.value()) + ") USING TIMESTAMP " + timestamp)
+                    .orElse(delete.apply(timestamp) + " AND column1 = " + name));
+        }
+        return statements;
+    }
+
+    /** Returns the CQL statement that reads the value rows of a query's key. */
+    public static String cql(PartitionQuery read) {
+        return "SELECT column1, value FROM " + quoted(read.table()) + " WHERE key = "
+                + blob(read.key().bytes()) + NAMES_IN_CQL;
+    }
+
+    /** Returns the partition with the rows that {@link #cql(PartitionQuery)} has returned. */
+    public static Partition partition(Key key, List<List<Bytes>> rows) {
+        return Partition.of(
+                key,
+                rows.stream()
+                        .map(row -> Row.of(row.get(0), Cell.live(COLUMN, 0, row.get(1))))
+                        .toList());
+    }
+
+    private static String quoted(TableId table) {
+        return '"' + table.keyspace() + "\".\"" + table.table() + '"';
+    }
+
+    private static String blob(Bytes bytes) {
+        return "0x" + bytes.toHex();
     }
 }

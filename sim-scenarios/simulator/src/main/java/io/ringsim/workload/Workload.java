@@ -32,6 +32,7 @@ import org.apiguardian.api.API;
  * @param name the name in metrics and expectations; workloads with different names use different keys
  * @param datacenter the datacenter whose nodes the clients use as coordinators; if empty, they use all nodes
  * @param arrivals the arrival process; a rate of 0 always means a closed loop
+ * @param transport how the requests reach their coordinators
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record Workload(
@@ -51,7 +52,8 @@ public record Workload(
         Optional<Supplier<RequestGenerator>> generator,
         String name,
         Optional<String> datacenter,
-        Arrivals arrivals) {
+        Arrivals arrivals,
+        Transport transport) {
     /** The name of a workload that has not been given one. */
     public static final String DEFAULT_NAME = "default";
 
@@ -68,6 +70,14 @@ public record Workload(
         POISSON,
         /** Closed loop: a client pauses after each response, so slow responses lower the rate. */
         CLOSED
+    }
+
+    /** The way in which requests reach their coordinators. */
+    public enum Transport {
+        /** As messages to the node's actor, as in an application with an embedded ring. */
+        DIRECT,
+        /** Over the native protocol. It needs whole hosts, and carries writes, deletes, batches and single-key reads. */
+        CQL
     }
 
     /**
@@ -122,7 +132,8 @@ public record Workload(
     /**
      * Validates the components, and makes immutable copies of the lists.
      *
-     * @throws IllegalArgumentException if the name or a number is invalid, a list of levels is empty, or a read level is ANY
+     * @throws IllegalArgumentException if the name or a number is invalid, a list of levels is empty, a read level is ANY,
+     *     or the transport cannot carry the requests
      */
     public Workload {
         writeLevels = List.copyOf(writeLevels);
@@ -134,6 +145,10 @@ public record Workload(
         if (clients < 1 || rate < 0 || retries < 0 || valueBytes < VALUE_BYTES_MIN || requests < 1) {
             throw new IllegalArgumentException("invalid workload: " + clients + " clients, rate " + rate + ", "
                     + retries + " retries, values of " + valueBytes + " bytes, " + requests + " requests");
+        }
+        if (transport == Transport.CQL && (generator.isPresent() || mix.scans() + mix.adds() + mix.queues() > 0)) {
+            throw new IllegalArgumentException(
+                    "the CQL transport carries no scans, adds, queues or generated requests");
         }
         if (writeLevels.isEmpty() || readLevels.isEmpty() || readLevels.contains(ConsistencyLevel.ANY)) {
             throw new IllegalArgumentException(
@@ -164,7 +179,8 @@ public record Workload(
                 Optional.empty(),
                 DEFAULT_NAME,
                 Optional.empty(),
-                Arrivals.FIXED);
+                Arrivals.FIXED,
+                Transport.DIRECT);
     }
 
     /**
@@ -216,7 +232,8 @@ public record Workload(
                 generator,
                 name,
                 datacenter,
-                arrivals);
+                arrivals,
+                transport);
     }
 
     /**
@@ -242,7 +259,8 @@ public record Workload(
                 generator,
                 name,
                 datacenter,
-                arrivals);
+                arrivals,
+                transport);
     }
 
     /**
@@ -252,7 +270,7 @@ public record Workload(
      * @throws IllegalArgumentException if the name is invalid
      */
     public Workload named(String other) {
-        return copy(other, datacenter, arrivals);
+        return copy(other, datacenter, arrivals, transport);
     }
 
     /**
@@ -261,12 +279,21 @@ public record Workload(
      * @param home the name of the datacenter
      */
     public Workload in(String home) {
-        return copy(name, Optional.of(home), arrivals);
+        return copy(name, Optional.of(home), arrivals, transport);
     }
 
     /** {@return a copy with the given arrival process} */
     public Workload arriving(Arrivals other) {
-        return copy(name, datacenter, other);
+        return copy(name, datacenter, other, transport);
+    }
+
+    /**
+     * {@return a copy with the given transport}
+     *
+     * @throws IllegalArgumentException if the transport cannot carry the requests
+     */
+    public Workload over(Transport other) {
+        return copy(name, datacenter, arrivals, other);
     }
 
     /**
@@ -312,7 +339,7 @@ public record Workload(
         return name.equals(DEFAULT_NAME) ? "" : name + "-";
     }
 
-    private Workload copy(String name, Optional<String> datacenter, Arrivals arrivals) {
+    private Workload copy(String name, Optional<String> datacenter, Arrivals arrivals, Transport transport) {
         return new Workload(
                 table,
                 clients,
@@ -330,7 +357,8 @@ public record Workload(
                 generator,
                 name,
                 datacenter,
-                arrivals);
+                arrivals,
+                transport);
     }
 
     private Workload copy(int clients, double rate, KeyChoice keys) {
@@ -351,6 +379,7 @@ public record Workload(
                 generator,
                 name,
                 datacenter,
-                arrivals);
+                arrivals,
+                transport);
     }
 }

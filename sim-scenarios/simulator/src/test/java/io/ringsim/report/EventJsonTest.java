@@ -48,7 +48,8 @@ class EventJsonTest {
                         "'kind':'host','change':'loses power','host':'host1'",
                         "ring host1 loses power"),
                 new Example(
-                        new RunEvent.StatementEnded(AT, N3, Duration.ZERO, "TRUNCATE shop.t", "unknown", "timeout"),
+                        new RunEvent.StatementEnded(
+                                AT, N3, Duration.ZERO, "TRUNCATE shop.t", Optional.empty(), "unknown", "timeout"),
                         "'kind':'statement','node':'n3','cql':'TRUNCATE shop.t','outcome':'unknown','result':'timeout','started':'PT0S'",
                         "n3 TRUNCATE shop.t: unknown (timeout)"),
                 new Example(

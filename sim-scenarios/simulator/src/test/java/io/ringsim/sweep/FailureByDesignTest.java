@@ -28,7 +28,7 @@ class FailureByDesignTest {
 
         assertThat(List.of(
                         List.of(PARTITION, HEAL),
-                        List.of(CRASH, "{ at: 9s, fault: restart, node: n1 }"),
+                        List.of(CRASH, "{ at: 9s, do: start, node: n1 }"),
                         List.of(CRASH, REMOVE),
                         List.of(CRASH, "{ at: 40s, do: replace, node: n9, dead: n1 }"),
                         List.of(BOOTSTRAP, "{ at: 90s, do: resume, node: n9 }"),

@@ -185,7 +185,6 @@ class ArchitectureTest {
         scenario.check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
         scenario.check.availability: ClientCommand$Traced ClientCommand$Truncate
         scenario.check.membership: Membership$DiscoveryCompleted
-        scenario.hosts: Node$StreamedForPeer Operation$PersistState RangeStreamer$Finished RangeStreamer$Progress
         scenario.log: Membership$EndpointRemoved Membership$DiscoveryCompleted
         scenario.log: Operation$PersistState RangeStreamer$Finished
         scenario.log: StreamMessage$Complete StreamMessage$PrepareAck StreamMessage$StreamInitiateDone

@@ -119,7 +119,7 @@ public final class ServeCommand implements java.util.concurrent.Callable<Integer
         var problems = new Problems();
         Scenario scenario = name.isEmpty()
                 ? ScenarioReader.read(Source.of("playground", SMALL_RING), Path.of("."), settings, problems)
-                : ScenarioFiles.read(name, settings, problems, shell).requireRing();
+                : ScenarioFiles.read(name, settings, problems, shell);
         shell.warn(problems.warnings());
         long chosen = seed.orElse(scenario.seed());
         var run = new LiveRun(scenario, chosen, Math.max(1, speed));

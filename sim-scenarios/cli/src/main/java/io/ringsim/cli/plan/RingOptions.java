@@ -157,7 +157,8 @@ final class RingOptions {
         Path folder =
                 Optional.ofNullable(Path.of(file).toAbsolutePath().getParent()).orElse(Path.of("."));
         var problems = new Problems();
-        Scenario written = ScenarioReader.read(source, folder, List.of(), problems);
+        Scenario written =
+                ScenarioReader.read(source, folder, List.of(), problems).requireRing();
         Scenario scenario = written.withProfileFor(seed.orElse(written.seed()));
         shell.warn(problems.warnings());
         ScenarioRing ring = ScenarioRing.of(scenario, seed.orElse(scenario.seed()));

@@ -12,8 +12,6 @@ import java.util.List;
 
 /** Formats the client requests of a run as text. */
 final class ClientTable {
-    private static final List<String> AVAILABILITY_CHECKS =
-            List.of(Check.REQUESTS_SUCCEED.title(), Check.HEALTHY_RING_IS_AVAILABLE.title());
 
     private static final int STEPS_MAX = 4;
 
@@ -51,7 +49,7 @@ final class ClientTable {
                 : "--format json has the phases of " + Amounts.count(steps.size() - STEPS_MAX, "more step") + ".\n";
         boolean isOutage = clients.requests().stream().anyMatch(counts -> 2 * counts.succeeded() <= counts.sent());
         boolean isReported = checks.stream()
-                .anyMatch(check -> AVAILABILITY_CHECKS.contains(check.name())
+                .anyMatch(check -> check.name().equals(Check.REQUESTS_SUCCEED.title())
                         && !check.violations().isEmpty());
         return summary + table + omitted + "\n" + (isOutage && !isReported ? warning(clients.requests()) : "");
     }

@@ -1,6 +1,5 @@
 package io.ringsim.cli.run;
 
-import io.ringsim.runtime.Clock;
 import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
@@ -22,11 +21,6 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
     @Override
     public void onRing(SimulatedRing ring) {
         all.forEach(listener -> listener.onRing(ring));
-    }
-
-    @Override
-    public void onHosts(Clock clock) {
-        all.forEach(listener -> listener.onHosts(clock));
     }
 
     @Override

@@ -116,7 +116,7 @@ final class DryRun {
     }
 
     private List<PlannedStep> plan(Scenario scenario, long seed) {
-        return scenario.hasHosts()
+        return scenario.ring().hosts().isPresent()
                 ? scenario.timeline().stream()
                         .map(step -> new PlannedStep(text(scenario, step), Optional.empty()))
                         .toList()

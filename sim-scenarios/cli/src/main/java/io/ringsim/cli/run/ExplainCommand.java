@@ -78,7 +78,7 @@ public final class ExplainCommand implements Callable<Integer> {
                     "this run was interrupted, so a replay would differ",
                     "use " + stored.replay() + " to complete it");
         }
-        Scenario scenario = ScenarioFiles.read(stored).requireRing();
+        Scenario scenario = ScenarioFiles.read(stored);
         var recorder = new HistoryRecorder(stored.result(), text("--key", key), text("--table", table));
         RunResult replay;
         try (var interrupt = Interrupt.watch();

@@ -6,8 +6,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import io.ringsim.report.RunFolder;
-import io.ringsim.runtime.Clock;
 import io.ringsim.scenario.log.RunListener;
+import io.ringsim.sim.SimulatedRing;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -24,14 +24,14 @@ final class HostLogCollector implements RunListener, AutoCloseable {
     }
 
     @Override
-    public void onHosts(Clock clock) {
-        if (!(LoggerFactory.getLogger("io.ringsim") instanceof Logger logger)) {
+    public void onRing(SimulatedRing ring) {
+        if (!ring.hasHosts() || !(LoggerFactory.getLogger("io.ringsim") instanceof Logger logger)) {
             return;
         }
         var appender = new AppenderBase<ILoggingEvent>() {
             @Override
             protected void append(ILoggingEvent event) {
-                folder.hostLogged(clock.now(), text(event));
+                folder.hostLogged(ring.now(), text(event));
             }
         };
         appender.setContext(logger.getLoggerContext());

@@ -120,7 +120,7 @@ final class ProgressLine implements RunListener, AutoCloseable {
             text.append("; ").append(Amounts.duration(remaining)).append(" remaining");
         }
         operation.ifPresent(first -> {
-            text.append("; ").append(first.phase());
+            text.append(first.phase().isEmpty() ? "" : "; " + first.phase());
             if (!first.remaining().isZero()) {
                 text.append(", ").append(Amounts.duration(first.remaining())).append(" virtual time remaining");
             }

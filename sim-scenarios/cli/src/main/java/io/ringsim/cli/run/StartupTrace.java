@@ -58,10 +58,7 @@ final class StartupTrace implements RunListener, RingListener {
         }
         var stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
         var scenario = ScenarioFiles.read(stored);
-        if (scenario.hasHosts()) {
-            throw BadInput.in(
-                    run, "--startup does not support scenarios with hosts:", "read the steps in hosts.log of the run");
-        }
+
         var trace = new StartupTrace();
         if (!Replays.observe(shell, run, stored, scenario, trace)) {
             return ExitCode.INTERRUPTED;

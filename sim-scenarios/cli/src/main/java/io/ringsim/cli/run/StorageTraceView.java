@@ -38,7 +38,7 @@ record StorageTraceView(Shell shell, Format format, String run) {
             }
         }
         var stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
-        var scenario = ScenarioFiles.read(stored).requireRing();
+        var scenario = ScenarioFiles.read(stored);
         var trace = new StorageTrace(
                 names.stream().map(name -> node(name, scenario, stored)).toList(), until, last);
         if (!Replays.observe(shell, run, stored, scenario, trace)) {

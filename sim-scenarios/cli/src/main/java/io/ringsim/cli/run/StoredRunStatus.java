@@ -57,7 +57,7 @@ public final class StoredRunStatus implements RunListener, RingListener {
      *
      * @param at the virtual time, as the user wrote it; empty for the end of the run
      * @param node the node whose view is shown; empty to choose one
-     * @throws BadInput if the run has hosts, the time is after its end, or the node is not running at that time
+     * @throws BadInput if the time is after the end of the run, or the node is not running at that time
      */
     public static int show(
             Shell shell, StatusPage page, String run, Optional<String> at, Optional<String> node, Format format) {
@@ -66,7 +66,7 @@ public final class StoredRunStatus implements RunListener, RingListener {
         }
         var time = at.map(text -> Arguments.read("--at", text, Units::time));
         var stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
-        var scenario = ScenarioFiles.read(stored).requireRing();
+        var scenario = ScenarioFiles.read(stored);
         var end = stored.result().virtualTime();
         if (time.filter(given -> given.compareTo(end) > 0).isPresent()) {
             throw BadInput.in(

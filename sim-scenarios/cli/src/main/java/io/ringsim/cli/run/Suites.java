@@ -65,6 +65,7 @@ final class Suites {
             "host-regressions/removal-misses-writes",
             "host-regressions/leaving-host-stops",
             "host-regressions/departure-is-not-recorded",
+            "host-regressions/return-after-a-power-loss",
             "cassandra-pitfalls/corrupt-file-2.1",
             "cassandra-pitfalls/corrupt-file-4.1",
             "cassandra-pitfalls/two-joins-0.6",

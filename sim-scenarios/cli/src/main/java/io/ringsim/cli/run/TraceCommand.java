@@ -152,7 +152,7 @@ public final class TraceCommand implements Callable<Integer> {
             return new StorageTraceView(shell, output.format(), run).show(given, subjects, end, last);
         }
         StoredRun stored = RunFolder.read(Arguments.read("RUN", run, Path::of));
-        Scenario scenario = ScenarioFiles.read(stored).requireRing();
+        Scenario scenario = ScenarioFiles.read(stored);
         boolean isFull = full || output.format() != Format.TEXT;
         var trace = new MessageTrace(
                 scenario, stored.result(), new MessageTrace.Query(subjects, end, last, all, isFull, round, wire));

@@ -98,7 +98,7 @@ final class RandomChange {
         } else if (!dead.isEmpty() && random.withProbability(0.2)) {
             var node = take(dead);
             live.add(node);
-            add("fault: restart, node: " + node);
+            add("do: start, node: " + node);
         }
     }
 

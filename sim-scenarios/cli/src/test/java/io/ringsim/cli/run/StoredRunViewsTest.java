@@ -28,7 +28,7 @@ class StoredRunViewsTest {
         model: { stream_throughput_outbound: 1MiB/s }
         timeline:
           - { at: 2s, fault: crash, node: n2 }
-          - { at: 5s, fault: restart, node: n2 }
+          - { at: 5s, do: start, node: n2 }
           - { at: 20s, do: bootstrap, node: n3, tokens: [4611686018427387904] }
         """;
 

@@ -1,6 +1,7 @@
 package io.ringsim.host.cluster;
 
 import akka.actor.Address;
+import akka.remote.UniqueAddress;
 import akka.remote.artery.ArteryTransport;
 import akka.remote.artery.Association;
 import akka.remote.artery.AssociationRegistry;
@@ -28,6 +29,28 @@ final class ArteryAssociations {
 
     boolean contains(Address address) {
         return Objects.requireNonNull(byAddress.get()).contains(address);
+    }
+
+    /**
+     * Closes the connections to an address if they belong to an earlier incarnation than the given one; Artery reconnects
+     * on the next message. After a power loss nothing resets them, and TCP would retransmit on them for as long again as
+     * the host was down.
+     */
+    void reconnectIfRestarted(UniqueAddress peer) {
+        var known = Objects.requireNonNull(byAddress.get()).get(peer.address());
+        if (known.isEmpty()) {
+            return;
+        }
+        var previous = known.get().associationState().uniqueRemoteAddress();
+        if (previous.isDefined() && !previous.get().equals(peer)) {
+            try {
+                var abort = Association.class.getDeclaredMethod("abortQuarantined");
+                abort.setAccessible(true);
+                abort.invoke(known.get());
+            } catch (ReflectiveOperationException changed) {
+                throw new IllegalStateException("this version of Akka is not supported", changed);
+            }
+        }
     }
 
     /** Forgets a uid and its compression tables. Its messages are dropped until its next handshake. */

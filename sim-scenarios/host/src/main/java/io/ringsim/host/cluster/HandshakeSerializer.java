@@ -2,6 +2,8 @@ package io.ringsim.host.cluster;
 
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
+import akka.remote.RemoteActorRefProvider;
+import akka.remote.artery.ArteryTransport;
 import akka.remote.artery.OutboundHandshake;
 import akka.remote.serialization.ArteryMessageSerializer;
 import akka.serialization.SerializerWithStringManifest;
@@ -58,6 +60,10 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
         var self = system.provider().getDefaultAddress();
         var from = request.from().address();
         if (request.to().equals(self)) {
+            if (system.provider() instanceof RemoteActorRefProvider remote
+                    && remote.transport() instanceof ArteryTransport transport) {
+                new ArteryAssociations(transport).reconnectIfRestarted(request.from());
+            }
             system.eventStream().publish(new Contacted(SeedList.addressOf(from)));
         } else if (differsOnlyInHost(request.to(), self)) {
             system.eventStream().publish(new Misaddressed(SeedList.addressOf(from), SeedList.addressOf(request.to())));

@@ -7,11 +7,13 @@ import io.ringsim.scenario.log.RunEvent;
 import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.RunResult.OperationRun;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The events of a run that the player needs to draw the ring at any point in time. Times are milliseconds of virtual
@@ -38,7 +40,7 @@ public record Recording(
         states = List.copyOf(states);
         operations = List.copyOf(operations);
         sessions = List.copyOf(sessions);
-        messages = Map.copyOf(messages);
+        messages = Collections.unmodifiableMap(new LinkedHashMap<>(messages));
         faults = List.copyOf(faults);
         violations = List.copyOf(violations);
         livenessChanges = List.copyOf(livenessChanges);
@@ -57,7 +59,7 @@ public record Recording(
     /** The two nodes that exchange the messages of a stream plan. */
     public record Link(String plan, Set<NodeId> nodes) {
         static Link of(String plan, NodeId one, NodeId other) {
-            return new Link(plan, Set.copyOf(List.of(one, other)));
+            return new Link(plan, new TreeSet<>(List.of(one, other)));
         }
     }
 

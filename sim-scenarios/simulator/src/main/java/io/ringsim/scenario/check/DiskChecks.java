@@ -72,7 +72,7 @@ public record DiskChecks(SimulatedRing ring, RunLog log, InvariantChecks invaria
 
     /** Checks that only the nodes whose files a fault damaged, and nodes that streamed from them, have corrupt files. */
     public void checkFiles() {
-        if (!ring.design().hasRows()) {
+        if (!ring.storesRows()) {
             return;
         }
         var corrupted = log.faults().stream()

@@ -7,6 +7,8 @@ import io.ringsim.scenario.log.RunResult.FaultRun;
 import io.ringsim.scenario.log.RunResult.SessionRun;
 import io.ringsim.spi.RangeStreamer.FailureCause;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +21,12 @@ final class FailedStreams {
     /** The time that a session may take to detect a broken connection after the fault has ended. */
     private static final Duration DETECTION_DELAY = Duration.ofSeconds(30);
 
-    /** A failed session, and the causes that its two ends found. */
-    record Failure(SessionRun session, Set<FailureCause> causes) {}
+    /**
+     * A failed session, and the causes that its two ends found.
+     *
+     * @param usedDataChannel whether files went over TCP, where corruption also hits the handshake and the framing
+     */
+    record Failure(SessionRun session, Set<FailureCause> causes, boolean usedDataChannel) {}
 
     private FailedStreams() {}
 
@@ -41,7 +47,7 @@ final class FailedStreams {
 
     /**
      * Returns whether the fault can have caused the failure, by its impact, its target and its time. Corrupt data is
-     * requested again, so corruption explains only a session that failed on corrupt data.
+     * requested again, so corruption explains only a session that failed on corrupt data, or whose data channel broke.
      */
     private static boolean explains(FaultRun fault, Failure failure, List<SessionRun> sessions) {
         var session = failure.session();
@@ -50,11 +56,14 @@ final class FailedStreams {
         return isInTime(fault, session)
                 && switch (fault.impact()) {
                     case NONE, REORDER -> false;
-                    case STOPPED, DOWN, PAUSED, DISK -> takesPart(Set.copyOf(target.nodes()), session);
+                    case STOPPED, DOWN, PAUSED, DISK -> takesPart(target.nodes(), session);
                     case FILES ->
                         (causes.contains(FailureCause.CORRUPT_FILE) || causes.contains(FailureCause.CORRUPT_TRANSFER))
                                 && takesPart(holdersOfFiles(target, sessions), session);
-                    case CORRUPTION -> causes.contains(FailureCause.CORRUPT_TRANSFER) && isOnLink(target, session);
+                    case CORRUPTION ->
+                        (causes.contains(FailureCause.CORRUPT_TRANSFER)
+                                        || (failure.usedDataChannel() && causes.equals(EnumSet.of(FailureCause.OTHER))))
+                                && isOnLink(target, session);
                     case STREAM_MESSAGES -> isOnLink(target, session);
                     case PARTITION, HOLD, LOSS, DELAY ->
                         isOnLink(target, session) || mayHaveOutdatedView(target, failure);
@@ -74,7 +83,7 @@ final class FailedStreams {
                 && (fault.impact() == Impact.FILES || fault.ended().plus(delay).compareTo(session.started()) >= 0);
     }
 
-    private static boolean takesPart(Set<NodeId> nodes, SessionRun session) {
+    private static boolean takesPart(Collection<NodeId> nodes, SessionRun session) {
         return nodes.contains(session.node()) || nodes.contains(session.peer());
     }
 
@@ -90,7 +99,7 @@ final class FailedStreams {
     private static boolean mayHaveOutdatedView(FaultTarget target, Failure failure) {
         return (failure.causes().contains(FailureCause.NOT_A_REPLICA)
                         || failure.causes().contains(FailureCause.CANCELLED))
-                && (target.groups().size() < 2 || takesPart(Set.copyOf(target.nodes()), failure.session()));
+                && (target.groups().size() < 2 || takesPart(target.nodes(), failure.session()));
     }
 
     /** Returns the nodes that may hold files of the target: an SSTable that is streamed whole keeps its damage. */

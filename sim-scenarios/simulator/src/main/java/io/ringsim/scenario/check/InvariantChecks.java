@@ -29,6 +29,7 @@ public final class InvariantChecks {
     private Optional<String> firstViolation = Optional.empty();
     private boolean hasFatalViolation;
     private boolean hasClients;
+    private boolean hasStatements;
 
     public InvariantChecks(SimulatedRing ring, RunLog log, Scenario scenario) {
         this.scenario = scenario;
@@ -99,12 +100,17 @@ public final class InvariantChecks {
     }
 
     private boolean applies(Check check) {
-        return check.scope() != Check.Scope.CLIENTS || hasClients;
+        return check.scope() != Check.Scope.CLIENTS || hasClients || (hasStatements && check == Check.REQUESTS_END);
     }
 
     /** Enables the checks that need clients. */
     public void clientsStarted() {
         hasClients = true;
+    }
+
+    /** Enables the check for requests that stay in flight. */
+    public void statementsStarted() {
+        hasStatements = true;
     }
 
     /** Returns whether the scenario expects a violation. That expectation then decides the verdict. */
@@ -136,7 +142,7 @@ public final class InvariantChecks {
      * @param earlyEnd why the run ended before the ring had settled; empty if it did not
      */
     public List<RunResult.InvariantRun> results(Optional<String> earlyEnd) {
-        var builtIn = Check.ofRings().stream()
+        var builtIn = Stream.of(Check.values())
                 .map(check -> RunResult.InvariantRun.of(
                         check,
                         evaluations.getOrDefault(check, 0L),
@@ -161,6 +167,9 @@ public final class InvariantChecks {
         if (result.status() != CheckResult.Status.NOT_APPLICABLE
                 || !result.inapplicable().isEmpty()) {
             return result;
+        }
+        if (check.scope() == Check.Scope.HOSTS && !ring.hasHosts()) {
+            return CheckResult.notApplicable("only membership akka-cluster runs whole hosts");
         }
         if (!applies(check)) {
             return CheckResult.notApplicable("the scenario has no workload");

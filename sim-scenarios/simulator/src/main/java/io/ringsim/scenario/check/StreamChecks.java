@@ -24,6 +24,7 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
         var limit = totalLimit(settings.throughput());
         var ended = log.endedSessions();
         var causes = new ArrayList<>(log.faults());
+        causes.addAll(log.exits());
         ring.operations().stream()
                 .filter(operation -> operation.isRestart() && operation.isBegun())
                 .forEach(restart -> causes.add(new RunResult.FaultRun(
@@ -54,8 +55,8 @@ public record StreamChecks(Scenario scenario, SimulatedRing ring, RunLog log, In
 
     private List<FailedStreams.Failure> failures() {
         return log.endedSessions().stream()
-                .filter(session -> session.state().equals("FAILED"))
-                .map(session -> new FailedStreams.Failure(session, causes(session)))
+                .filter(session -> !session.failure().isEmpty())
+                .map(session -> new FailedStreams.Failure(session, causes(session), ring.hasHosts()))
                 .toList();
     }
 

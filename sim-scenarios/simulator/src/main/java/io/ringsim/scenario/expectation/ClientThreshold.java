@@ -5,6 +5,7 @@ import io.ringsim.input.Units;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.Observations.StepTimes;
+import io.ringsim.scenario.Statement;
 import io.ringsim.sim.RingClients;
 import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.RequestStats;
@@ -105,7 +106,7 @@ public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector sele
                                 .map(limit -> metric == Metric.AVAILABILITY
                                         ? new Bounds(limit, Long.MAX_VALUE)
                                         : new Bounds(0, limit));
-        if (!entry.known().hasClients()) {
+        if (!entry.known().hasClients() && Statement.of(entry.timeline()).isEmpty()) {
             keys.error(
                     metric.key(),
                     "the scenario has no clients, so no request can be measured",
@@ -124,12 +125,7 @@ public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector sele
 
     @Override
     public Finding evaluate(Observations run) {
-        return evaluate(
-                run.clients().stream()
-                        .flatMap(clients -> clients.history().requests().stream())
-                        .toList(),
-                run.steps(),
-                run.clients().stream().allMatch(RingClients::isDone));
+        return evaluate(run.requests(), run.steps(), run.clients().stream().allMatch(RingClients::isDone));
     }
 
     /**
@@ -137,7 +133,7 @@ public record ClientThreshold(Metric metric, Bounds bounds, RequestSelector sele
      *
      * @param isComplete whether no more requests will follow
      */
-    public Finding evaluate(List<MeasuredRequest> requests, List<? extends StepTimes> steps, boolean isComplete) {
+    Finding evaluate(List<MeasuredRequest> requests, List<? extends StepTimes> steps, boolean isComplete) {
         var stats = RequestStats.of(requests, selector.filter(steps));
         long value = metric.of(stats);
         var found =

@@ -3,10 +3,9 @@ package io.ringsim.scenario.expectation;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Suggestion;
-import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.Observations.StepTimes;
-import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.log.RequestGroup.Dimension;
 import io.ringsim.workload.MeasuredRequest;
@@ -57,7 +56,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     static RequestSelector read(ExpectationKeys entry) {
         var groups = new TreeMap<Dimension, String>();
         var possible = possible(
-                entry.known().ring(), entry.known().workloads(), entry.known().datacenters());
+                entry.timeline(), entry.known().workloads(), entry.known().datacenters());
         for (var by : DIMENSIONS) {
             entry.keys()
                     .read(
@@ -140,16 +139,17 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
 
     /** Returns the workloads, request types, levels or datacenters that the requests of a scenario can have. */
     public static Stream<String> names(Dimension by, Scenario scenario, List<String> datacenters) {
-        return possible(scenario.ring(), scenario.workloads(), datacenters).stream()
+        return possible(scenario.timeline(), scenario.workloads(), datacenters).stream()
                 .map(one -> one.of(by))
                 .distinct();
     }
 
-    private static List<Possible> possible(RingSpec ring, List<Workload> workloads, List<String> datacenters) {
+    private static List<Possible> possible(List<Step> timeline, List<Workload> workloads, List<String> datacenters) {
         var all = new ArrayList<Possible>();
-        if (ring.hosts().isPresent()) {
+        if (!Statement.of(timeline).isEmpty()) {
             for (var type : List.of(RequestType.WRITE, RequestType.READ, RequestType.SCAN, RequestType.SCHEMA)) {
-                all.add(new Possible(Workload.DEFAULT_NAME, type, ConsistencyLevel.QUORUM, HostsSpec.DATACENTER));
+                datacenters.forEach(datacenter ->
+                        all.add(new Possible(Statement.WORKLOAD, type, ConsistencyLevel.QUORUM, datacenter)));
             }
         }
         for (var workload : workloads) {

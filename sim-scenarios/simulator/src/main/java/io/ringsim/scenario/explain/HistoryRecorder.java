@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,18 +64,9 @@ public final class HistoryRecorder implements RunListener {
         }
     }
 
-    /**
-     * Returns the history after the replay.
-     *
-     * @throws BadInput if the run did not have a simulated ring
-     */
+    /** Returns the history after the replay. */
     public KeyHistory history(RunResult replay) {
-        if (observation == null) {
-            throw BadInput.in(
-                    "RUN",
-                    "only the disks of a simulated ring can be observed, and this run has whole hosts",
-                    "use ringsim report");
-        }
+        Objects.requireNonNull(observation, "the run has not been replayed");
         var location = observation.location();
         var recorded = observation.draft.entries();
         var holders = new TreeSet<>(location.replicas());

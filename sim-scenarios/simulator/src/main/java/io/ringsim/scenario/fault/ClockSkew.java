@@ -30,7 +30,8 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
                     .optionalKey("for", "time")
                     .where("{ \"oneOf\": [ { \"required\": [ \"ahead\" ] }, { \"required\": [ \"behind\" ] } ] }"),
             ClockSkew::read,
-            ClockSkew::generate);
+            ClockSkew::generate,
+            Faults.Scope.PROCESS);
     private static final double MILLIS_MIN = 100;
     private static final double MILLIS_MAX = 600_000;
 

@@ -2,53 +2,90 @@ package io.ringsim.scenario.fault;
 
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
+import io.ringsim.sim.MembershipKind;
+import io.ringsim.sim.Shutdown;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Kills the processes of the given nodes at the same instant. Data that was not fsynced is lost. The nodes restart
- * after {@code restartAfter}, or by a {@link Restart} step.
+ * Ends the processes of the given nodes at the same instant. The nodes restart after {@code restartAfter}, or by a
+ * {@link Start} step.
  */
-public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) implements Fault {
-    static final String NAME = "crash";
-    static final FaultKind KIND = new FaultKind(
-            NAME,
-            MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("restart_after", "time"),
-            Crash::read,
-            Crash::generate,
-            true);
+public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAfter) implements Fault {
+    /** The way in which the processes end. */
+    public enum Kind {
+        /** A power loss. */
+        CRASH(Shutdown.POWER_LOSS),
+        KILL(Shutdown.KILL),
+        STOP(Shutdown.ORDERLY),
+        /** The process is killed if it runs, and its disk is emptied. */
+        LOSE_DISK(Shutdown.KILL);
+
+        private final Shutdown shutdown;
+
+        Kind(Shutdown shutdown) {
+            this.shutdown = shutdown;
+        }
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        FaultKind definition() {
+            var keys = MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("restart_after", "time");
+            return new FaultKind(
+                    word(), keys, this::read, this == CRASH ? Crash::generate : null, Faults.Scope.PROCESSES);
+        }
+
+        private Optional<Crash> read(FaultKeys step) {
+            var restart = step.keys().read("restart_after", Units::time);
+            return step.nodes().map(nodes -> new Crash(this, step.known().ring().sharingProcess(nodes), restart));
+        }
+    }
 
     public Crash {
         nodes = List.copyOf(nodes);
+    }
+
+    public Crash(List<NodeId> nodes, Optional<Duration> restartAfter) {
+        this(Kind.CRASH, nodes, restartAfter);
     }
 
     public Crash(NodeId node, Optional<Duration> restartAfter) {
         this(List.of(node), restartAfter);
     }
 
-    static Optional<Crash> read(FaultKeys step) {
-        var restart = step.keys().read("restart_after", Units::time);
-        return step.nodes().map(nodes -> new Crash(nodes, restart));
+    /** The peers of a whole host can tell a power loss from a kill and a stop, so there it is one of the three. */
+    private static Optional<Crash> generate(FaultDraw faultDraw) {
+        var nodes = faultDraw.nodesToCrash();
+        var kind = faultDraw.membership() == MembershipKind.AKKA_CLUSTER
+                ? faultDraw.pick(List.of(Kind.CRASH, Kind.KILL, Kind.STOP))
+                : Kind.CRASH;
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(new Crash(kind, nodes, faultDraw.duration()));
     }
 
-    static Optional<Crash> generate(FaultDraw faultDraw) {
-        var nodes = faultDraw.nodesToCrash();
-        return nodes.isEmpty() ? Optional.empty() : Optional.of(new Crash(nodes, faultDraw.duration()));
+    @Override
+    public Optional<Need> need() {
+        return kind == Kind.STOP
+                ? Optional.of(Need.wholeHosts("only a whole host drains its nodes when it is stopped"))
+                : Optional.empty();
     }
 
     @Override
     public String name() {
-        return NAME;
+        return kind.word();
     }
 
     @Override
@@ -70,8 +107,8 @@ public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) impleme
     @Override
     public List<Fault> shrinkCandidates() {
         return Stream.concat(
-                        FaultShrinker.shorter(restartAfter, time -> new Crash(nodes, time)).stream(),
-                        FaultShrinker.without(nodes).stream().map(fewer -> new Crash(fewer, restartAfter)))
+                        FaultShrinker.shorter(restartAfter, time -> new Crash(kind, nodes, time)).stream(),
+                        FaultShrinker.without(nodes).stream().map(fewer -> new Crash(kind, fewer, restartAfter)))
                 .toList();
     }
 
@@ -90,17 +127,25 @@ public record Crash(List<NodeId> nodes, Optional<Duration> restartAfter) impleme
     public void inject(FaultContext context) {
         var crashed = new ArrayList<SimulatedNode>();
         for (var id : nodes) {
-            context.find(this, id).ifPresent(node -> {
-                if (node.isRunning()) {
-                    node.crash();
-                    crashed.add(node);
-                } else {
+            context.find(this, id).filter(node -> !crashed.contains(node)).ifPresent(node -> {
+                if (!node.isRunning() && kind != Kind.LOSE_DISK) {
                     context.recordInstant(this, id + " was not running", Injection.NO_TARGET);
+                    return;
                 }
+                if (node.isRunning()) {
+                    node.stop(kind.shutdown);
+                }
+                if (kind == Kind.LOSE_DISK) {
+                    node.loseDisk();
+                }
+                crashed.addAll(node.sharingProcess());
             });
         }
         crashed.forEach(node -> context.recordStart(
-                new Crash(node.id(), restartAfter), node.id().toString(), restartAfter, () -> start(node)));
+                new Crash(kind, List.of(node.id()), restartAfter),
+                node.id().toString(),
+                restartAfter,
+                () -> start(node)));
     }
 
     static void start(SimulatedNode crashed) {

@@ -9,6 +9,7 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
+import io.ringsim.sim.MembershipKind;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
@@ -49,7 +50,7 @@ public final class FaultDraw {
         this.target = target;
         this.random = random;
         var alive = aliveAt(scenario, at);
-        this.nodes = alive.size() < 2 ? scenario.nodes() : alive; // a link has two ends
+        this.nodes = scenario.ring().onePerProcess(alive.size() < 2 ? scenario.nodes() : alive); // a link has two ends
     }
 
     /** Returns the nodes, without those that have crashed for good by the given time. */
@@ -64,11 +65,19 @@ public final class FaultDraw {
                 crash.nodes().stream()
                         .filter(node -> steps.stream()
                                 .noneMatch(other -> OperatorAction.matches(other, "replace", node)
-                                        || other.action().equals(new Restart(node))))
+                                        || other.action().equals(new Start(node))))
                         .forEach(alive::remove);
             }
         }
         return alive;
+    }
+
+    MembershipKind membership() {
+        return scenario.membership();
+    }
+
+    <T> T pick(List<T> choices) {
+        return random.pick(choices);
     }
 
     Duration time() {
@@ -113,7 +122,7 @@ public final class FaultDraw {
         var some = shuffled();
         some.removeIf(this::staysDead);
         int count = some.isEmpty() || random.withProbability(0.6) ? 1 : 1 + random.nextInt(some.size());
-        return some.subList(0, Math.min(count, some.size()));
+        return scenario.ring().sharingProcess(some.subList(0, Math.min(count, some.size())));
     }
 
     private boolean staysDead(NodeId node) {
@@ -129,7 +138,11 @@ public final class FaultDraw {
     /** Picks the links between two random groups of nodes, sometimes in one direction only. */
     Links links() {
         var split = FaultChoices.split(shuffled(), random);
-        return new Links(List.of(split.some(), split.others()), split.isOneWay());
+        return new Links(
+                List.of(
+                        scenario.ring().sharingProcess(split.some()),
+                        scenario.ring().sharingProcess(split.others())),
+                split.isOneWay());
     }
 
     /** Picks a type of message that the scenario sends. Returns empty if none is suitable. */

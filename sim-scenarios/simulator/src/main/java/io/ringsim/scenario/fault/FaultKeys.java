@@ -110,6 +110,16 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
                     isPair ? "use between: [n2, n7] or [[n1, n2], [n7]]" : "use groups: [[n1, n2], [n3, n4]]");
             return Optional.empty();
         }
+        var split = groups.stream()
+                .filter(group -> !group.containsAll(known.ring().sharingProcess(group)))
+                .findFirst();
+        if (split.isPresent()) {
+            keys.error(
+                    key,
+                    "the nodes of a host share its links, but " + split.get() + " has only some of them",
+                    "name whole hosts, as in between: [host1, all]");
+            return Optional.empty();
+        }
         if (oneWay && groups.size() != 2) {
             keys.error("one_way", "one_way needs exactly two groups", "give two groups");
             return Optional.empty();

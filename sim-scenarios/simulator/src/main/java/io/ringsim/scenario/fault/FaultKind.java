@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
  * @param keys the schema of its keys, excluding those common to all steps
  * @param reader the parser that creates the fault from those keys
  * @param generator the generator of a random fault, or null if this kind is never generated
- * @param takesNodeList whether a list of nodes gives one fault for all of them, instead of one step per node
+ * @param scope what the key {@code node} selects
  */
 record FaultKind(
         String name,
         MappingSchema keys,
         Function<FaultKeys, Optional<? extends Fault>> reader,
         @Nullable Function<FaultDraw, Optional<? extends Fault>> generator,
-        boolean takesNodeList) {
+        Faults.Scope scope) {
     FaultKind(
             String name,
             MappingSchema keys,
             Function<FaultKeys, Optional<? extends Fault>> reader,
             @Nullable Function<FaultDraw, Optional<? extends Fault>> generator) {
-        this(name, keys, reader, generator, false);
+        this(name, keys, reader, generator, Faults.Scope.NODE);
     }
 }

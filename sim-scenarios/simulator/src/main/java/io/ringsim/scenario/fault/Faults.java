@@ -7,11 +7,10 @@ import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultPlugin;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.ScenarioSymbols;
-import io.ringsim.sim.SimulatedNode;
+import io.ringsim.sim.SimulatedRing;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +22,11 @@ public final class Faults {
 
     static {
         List.of(
-                        Crash.KIND,
-                        Restart.KIND,
+                        Crash.Kind.CRASH.definition(),
+                        Crash.Kind.KILL.definition(),
+                        Crash.Kind.STOP.definition(),
+                        Crash.Kind.LOSE_DISK.definition(),
+                        Start.KIND,
                         Pause.KIND,
                         LinkOutage.Kind.PARTITION.definition(),
                         LinkOutage.Kind.HOLD.definition(),
@@ -65,15 +67,28 @@ public final class Faults {
         if (kind == null || kind.generator() == null) {
             throw new IllegalArgumentException("unsupported random fault: " + name);
         }
-        return kind.generator().apply(faultDraw);
+        return kind.generator()
+                .apply(faultDraw)
+                .filter(fault -> fault.unmetNeed(faultDraw.membership()).isEmpty());
     }
 
-    /** Returns the names of the kinds for which a list of nodes gives one fault, instead of one step per node. */
-    public static List<String> takingNodeLists() {
-        return KINDS.values().stream()
-                .filter(FaultKind::takesNodeList)
-                .map(FaultKind::name)
-                .toList();
+    /** What the key {@code node} of a fault selects. A host runs all its nodes in one process. */
+    public enum Scope {
+        /** One node. Several nodes give one step for each. */
+        NODE,
+        /** The process of a node. Several nodes give one step for each process. */
+        PROCESS,
+        /** The processes of any number of nodes, in one step. */
+        PROCESSES
+    }
+
+    public static Scope scopeOf(String name) {
+        return Optional.ofNullable(KINDS.get(name)).map(FaultKind::scope).orElse(Scope.NODE);
+    }
+
+    /** Returns the key that introduces a step: {@code do} for what an operator does on purpose, or {@code fault}. */
+    public static String keyOf(String name) {
+        return name.equals(Start.NAME) || name.equals(Crash.Kind.STOP.word()) ? "do" : "fault";
     }
 
     public static List<String> names() {
@@ -101,23 +116,27 @@ public final class Faults {
      *
      * @throws IllegalArgumentException if the step is invalid
      */
-    public static Fault parse(String text, Collection<SimulatedNode> nodes, Model model) {
+    public static Fault parse(String text, SimulatedRing ring, Model model) {
         var problems = new Problems();
         Optional<Fault> fault = Yaml.read(Source.of("step", text), problems)
-                .flatMap(yaml -> Keys.of(yaml, "the step", problems))
-                .filter(step -> step.require("fault", "use { fault: crash, node: n3 }"))
+                .flatMap(yaml -> Keys.of(OldSpellings.translate(yaml, problems), "the step", problems))
+                .filter(step -> step.has("do") || step.require("fault", "use { fault: crash, node: n3 }"))
                 .flatMap(step -> {
                     var known = new ScenarioSymbols(problems);
-                    nodes.forEach(node -> {
+                    ring.nodes().forEach(node -> {
                         known.addNode(node.id(), step.place());
                         known.locate(node.id(), node.location());
                     });
                     step.present(List.of("at", "when"))
                             .forEach(key -> step.error(key, key + " is not allowed", "use the delay"));
-                    var read = step.text("fault").flatMap(name -> read(name, step, known, model));
+                    var read =
+                            step.text(step.has("do") ? "do" : "fault").flatMap(name -> read(name, step, known, model));
                     step.finish();
                     return read;
                 });
+        fault.flatMap(read -> read.unmetNeed(ring.membership())).ifPresent(need -> {
+            throw new IllegalArgumentException("invalid step " + text + ": " + need.reason() + "; " + need.remedy());
+        });
         if (problems.hasErrors()) {
             var first = problems.errors().get(0);
             throw new IllegalArgumentException("invalid step " + text + ": " + first.what()

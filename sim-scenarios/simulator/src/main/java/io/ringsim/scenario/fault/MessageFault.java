@@ -101,6 +101,13 @@ public record MessageFault(Kind kind, Links links, double rate, Optional<Duratio
     }
 
     @Override
+    public Optional<Need> need() {
+        return kind == Kind.DUPLICATE
+                ? Optional.of(Need.modelledNetwork("hosts send everything over TCP, which hides duplicate packets"))
+                : Optional.empty();
+    }
+
+    @Override
     public void inject(FaultContext context) {
         var network = context.ring().network();
         var rule = switch (kind) {

@@ -1,6 +1,7 @@
 package io.ringsim.scenario.fault;
 
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
@@ -21,7 +22,8 @@ public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
             NAME,
             MappingSchema.EMPTY.requiredKey("node", "nodes").optionalKey("for", "time"),
             Pause::read,
-            Pause::generate);
+            Pause::generate,
+            Faults.Scope.PROCESS);
 
     static Optional<Pause> read(FaultKeys step) {
         var duration = step.duration();
@@ -64,12 +66,15 @@ public record Pause(NodeId node, Optional<Duration> duration) implements Fault {
             if (paused.isRunning() && !paused.isPaused()) {
                 int starts = paused.starts();
                 paused.pause();
-                context.recordStart(this, node.toString(), duration, () -> {
+                Runnable resume = () -> {
                     // If the node has restarted since, any current pause belongs to another fault.
                     if (paused.starts() == starts) {
                         paused.resume();
                     }
-                });
+                };
+                paused.sharingProcess()
+                        .forEach(each ->
+                                context.recordStart(new Pause(each.id(), duration), each.toString(), duration, resume));
             } else {
                 context.recordInstant(
                         this,

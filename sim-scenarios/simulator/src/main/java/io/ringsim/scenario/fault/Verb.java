@@ -176,7 +176,7 @@ public enum Verb {
     }
 
     /** Returns the only membership protocol that sends this verb, or empty if the verb does not depend on it. */
-    public Optional<MembershipKind> membership() {
+    Optional<MembershipKind> membership() {
         return isMembership()
                 ? Optional.of(use == Use.GOSSIP ? MembershipKind.GOSSIP : MembershipKind.CLUSTER)
                 : Optional.empty();

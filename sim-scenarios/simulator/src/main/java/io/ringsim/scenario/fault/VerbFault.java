@@ -6,6 +6,7 @@ import io.ringsim.network.WireMessage;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.MessageFilter;
 import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Injection;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
@@ -215,6 +216,15 @@ public record VerbFault(
             return Impact.STREAM_MESSAGES;
         }
         return verb.isMembership() && effect != Effect.DUPLICATE ? Impact.MEMBERSHIP_MESSAGES : Impact.NONE;
+    }
+
+    @Override
+    public Optional<Need> need() {
+        if (verb == Verb.CHUNK || verb == Verb.CREDIT) {
+            return Optional.of(Need.modelledNetwork("hosts send file content over data channels, and no " + verb));
+        }
+        return verb.membership()
+                .map(sender -> new Need(List.of(sender), "only membership " + sender + " sends " + verb));
     }
 
     /** The fault stays active until its last delayed message has been delivered. */

@@ -1,64 +1,52 @@
 package io.ringsim.scenario.file;
 
-import io.ringsim.check.Check;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.ringsim.host.Profile;
+import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
-import io.ringsim.input.Suggestion;
+import io.ringsim.input.Problems;
 import io.ringsim.input.Units;
-import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.HostsSpec;
-import io.ringsim.scenario.ScenarioSymbols;
-import io.ringsim.scenario.Step;
-import io.ringsim.scenario.expectation.ClientThreshold;
-import io.ringsim.scenario.expectation.Expectations;
-import io.ringsim.scenario.expectation.SettlesWithin;
-import io.ringsim.scenario.expectation.Violated;
-import io.ringsim.scenario.generate.HostStepGenerator;
-import io.ringsim.yaml.InlineYaml;
+import io.ringsim.scenario.ModelPlugins;
+import io.ringsim.sim.HostConfigs;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.YamlText;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Reads and writes the {@code hosts:} section, and reads the expectations of a scenario that has one. */
+/** Reads and writes the {@code hosts:} section. */
 final class HostsReader {
-    static final int ROWS_MAX = 100_000;
-
+    private static final int SEEDS = 3;
     private static final int HOSTS_MAX = 16;
     private static final int NODES_MAX = 8;
     private static final int TOKENS_MAX = 256;
-    private static final String MIX = MappingSchema.enumOf(
-            Stream.concat(Stream.of("all"), HostStepGenerator.KINDS.stream()).toList());
+
+    /** The keyspaces of a scenario with hosts that declares none. */
+    static final String KEYSPACES = "{ shop: { replication: { class: NetworkTopologyStrategy, " + HostsSpec.DATACENTER
+            + ": 3 }, tables: {} } }";
+
+    /** The former keys of the section, each with what has replaced it. */
+    private static final List<Map.Entry<String, String>> MOVED = List.of(
+            Map.entry("token_allocator", "model: { token_allocator: random }"),
+            Map.entry("ring_delay", "model: { ring_delay: 10s }"),
+            Map.entry("stream_throughput_outbound", "model: { stream_throughput_outbound: 24MiB/s }"),
+            Map.entry("clients", "workload: { transport: cql }, with a table of rows in keyspaces:"),
+            Map.entry("random", "operations: { mix: [all, schema], until: 1m } and faults: { mix: all, until: 2m }"));
+
+    /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
+    private static final List<String> HOST_KEYS = List.of("bootstrap-retry", "cluster-name");
 
     static final MappingSchema SHAPE = MappingSchema.EMPTY
-            .requiredKey("count", integer(HostsSpec.REPLICATION_FACTOR, HOSTS_MAX))
-            .optionalKey("seeds", integer(HostsSpec.REPLICATION_FACTOR, HOSTS_MAX))
+            .requiredKey("count", integer(1, HOSTS_MAX))
+            .optionalKey("seeds", integer(1, HOSTS_MAX))
             .optionalKey("nodes", integer(1, NODES_MAX))
             .optionalKey("num_tokens", integer(1, TOKENS_MAX))
-            .optionalKey("token_allocator", MappingSchema.enumOf(List.of("cassandra", "random")))
-            .optionalKey("ring_delay", "time")
-            .optionalKey("stream_throughput_outbound", "finite_rate")
-            .optionalKey(
-                    "clients",
-                    MappingSchema.EMPTY
-                            .requiredKey("for", "time")
-                            .optionalKey("every", "time")
-                            .optionalKey("keys", "count")
-                            .json())
-            .optionalKey(
-                    "random",
-                    MappingSchema.EMPTY
-                            .requiredKey(
-                                    "mix",
-                                    "{ \"anyOf\": [ " + MIX + ", { \"type\": \"array\", \"minItems\": 1, \"items\": "
-                                            + MIX + " } ] }")
-                            .optionalKey("from", "time")
-                            .requiredKey("until", "time")
-                            .json());
+            .optionalKey("config", "{ \"type\": \"string\" }");
 
     private HostsReader() {}
 
@@ -66,31 +54,52 @@ final class HostsReader {
         return "{ \"type\": \"integer\", \"minimum\": " + least + ", \"maximum\": " + most + " }";
     }
 
-    static HostsSpec read(Keys keys, ScenarioSymbols known) {
-        int least = HostsSpec.REPLICATION_FACTOR;
+    static HostsSpec read(Keys keys, Problems problems) {
         keys.require("count", "use count: 3");
-        int count = keys.read("count", between(least, HOSTS_MAX)).orElse(HOSTS_MAX);
+        int count = keys.read("count", between(1, HOSTS_MAX)).orElse(HOSTS_MAX);
         var hosts = new HostsSpec(
                 count,
-                keys.read("seeds", between(least, count)).orElse(least),
+                keys.read("seeds", between(1, count)).orElse(Math.min(SEEDS, count)),
                 keys.read("nodes", between(1, NODES_MAX)).orElse(2),
                 keys.read("num_tokens", between(1, TOKENS_MAX)).orElse(16),
-                keys.read("token_allocator", HostsReader::isRandom).orElse(false),
-                keys.read("ring_delay", HostsReader::positive).orElse(Duration.ofSeconds(10)),
-                keys.read("stream_throughput_outbound", HostsReader::throughput).orElse(24L << 20),
-                keys.map("clients").flatMap(HostsReader::clients),
-                keys.map("random").flatMap(map -> RandomStepsReader.ofHosts(map, known)));
+                keys.read("config", HostsReader::config).orElse(""));
+        MOVED.forEach(moved -> {
+            var key = moved.getKey();
+            var replacement = moved.getValue();
+            if (keys.peek(key).isPresent() && keys.value(key).isPresent()) {
+                problems.error(keys.placeOf(key), key + " is no longer a key of hosts", "use " + replacement);
+            }
+        });
         keys.finish();
         return hosts;
     }
 
-    private static Optional<HostsSpec.Clients> clients(Keys keys) {
-        keys.require("for", "use for: 3m");
-        var duration = keys.read("for", HostsReader::positive);
-        var every = keys.read("every", HostsReader::positive).orElse(Duration.ofMillis(200));
-        int count = keys.read("keys", between(1, ROWS_MAX)).orElse(100);
-        keys.finish();
-        return duration.map(time -> new HostsSpec.Clients(every, count, time));
+    private static String config(String hocon) {
+        try {
+            var config = ConfigFactory.parseString(hocon);
+            var decided = config.hasPath("ringsim.host")
+                    ? config.getObject("ringsim.host").keySet().stream()
+                            .filter(key -> !HOST_KEYS.contains(key))
+                            .sorted()
+                            .findFirst()
+                    : Optional.<String>empty();
+            if (decided.isPresent()) {
+                throw new MalformedText(
+                        "config cannot set ringsim.host." + decided.get(),
+                        "use the settings of model: and hosts:; config takes Akka's settings, "
+                                + String.join(" and ", HOST_KEYS));
+            }
+            HostConfigs.of("10.0.0.1", List.of("10.0.0.1"), hocon);
+            return hocon;
+        } catch (ConfigException | BadInput invalid) {
+            throw new MalformedText(
+                    "invalid config: "
+                            + String.valueOf(invalid.getMessage())
+                                    .lines()
+                                    .findFirst()
+                                    .orElse(""),
+                    "use HOCON, as in config: akka.cluster.split-brain-resolver.stable-after = 7s");
+        }
     }
 
     /** Returns a parser of the integers from {@code least} to {@code most}, inclusive. */
@@ -112,70 +121,26 @@ final class HostsReader {
         return time;
     }
 
-    private static boolean isRandom(String allocator) {
-        return switch (allocator) {
-            case "random" -> true;
-            case "cassandra" -> false;
-            default ->
-                throw new MalformedText("hosts have no token allocator '" + allocator + "'", "use cassandra or random");
-        };
-    }
-
-    private static long throughput(String text) {
-        long rate = Units.rate(text);
-        if (rate <= 0 || rate == Long.MAX_VALUE) {
-            throw new MalformedText(text + " is not a finite, positive rate", "use for example 24MiB/s");
-        }
-        return rate;
-    }
-
-    /** Reads {@code expect:}. The other kinds of expectation need a ring whose nodes the simulator starts itself. */
-    static List<Expectation> expectations(Keys root, ScenarioSymbols known, List<Step> timeline) {
-        var expect = new ArrayList<Expectation>();
-        for (var item : root.list("expect")) {
-            Keys.of(item, "the expectations of hosts", known.problems()).ifPresent(keys -> {
-                if (ClientThreshold.isIn(keys)) {
-                    Expectations.read(keys, known, timeline).ifPresent(expect::add);
-                    return;
-                }
-                keys.read("violated", HostsReader::violated).ifPresent(expect::add);
-                keys.read("settles_within", HostsReader::positive)
-                        .map(SettlesWithin::new)
-                        .ifPresent(expect::add);
-                keys.finish();
-            });
-        }
-        return expect;
-    }
-
-    private static Violated violated(String title) {
-        var titles = Check.ofHosts().stream().map(Check::title).toList();
-        if (!titles.contains(title)) {
-            throw new MalformedText("hosts have no check '" + title + "'", Suggestion.remedy(title, titles));
-        }
-        return new Violated(title);
-    }
-
     static void write(HostsSpec hosts, YamlText yaml) {
         yaml.line(0, "hosts", "")
                 .line(1, "count", Integer.toString(hosts.count()))
                 .line(1, "seeds", Integer.toString(hosts.seeds()))
                 .line(1, "nodes", Integer.toString(hosts.nodes()))
-                .line(1, "num_tokens", Integer.toString(hosts.numTokens()))
-                .line(1, "token_allocator", hosts.hasRandomTokens() ? "random" : "cassandra")
-                .line(1, "ring_delay", Units.formatDuration(hosts.ringDelay()))
-                .line(1, "stream_throughput_outbound", Units.formatRate(hosts.streamThroughput()));
-        hosts.clients()
-                .map(clients -> new InlineYaml()
-                        .put("for", Units.formatDuration(clients.duration()))
-                        .put("every", Units.formatDuration(clients.every()))
-                        .put("keys", Integer.toString(clients.keys())))
-                .ifPresent(clients -> yaml.line(1, "clients", clients.toString()));
-        hosts.random()
-                .map(random -> new InlineYaml()
-                        .put("mix", YamlText.list(1, random.kinds()))
-                        .put("from", Units.formatDuration(random.from()))
-                        .put("until", Units.formatDuration(random.until())))
-                .ifPresent(random -> yaml.line(1, "random", random.toString()));
+                .line(1, "num_tokens", Integer.toString(hosts.numTokens()));
+        if (!hosts.config().isEmpty()) {
+            yaml.line(1, "config", YamlText.quoted(hosts.config()));
+        }
+    }
+
+    /** Rejects the ways to allocate tokens that a host cannot be configured with. */
+    static void checkTokenAllocation(Keys model, ModelPlugins plugins, Profile profile) {
+        var problem = "the hosts of hosts: choose their own tokens, at random or for a replication factor";
+        var remedy = "use ring: with membership: akka-cluster";
+        if (plugins.tokenAllocator().isPresent() && !plugins.hasRandomTokens(profile)) {
+            model.error("token_allocator", problem, remedy);
+        }
+        if (plugins.allocateForKeyspace().isPresent()) {
+            model.error("allocate_tokens_for_keyspace", problem, remedy);
+        }
     }
 }

@@ -23,6 +23,7 @@ import io.ringsim.yaml.Keys;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class ImportReader {
             var cluster = new ImportedCluster(
                     source.name(),
                     imported,
-                    ClusterFiles.read(List.of(), imported, List.of(), Map.of()),
+                    ClusterFiles.read(List.of(), imported, List.of(), Collections.emptyMap()),
                     new ImportedCluster.Choices(
                             List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
             known.problems()

@@ -57,7 +57,7 @@ public final class PluginChecks {
      * @throws PluginException if one throws, or returns an invalid result
      */
     public static void checkInitialRing(Scenario scenario) {
-        if (scenario.hasHosts() || InstalledPlugin.all().isEmpty()) {
+        if (InstalledPlugin.all().isEmpty()) {
             return;
         }
         scenario.model().plugins().failureDetector().ifPresent(ModelPlugins::maxSilence);

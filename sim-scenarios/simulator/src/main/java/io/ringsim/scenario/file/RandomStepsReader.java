@@ -6,8 +6,8 @@ import io.ringsim.input.Units;
 import io.ringsim.scenario.RandomSteps;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.fault.Faults;
-import io.ringsim.scenario.generate.HostStepGenerator;
 import io.ringsim.scenario.generate.OperationGenerator;
+import io.ringsim.scenario.generate.StatementGenerator;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import io.ringsim.yaml.YamlText;
@@ -26,15 +26,11 @@ final class RandomStepsReader {
     private RandomStepsReader() {}
 
     static Optional<RandomSteps> operations(Keys keys, ScenarioSymbols known) {
-        return read(keys, OperationGenerator.KINDS, Optional.empty(), known);
+        return read(keys, OperationGenerator.KINDS, List.of(StatementGenerator.KIND), Optional.empty(), known);
     }
 
     static Optional<RandomSteps> faults(Keys keys, ScenarioSymbols known) {
-        return read(keys, Faults.randomKinds(), keys.map("pace").flatMap(RandomStepsReader::pace), known);
-    }
-
-    static Optional<RandomSteps> ofHosts(Keys keys, ScenarioSymbols known) {
-        return read(keys, HostStepGenerator.KINDS, Optional.empty(), known);
+        return read(keys, Faults.randomKinds(), List.of(), keys.map("pace").flatMap(RandomStepsReader::pace), known);
     }
 
     private static Optional<RandomSteps.Pace> pace(Keys keys) {
@@ -57,12 +53,21 @@ final class RandomStepsReader {
         return time;
     }
 
+    /** Reads the section. {@code all} stands for the {@code kinds}; the {@code extras} must be named. */
     private static Optional<RandomSteps> read(
-            Keys keys, List<String> kinds, Optional<RandomSteps.Pace> pace, ScenarioSymbols known) {
+            Keys keys,
+            List<String> kinds,
+            List<String> extras,
+            Optional<RandomSteps.Pace> pace,
+            ScenarioSymbols known) {
         var mix = new LinkedHashSet<String>();
         if (keys.require("mix", "use mix: all, or mix: [" + String.join(", ", kinds) + "]")) {
             for (Yaml value : keys.list("mix")) {
-                Keys.read(value, "mix", text -> kinds(text, kinds), known.problems())
+                Keys.read(
+                                value,
+                                "mix",
+                                text -> extras.contains(text) ? List.of(text) : kinds(text, kinds),
+                                known.problems())
                         .ifPresent(mix::addAll);
             }
         }
@@ -70,6 +75,12 @@ final class RandomStepsReader {
         Optional<Duration> until =
                 keys.require("until", "use until: 2m") ? keys.read("until", Units::time) : Optional.empty();
         keys.finish();
+        if (mix.contains(StatementGenerator.KIND) && known.rowTables().isEmpty() && !known.hasHosts()) {
+            keys.error(
+                    "mix",
+                    "schema changes need nodes that store rows",
+                    "add a table such as users: { rows: 100, row: 1KiB }");
+        }
         if (until.filter(end -> end.compareTo(from) <= 0).isPresent()) {
             keys.error("until", "the period ends before it starts", "set until to a later time than from");
             return Optional.empty();

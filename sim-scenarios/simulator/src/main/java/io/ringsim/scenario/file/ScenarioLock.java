@@ -23,8 +23,8 @@ public final class ScenarioLock {
     /** Returns the resolved scenario. It lists all tokens that are known before the run. */
     public static Scenario of(Scenario written, long seed) {
         Scenario scenario = ScenarioGenerator.of(written, seed);
-        if (scenario.hasHosts()) {
-            return scenario.withSeed(seed); // hosts choose their tokens when they start
+        if (scenario.ring().hosts().isPresent()) {
+            return scenario.withSeed(seed); // the section has no place for tokens, which the seed determines
         }
         ScenarioRing ring = ScenarioRing.of(scenario, seed);
         Map<NodeId, List<Token>> members = ring.design().members().stream()

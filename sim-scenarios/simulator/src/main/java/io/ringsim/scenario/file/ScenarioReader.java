@@ -10,7 +10,6 @@ import io.ringsim.nodetool.ImportedRing;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.CustomInvariant;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
@@ -146,11 +145,18 @@ public final class ScenarioReader {
         keys.present(List.of("profile", "seeds", "vary")); // marks the keys as known; the callers have read them
         long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
         Limits limits = keys.map("limits").map(ScenarioReader::limits).orElse(Limits.DEFAULTS);
-        if (keys.has("hosts")) {
-            return ofHosts(keys, name, description, seed, limits);
-        }
         MembershipKind membership = keys.read("membership", ScenarioReader::membership)
-                .orElse(RingSettings.of(profile).membership());
+                .orElse(
+                        keys.has("hosts")
+                                ? MembershipKind.AKKA_CLUSTER
+                                : RingSettings.of(profile).membership());
+        known.membership(membership);
+        if (keys.has("hosts") && membership != MembershipKind.AKKA_CLUSTER) {
+            keys.error(
+                    "membership",
+                    "hosts always have membership akka-cluster",
+                    "remove membership, or use ring: instead of hosts:");
+        }
         var rings = new RingReader(known, profile);
         Optional<ImportedRing> imported = ring(keys, rings, profile);
         stopIfIncomplete(
@@ -166,6 +172,9 @@ public final class ScenarioReader {
         Model model = modelKeys
                 .map(map -> modelReader.read(map, profile, membership, keyspaces))
                 .orElse(Model.defaults(profile));
+        if (keys.has("hosts")) {
+            modelKeys.ifPresent(map -> HostsReader.checkTokenAllocation(map, model.plugins(), profile));
+        }
         if (keys.has("workload") || keys.has("workloads")) {
             stopIfIncomplete(
                     keys,
@@ -176,7 +185,7 @@ public final class ScenarioReader {
                                     + keyspace.rowTables().size())
                             .sum());
         }
-        List<Workload> workloads = new WorkloadReader(known, keyspaces).readAll(keys);
+        List<Workload> workloads = new WorkloadReader(known, keyspaces, membership).readAll(keys);
         if (keys.has("workload") || keys.has("workloads")) {
             known.clients(workloads);
         }
@@ -200,9 +209,8 @@ public final class ScenarioReader {
         modelKeys.ifPresent(
                 map -> ModelReader.checkAllocator(map, model, known.ring().partitioner()));
         timelineReader.check(timeline, workloads);
-        if (!(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership")) {
-            timelineReader.checkMessages(membership);
-        }
+        timelineReader.checkNeeds(
+                membership, !(keys.value("profile").orElse(null) instanceof Yaml.Sequence) || keys.has("membership"));
         return new Scenario(
                 name,
                 description,
@@ -246,56 +254,15 @@ public final class ScenarioReader {
                 : Stream.empty();
     }
 
-    private Scenario ofHosts(Keys keys, String name, String description, long seed, Limits limits) {
-        for (var key : keys.present(List.of(
-                "profile",
-                "membership",
-                "ring",
-                "import",
-                "keyspaces",
-                "model",
-                "workload",
-                "workloads",
-                "operations",
-                "faults",
-                "invariants"))) {
-            problems.error(
-                    keys.placeOf(key),
-                    key + " and hosts cannot be used together",
-                    "use the keys of hosts:, such as clients and random, or omit hosts:");
-        }
-        var hosts = keys.map("hosts").map(map -> HostsReader.read(map, known));
-        var timeline = hosts.map(spec -> new HostTimelineReader(spec, problems).read(keys));
-        hosts.map(HostsSpec::ring).ifPresent(known::ring);
-        known.clients(List.of());
-        var expect = HostsReader.expectations(keys, known, timeline.orElse(List.of()));
-        hosts.ifPresent(any -> keys.finish());
-        return new Scenario(
-                name,
-                description,
-                Profile.RINGSIM,
-                MembershipKind.AKKA_CLUSTER,
-                seed,
-                hosts.map(HostsSpec::ring).orElse(known.ring()),
-                List.of(),
-                Model.defaults(Profile.RINGSIM),
-                List.of(),
-                timeline.orElse(List.of()),
-                Optional.empty(),
-                Optional.empty(),
-                expect,
-                limits,
-                List.of(),
-                List.of());
-    }
-
     private Optional<ImportedRing> ring(Keys keys, RingReader rings, Profile profile) {
-        List<String> ways = keys.present(List.of("ring", "import"));
+        List<String> ways = keys.present(List.of("ring", "import", "hosts"));
         if (ways.isEmpty()) {
             keys.require("ring", "use either ring: or import:");
         } else if (ways.size() > 1) {
             problems.error(
-                    keys.placeOf("import"), "ring and import cannot be used together", "use either ring: or import:");
+                    keys.placeOf(ways.get(1)),
+                    ways.get(0) + " and " + ways.get(1) + " cannot be used together",
+                    "use either " + ways.get(0) + ": or " + ways.get(1) + ":");
         }
         Optional<ImportedRing> imported =
                 keys.map("import").flatMap(map -> ImportReader.read(map, folder, known, profile));
@@ -304,15 +271,23 @@ public final class ScenarioReader {
             known.ring(ImportReader.ring(ring));
         });
         keys.map("ring").ifPresent(map -> known.ring(rings.read(map)));
+        keys.map("hosts").map(map -> HostsReader.read(map, problems).ring()).ifPresent(ring -> {
+            ring.nodes().forEach(node -> known.addNode(node.node(), keys.placeOf("hosts")));
+            known.ring(ring);
+        });
         return imported;
     }
 
     private List<KeyspaceSpec> keyspaces(Keys keys, Optional<ImportedRing> imported, Profile profile) {
         Map<NodeId, Long> loads = imported.map(ImportedRing::loads).orElse(new TreeMap<>());
         List<KeyspaceSpec> keyspaces = keys.map("keyspaces")
+                .or(() -> keys.has("hosts")
+                        ? Yaml.read(Source.of("hosts", HostsReader.KEYSPACES), problems)
+                                .flatMap(usual -> Keys.of(usual, "keyspaces", problems))
+                        : Optional.empty())
                 .map(map -> new KeyspaceReader(known, loads).read(map))
                 .orElse(List.of());
-        if (!keys.has("keyspaces")) {
+        if (!keys.has("keyspaces") && !keys.has("hosts")) {
             keys.require("keyspaces", "use keyspaces: with a replication and tables");
         }
         known.keyspaces(keyspaces, profile);

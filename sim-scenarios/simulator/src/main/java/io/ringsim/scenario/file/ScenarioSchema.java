@@ -9,6 +9,7 @@ import io.ringsim.host.SettingTable;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
 import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.expectation.Expectations;
 import io.ringsim.scenario.fault.Faults;
 import io.ringsim.sim.RingSettings;
@@ -65,7 +66,6 @@ public final class ScenarioSchema {
                                             .distinct()
                                             .toList()))
                             .replace("\"HOSTS\"", HostsReader.SHAPE.json())
-                            .replace("\"HOST_STEPS\"", all(HostTimelineReader.shapes()))
                             .replace("\"MODEL\"", ModelReader.SHAPE.json())
                             .replace("\"DRAWN_FAULTS\"", "\"" + String.join("\", \"", Faults.randomKinds()) + "\"")
                             .replace("\"EXPECTATIONS\"", all(Expectations.shapes().stream()))
@@ -105,7 +105,7 @@ public final class ScenarioSchema {
     /** Adds a description to every key of a mapping, and to the keys of its nested mappings and alternatives. */
     private static void describe(JsonNode schema, String path, Properties descriptions) {
         var keys = schema.path("properties");
-        var step = (path.equals("host_step") ? "host_step." : "")
+        var step = (keys.has("table") && !keys.has("key") ? "cql." : "")
                 + keys.path(keys.has("do") ? "do" : "fault").path("const").asText();
         for (var key : keys.properties()) {
             var own = path + "." + key.getKey();
@@ -139,12 +139,15 @@ public final class ScenarioSchema {
     }
 
     private static Stream<MappingSchema> clientSteps() {
-        return ClientStep.NAMES.stream().map(name -> step("do", name).and(ClientStepReader.shape(name)));
+        return Stream.concat(
+                ClientStep.NAMES.stream().map(name -> step("do", name).and(ClientStepReader.shape(name))),
+                Stream.of(Statement.Kind.values())
+                        .map(kind -> step("do", kind.word()).and(StatementReader.shape(kind))));
     }
 
     private static Stream<MappingSchema> faults() {
         return Faults.shapes().entrySet().stream()
-                .map(fault -> step("fault", fault.getKey()).and(fault.getValue()));
+                .map(fault -> step(Faults.keyOf(fault.getKey()), fault.getKey()).and(fault.getValue()));
     }
 
     private static MappingSchema operation(RequestForm form) {

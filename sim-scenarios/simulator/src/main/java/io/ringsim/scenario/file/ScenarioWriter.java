@@ -3,7 +3,6 @@ package io.ringsim.scenario.file;
 import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.RingSpec;
@@ -61,7 +60,7 @@ public final class ScenarioWriter {
         if (!scenario.description().isEmpty()) {
             yaml.line(0, "description", YamlText.quoted(scenario.description()));
         }
-        scenario.ring().hosts().ifPresentOrElse(this::hosts, this::simulatedRing);
+        setup();
         yaml.line(0, "timeline", scenario.timeline().isEmpty() ? "[]" : "");
         scenario.timeline().forEach(step -> yaml.item(1, new StepText(scenario.ring()).of(step)));
         yaml.line(0, "expect", scenario.expect().isEmpty() ? "[]" : "");
@@ -78,16 +77,11 @@ public final class ScenarioWriter {
         return yaml.toString();
     }
 
-    private void hosts(HostsSpec hosts) {
-        yaml.line(0, "seed", Long.toString(scenario.seed()));
-        HostsReader.write(hosts, yaml);
-    }
-
-    private void simulatedRing() {
+    private void setup() {
         yaml.line(0, "profile", "\"" + scenario.profile() + "\"");
         yaml.line(0, "membership", scenario.membership().toString());
         yaml.line(0, "seed", Long.toString(scenario.seed()));
-        ring();
+        scenario.ring().hosts().ifPresentOrElse(hosts -> HostsReader.write(hosts, yaml), this::ring);
         keyspaces();
         ModelReader.write(scenario.model(), yaml);
         WorkloadReader.write(scenario.workloads(), yaml);

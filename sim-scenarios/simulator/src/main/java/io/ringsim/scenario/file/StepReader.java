@@ -34,6 +34,7 @@ public final class StepReader {
         requireValid(keys, problems);
         var known = new ScenarioSymbols(problems);
         known.ring(withNodes(scenario.ring(), nodes));
+        known.membership(scenario.membership());
         known.keyspaces(scenario.keyspaces(), scenario.profile());
         if (!scenario.workloads().isEmpty()) {
             known.clients(scenario.workloads());
@@ -48,7 +49,7 @@ public final class StepReader {
                                 key + " is available only in a timeline",
                                 "use a variable, a loop or a condition in the test")));
         var steps = reader.read(items);
-        reader.checkMessages(scenario.membership());
+        reader.checkNeeds(scenario.membership(), true);
         requireValid(keys, problems);
         return steps.stream().map(Step::action).toList();
     }
@@ -70,7 +71,7 @@ public final class StepReader {
                     .toList();
             datacenters.add(new RingSpec.Datacenter(dc.name(), dc.racks(), dc.numTokens(), own));
         }
-        return new RingSpec(ring.partitioner(), datacenters);
+        return new RingSpec(ring.partitioner(), datacenters, ring.hosts());
     }
 
     /** A warning counts as an error, because it means that the step can have no effect. */

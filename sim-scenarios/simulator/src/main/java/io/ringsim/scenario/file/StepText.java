@@ -3,10 +3,11 @@ package io.ringsim.scenario.file;
 import io.ringsim.input.Units;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Fault;
-import io.ringsim.scenario.HostStep;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.fault.Faults;
 import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
 
@@ -36,11 +37,12 @@ public final class StepText {
             step.retry().ifPresent(after -> yaml.put("retry", Units.formatDuration(after)));
         } else if (step.action() instanceof ClientStep client) {
             client.write(yaml.put("do", client.name()));
-        } else if (step.action() instanceof HostStep action) {
-            HostTimelineReader.write(action, step.retry(), yaml);
+        } else if (step.action() instanceof Statement statement) {
+            statement.write(yaml.put("do", statement.name()));
+            step.retry().ifPresent(after -> yaml.put("retry", Units.formatDuration(after)));
         } else {
             var fault = (Fault) step.action();
-            yaml.put("fault", fault.name());
+            yaml.put(Faults.keyOf(fault.name()), fault.name());
             fault.write(yaml);
         }
         if (step.ifPresent()) {

@@ -18,10 +18,12 @@ import io.ringsim.scenario.Model;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.condition.Conditions;
 import io.ringsim.scenario.fault.Faults;
-import io.ringsim.scenario.fault.VerbFault;
+import io.ringsim.scenario.fault.OldSpellings;
+import io.ringsim.scenario.fault.Start;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
@@ -43,8 +45,15 @@ final class TimelineReader {
     private static final Duration SHORTEST_RETRY = Duration.ofSeconds(1);
 
     static final String ROLLING_RESTART = "rolling-restart";
-    static final List<String> OPERATIONS = Stream.of(OperatorAction.NAMES, List.of(ROLLING_RESTART), ClientStep.NAMES)
-            .flatMap(List::stream)
+    static final List<String> OPERATIONS = Stream.of(
+                    OperatorAction.NAMES.stream(),
+                    Stream.of(ROLLING_RESTART),
+                    ClientStep.NAMES.stream(),
+                    Stream.of(Statement.Kind.values()).map(Statement.Kind::word),
+                    Faults.shapes().keySet().stream()
+                            .filter(name -> Faults.keyOf(name).equals("do")))
+            .flatMap(names -> names)
+            .distinct()
             .toList();
 
     /** The entries that have been read, by the position of their item. */
@@ -64,9 +73,10 @@ final class TimelineReader {
 
     List<Step> read(List<Yaml> items) {
         var keys = new ArrayList<Keys>();
-        items.forEach(item -> Keys.of(item, "timeline", known.problems()).ifPresent(keys::add));
+        items.forEach(item -> Keys.of(OldSpellings.translate(item, known.problems()), "timeline", known.problems())
+                .ifPresent(keys::add));
         var joining = new LinkedHashMap<Keys, Optional<? extends OperatorAction>>();
-        for (Keys step : keys) {
+        for (Keys step : known.ring().hosts().isEmpty() ? keys : List.<Keys>of()) {
             if (begins(step, "bootstrap")) {
                 joining.put(step, bootstrap(step));
             } else if (begins(step, "replace")) {
@@ -106,6 +116,13 @@ final class TimelineReader {
 
     /** Reads the action of a step once for each node that the step targets. */
     private Optional<StepSequence.Actions> actions(Keys written, Optional<Duration> retry) {
+        var statement = StatementReader.kindOf(written);
+        if (statement.isPresent()) {
+            written.text("do");
+            var read = StatementReader.read(statement.get(), written, known);
+            written.finish();
+            return read.map(one -> new StepSequence.Actions(List.of(List.of(one)), one.name(), retry, false));
+        }
         boolean isRolling = is(written, "do", ROLLING_RESTART);
         boolean byRack =
                 isRolling && written.read("by", TimelineReader::isByRack).orElse(false);
@@ -114,17 +131,33 @@ final class TimelineReader {
         var step = written.peek("node").isPresent()
                 ? written.without(List.of("if_present"))
                 : isRolling ? written.with("node", "all") : written;
-        var target = step.peek("node");
+        var key = is(step, "do", "replace") && known.ring().hosts().isPresent() ? "dead" : "node";
+        var target = step.peek(key);
         var names = target.stream()
                 .flatMap(value -> value instanceof Yaml.Sequence list ? list.items().stream() : Stream.of(value))
                 .map(value -> value instanceof Yaml.Scalar name ? name.text() : "")
                 .toList();
         boolean hasGroup = names.stream().anyMatch(known::isGroup);
-        boolean isList = target.orElse(null) instanceof Yaml.Sequence
-                && (ifPresent || Faults.takingNodeLists().stream().noneMatch(kind -> is(step, "fault", kind)));
-        var perNode = hasGroup || isList
-                ? known.targets(target.orElseThrow(), "node").orElse(List.of()).stream()
-                        .map(node -> step.with("node", node.value()))
+        // A group of a ring may include nodes that have not joined yet. A host that a step names is meant as it is.
+        boolean skipsAbsent = ifPresent || (hasGroup && (known.ring().hosts().isEmpty() || names.contains("all")));
+        var scope = Faults.scopeOf(
+                Stream.of("fault", "do")
+                                        .flatMap(verb -> step.peek(verb).stream())
+                                        .findFirst()
+                                        .orElse(null)
+                                instanceof Yaml.Scalar name
+                        ? name.text()
+                        : "");
+        boolean isList = hasGroup || target.orElse(null) instanceof Yaml.Sequence;
+        var perNode = isList && (scope != Faults.Scope.PROCESSES || skipsAbsent)
+                ? known
+                        .targets(target.orElseThrow(), key)
+                        .map(nodes -> scope == Faults.Scope.NODE
+                                ? nodes
+                                : known.ring().onePerProcess(nodes))
+                        .orElse(List.of())
+                        .stream()
+                        .map(node -> step.with(key, node.value()))
                         .toList()
                 : List.of(step);
         var locations = known.locations();
@@ -137,7 +170,9 @@ final class TimelineReader {
                 return Optional.empty();
             }
             Object batch = action.get() instanceof OperatorAction operation && !is(step, "do", "restart")
-                    ? byRack ? locations.get(operation.node()) : operation.node()
+                    ? byRack
+                            ? locations.get(operation.node())
+                            : isRolling ? known.ring().sharingProcess(operation.node()) : operation.node()
                     : "together";
             batches.computeIfAbsent(batch, any -> new ArrayList<>()).add(action.get());
         }
@@ -146,10 +181,10 @@ final class TimelineReader {
                 .map(first -> new StepSequence.Actions(
                         List.copyOf(batches.values()),
                         ((isRolling ? ROLLING_RESTART : first.get(0).name()) + " "
-                                        + (written.peek("node").isPresent() ? String.join(" ", names) : ""))
+                                        + (written.peek(key).isPresent() ? String.join(" ", names) : ""))
                                 .strip(),
                         retry,
-                        ifPresent || hasGroup));
+                        skipsAbsent));
     }
 
     private static boolean isByRack(String text) {
@@ -243,6 +278,27 @@ final class TimelineReader {
         return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), place.get()));
     }
 
+    /** Reads the bootstrap or replacement of a node of {@code hosts:}, which has its name, rack and number of tokens. */
+    private Optional<OperatorAction> joinOfHost(Keys step) {
+        boolean replaces = is(step, "do", "replace");
+        var key = replaces ? "dead" : "node";
+        var node = step.require(key, "use " + key + ": host4")
+                ? step.value(key).flatMap(value -> known.node(value, key))
+                : Optional.<NodeId>empty();
+        if (replaces && step.has("node") && !node(step).equals(node)) {
+            step.error("node", "a host of hosts: replaces only itself", "remove node");
+        }
+        if (!replaces && known.ring().members().stream().anyMatch(seed -> node.equals(Optional.of(seed.node())))) {
+            step.error("node", node.orElseThrow() + " is on a seed, which founds the ring", "use do: start");
+        }
+        return known.ring().nodes().stream()
+                .filter(any -> node.equals(Optional.of(any.node())))
+                .findFirst()
+                .map(own -> replaces
+                        ? new OperatorAction.Replace(own.node(), own.node(), own.location())
+                        : new OperatorAction.Bootstrap(own.node(), own.location(), own.numTokens(), List.of(), true));
+    }
+
     private int defaultTokens(Location location) {
         return known.ring().datacenters().stream()
                 .filter(datacenter -> datacenter.name().equals(location.datacenter()))
@@ -324,15 +380,33 @@ final class TimelineReader {
                 return ClientStepReader.read(name, step, known);
             }
         }
-        return kinds.get(0).equals("fault") ? fault(step) : operation(step);
+        if (kinds.get(0).equals("fault")) {
+            return fault(step);
+        }
+        var name = step.text("do").orElse("");
+        if (Faults.keyOf(name).equals("do")) {
+            if (step.has("retry")) {
+                step.error("retry", "a " + name + " step cannot be retried", "remove retry");
+            }
+            return Faults.read(name, step, known, model);
+        }
+        return known.ring().hosts().isPresent() && (begins(step, "bootstrap") || begins(step, "replace"))
+                ? joinOfHost(step)
+                : operation(step);
     }
 
     private Optional<? extends Fault> fault(Keys step) {
         Optional<String> name = step.text("fault");
-        if (name.isPresent()
-                && OPERATIONS.contains(name.get())
-                && !Faults.names().contains(name.get())) {
+        if (name.isPresent() && OPERATIONS.contains(name.get())) {
             step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + name.get());
+            step.forEach((key, value) -> {});
+            return Optional.empty();
+        }
+        if (name.equals(Optional.of("corrupt-transfer"))) {
+            step.error(
+                    "fault",
+                    "corrupt-transfer has been merged into corrupt-message",
+                    "use fault: corrupt-message, rate: 10%, for: 30s");
             step.forEach((key, value) -> {});
             return Optional.empty();
         }
@@ -416,11 +490,15 @@ final class TimelineReader {
         for (var item : entries.entrySet()) {
             Step step = item.getValue().get(0);
             problem(step, timeline)
+                    .filter(any -> !(step.action() instanceof Start
+                            && known.ring().hosts().isPresent()))
                     .ifPresent(problem -> Keys.error(
                             known.problems(),
                             item.getKey(),
                             problem,
-                            "correct the node name, or add the missing step"));
+                            step.action() instanceof Statement
+                                    ? "correct the table name, or add a step with do: create"
+                                    : "correct the node name, or add the missing step"));
             if (altersWorkloadKeyspace(step, workloads)) {
                 Keys.error(
                         known.problems(),
@@ -432,24 +510,25 @@ final class TimelineReader {
     }
 
     /**
-     * Warns of message faults that cannot match. They are not errors, because the lock file of a scenario with several
-     * profiles has one profile and all steps.
+     * Reports the faults that can have no effect under the membership. A message of another model of membership is only
+     * a warning, because the lock file of a scenario with several profiles has one profile and all steps.
+     *
+     * @param isOnlyProfile whether the membership is that of every run of the scenario
      */
-    void checkMessages(MembershipKind membership) {
-        for (var item : entries.entrySet()) {
-            var place = item.getKey();
-            if (item.getValue().get(0).action() instanceof VerbFault fault) {
-                fault.verb()
-                        .membership()
-                        .filter(sender -> sender != membership)
-                        .ifPresent(sender -> known.problems()
-                                .warning(
-                                        place,
-                                        "the fault can never match, because membership " + membership + " sends no "
-                                                + fault.verb(),
-                                        "use membership: " + sender + ", or another type of message"));
+    void checkNeeds(MembershipKind membership, boolean isOnlyProfile) {
+        entries.forEach((place, steps) -> {
+            if (steps.get(0).action() instanceof Fault fault) {
+                fault.unmetNeed(membership).ifPresent(need -> {
+                    var problem =
+                            fault.name() + " can have no effect with membership " + membership + ": " + need.reason();
+                    if (known.hasHosts() || need.memberships().contains(MembershipKind.AKKA_CLUSTER)) {
+                        known.problems().error(place, problem, need.remedy());
+                    } else if (isOnlyProfile) {
+                        known.problems().warning(place, problem, need.remedy());
+                    }
+                });
             }
-        }
+        });
     }
 
     static boolean altersWorkloadKeyspace(Step step, List<Workload> workloads) {

@@ -12,6 +12,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.sim.MembershipKind;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.KeyChoice.Spread;
 import io.ringsim.workload.RequestGenerator;
@@ -41,11 +42,13 @@ final class WorkloadReader {
     private static final int MAX_VALUE = 256 << 10;
 
     private final Problems problems;
+    private final MembershipKind membership;
     private final Partitioner partitioner;
     private final List<String> datacenters;
     private final List<TableId> tables = new ArrayList<>();
 
-    WorkloadReader(ScenarioSymbols known, List<KeyspaceSpec> keyspaces) {
+    WorkloadReader(ScenarioSymbols known, List<KeyspaceSpec> keyspaces, MembershipKind membership) {
+        this.membership = membership;
         this.problems = known.problems();
         this.partitioner = known.ring().partitioner();
         this.datacenters = known.datacenters();
@@ -120,12 +123,36 @@ final class WorkloadReader {
                                         "arrival process",
                                         List.of(Workload.Arrivals.values()),
                                         WorkloadReader::word))
-                        .orElse(base.arrivals()));
+                        .orElse(base.arrivals()),
+                base.transport());
         if (read.rate() == 0 && keys.has("arrivals") && read.arrivals() != Workload.Arrivals.CLOSED) {
             keys.error("arrivals", "an open loop needs a finite rate", "use a rate such as 20/s, or arrivals: closed");
         }
+        var carried = withTransport(read, keys);
         keys.finish();
-        return table.map(any -> read);
+        return table.map(any -> carried);
+    }
+
+    private Workload withTransport(Workload workload, Keys keys) {
+        var transport = keys.read(
+                        "transport",
+                        text -> constant(text, "transport", List.of(Workload.Transport.values()), WorkloadReader::word))
+                .orElse(workload.transport());
+        if (transport == Workload.Transport.CQL && membership != MembershipKind.AKKA_CLUSTER) {
+            keys.error(
+                    "transport",
+                    "only whole hosts have CQL servers",
+                    "use membership: akka-cluster, or transport: direct");
+        }
+        try {
+            return workload.over(transport);
+        } catch (IllegalArgumentException unsupported) {
+            keys.error(
+                    "transport",
+                    String.valueOf(unsupported.getMessage()),
+                    "send those in a second workload, with transport: direct");
+            return workload;
+        }
     }
 
     private Optional<Supplier<RequestGenerator>> generator(Keys keys) {
@@ -347,6 +374,9 @@ final class WorkloadReader {
         }
         if (workload.rate() > 0 || workload.arrivals() == Workload.Arrivals.CLOSED) {
             yaml.line(depth, "arrivals", word(workload.arrivals()));
+        }
+        if (workload.transport() != Workload.Transport.DIRECT) {
+            yaml.line(depth, "transport", word(workload.transport()));
         }
         workload.datacenter().ifPresent(home -> yaml.line(depth, "datacenter", YamlText.quoted(home)));
     }

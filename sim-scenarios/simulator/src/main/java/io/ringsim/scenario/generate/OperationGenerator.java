@@ -5,7 +5,6 @@ import io.ringsim.operation.Decommission;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Repair;
 import io.ringsim.operation.RepairOptions;
-import io.ringsim.operation.Request;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
@@ -17,11 +16,15 @@ import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
+import io.ringsim.scenario.fault.Start;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Generates the random operations of a run. All of them can succeed in some order, and a rejected or failed operation
@@ -40,10 +43,16 @@ public final class OperationGenerator {
     /** The longest time between a node's crash and its removal or replacement. */
     private static final Duration DEAD_MAX = Duration.ofSeconds(40);
 
+    /** The time that seeds which start together need to found their ring. */
+    private static final Duration FOUNDING = Duration.ofSeconds(15);
+
     private final Scenario scenario;
     private final Randomness random;
-    /** The members of the ring after all operations generated so far have completed. */
+    /** The members after all operations generated so far have completed. The first node of a host stands for all. */
     private final List<RingSpec.Node> members;
+
+    /** The hosts of {@code hosts:} that have not joined. */
+    private final Deque<RingSpec.Node> spareHosts;
 
     private final List<Step> steps = new ArrayList<>();
     private final List<ReplicationStrategy> replications;
@@ -53,7 +62,13 @@ public final class OperationGenerator {
     OperationGenerator(Scenario scenario, Randomness random) {
         this.scenario = scenario;
         this.random = random;
-        this.members = new ArrayList<>(scenario.ring().nodes());
+        var ring = scenario.ring();
+        this.members = new ArrayList<>(
+                ring.members().stream().filter(this::isFirstOfProcess).toList());
+        this.spareHosts = new ArrayDeque<>(ring.nodes().stream()
+                .skip(ring.members().size())
+                .filter(this::isFirstOfProcess)
+                .toList());
         this.nodeCount = scenario.nodes().size();
         this.replications = scenario.keyspaces().stream()
                 .map(keyspace -> ReplicationStrategy.of(
@@ -64,7 +79,8 @@ public final class OperationGenerator {
 
     /** Generates the operation steps. */
     List<Step> generate(RandomSteps settings) {
-        var kinds = FaultChoices.subset(settings.kinds(), random);
+        var listed = settings.kinds().stream().filter(KINDS::contains).toList();
+        var kinds = listed.isEmpty() ? listed : FaultChoices.subset(listed, random);
         var changes = kinds.stream().filter(kind -> !MAINTENANCE.contains(kind)).toList();
         var times = new ArrayList<Duration>();
         for (int i = 0; i <= random.nextInt(MAX_TOPOLOGY_CHANGES) && !changes.isEmpty(); i++) {
@@ -77,13 +93,13 @@ public final class OperationGenerator {
 
     /** Schedules a repair or cleanup on a random subset of the nodes that are members throughout the run. */
     private void addMaintenance(String kind, RandomSteps settings) {
-        for (var node : scenario.ring().nodes()) {
+        for (var node : scenario.ring().members()) {
             if (members.contains(node) && random.withProbability(0.5)) {
-                Request request =
-                        kind.equals("repair") ? new Repair(node.node(), RepairOptions.ALL) : new Cleanup(node.node());
                 add(
                         RandomChoices.between(settings.from(), settings.until(), random),
-                        new OperatorAction.Requested(request));
+                        node,
+                        id -> new OperatorAction.Requested(
+                                kind.equals("repair") ? new Repair(id, RepairOptions.ALL) : new Cleanup(id)));
             }
         }
     }
@@ -94,22 +110,40 @@ public final class OperationGenerator {
             case "decommission" ->
                 pick(true).ifPresent(node -> {
                     members.remove(node);
-                    add(at, new OperatorAction.Requested(new Decommission(node.node(), false)));
+                    add(at, node, id -> new OperatorAction.Requested(new Decommission(id, false)));
                 });
             case "replace" ->
-                crashThen(at, false, (dead, id) -> new OperatorAction.Replace(id, dead.node(), dead.location()));
-            case "remove" ->
-                crashThen(at, true, (dead, id) -> new OperatorAction.Requested(new RemoveNode(dead.node())));
+                crashThen(
+                        at,
+                        false,
+                        (dead, id) -> new OperatorAction.Replace(
+                                id, scenario.ring().hosts().isPresent() ? id : dead.node(), dead.location()));
+            case "remove" -> crashThen(at, true, (dead, id) -> new OperatorAction.Requested(new RemoveNode(id)));
             default -> throw new IllegalArgumentException("unsupported random operation: " + kind);
         }
     }
 
     private void bootstrap(Duration at) {
+        var joining =
+                scenario.ring().hosts().isPresent() ? Optional.ofNullable(spareHosts.poll()) : Optional.of(newNode());
+        joining.ifPresent(node -> {
+            members.add(node);
+            add(at, node, id -> new OperatorAction.Bootstrap(id, node.location(), node.numTokens(), List.of(), true));
+        });
+    }
+
+    private RingSpec.Node newNode() {
         var datacenter = random.pick(scenario.ring().datacenters());
         var id = newName();
-        var location = new Location(datacenter.name(), random.pick(datacenter.racks()));
-        members.add(new RingSpec.Node(id, location, datacenter.numTokens(), List.of()));
-        add(at, new OperatorAction.Bootstrap(id, location, datacenter.numTokens(), List.of(), true));
+        return new RingSpec.Node(
+                id,
+                new Location(datacenter.name(), random.pick(datacenter.racks())),
+                datacenter.numTokens(),
+                List.of());
+    }
+
+    private boolean isFirstOfProcess(RingSpec.Node node) {
+        return scenario.ring().sharingProcess(node.node()).get(0).equals(node.node());
     }
 
     /**
@@ -117,21 +151,37 @@ public final class OperationGenerator {
      * its data.
      */
     private void crashThen(Duration at, boolean leaves, BiFunction<RingSpec.Node, NodeId, OperatorAction> operation) {
-        var candidate = hasLostData ? Optional.<RingSpec.Node>empty() : pick(leaves);
-        candidate.filter(node -> scenario.ring().nodes().contains(node)).ifPresent(dead -> {
+        var candidate = hasLostData || mayBeFounding(at) ? Optional.<RingSpec.Node>empty() : pick(leaves);
+        candidate.filter(node -> scenario.ring().members().contains(node)).ifPresent(dead -> {
             hasLostData = true;
             members.remove(dead);
-            steps.add(new Step(new Step.At(at), new Crash(dead.node(), Optional.empty())));
-            var id = leaves || random.withProbability(0.5) ? dead.node() : newName();
+            steps.add(new Step(
+                    new Step.At(at), new Crash(scenario.ring().sharingProcess(dead.node()), Optional.empty())));
+            var id = leaves || scenario.ring().hosts().isPresent() || random.withProbability(0.5)
+                    ? dead.node()
+                    : newName();
+            var subject = new RingSpec.Node(id, dead.location(), dead.numTokens(), dead.tokens());
             if (!leaves) {
-                members.add(new RingSpec.Node(id, dead.location(), dead.numTokens(), dead.tokens()));
+                members.add(subject);
             }
-            add(RandomChoices.between(at, at.plus(DEAD_MAX), random), operation.apply(dead, id));
+            add(RandomChoices.between(at, at.plus(DEAD_MAX), random), subject, each -> operation.apply(dead, each));
         });
     }
 
-    private void add(Duration at, OperatorAction operation) {
-        steps.add(new Step(new Step.At(at), operation, Optional.of(RETRY)));
+    /** A ring is never founded if a seed dies first. Faults can delay seeds that start one by one for any time. */
+    private boolean mayBeFounding(Duration at) {
+        return scenario.ring().hosts().isPresent()
+                && (at.compareTo(FOUNDING) < 0
+                        || scenario.timeline().stream()
+                                .anyMatch(step -> step.action() instanceof Start
+                                        && !step.start().equals(new Step.At(Duration.ZERO))));
+    }
+
+    /** Adds an operation for each node in the process of the given one. */
+    private void add(Duration at, RingSpec.Node first, Function<NodeId, OperatorAction> operation) {
+        scenario.ring()
+                .sharingProcess(first.node())
+                .forEach(node -> steps.add(new Step(new Step.At(at), operation.apply(node), Optional.of(RETRY))));
     }
 
     private NodeId newName() {

@@ -1,17 +1,27 @@
 package io.ringsim.scenario.generate;
 
+import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
+import io.ringsim.scenario.StepOrder;
+import io.ringsim.scenario.fault.Start;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Expands the random parts of a scenario into one profile, explicit timeline steps and storage settings. */
 public final class ScenarioGenerator {
+    /** The latest start of a seed, if the seeds start at random times. */
+    private static final Duration STAGGER_MAX = Duration.ofSeconds(30);
+
     private ScenarioGenerator() {}
 
     /** Returns the concrete scenario for the seed. A scenario without random parts is returned unchanged. */
@@ -19,24 +29,53 @@ public final class ScenarioGenerator {
         var scenario = written.withProfileFor(seed);
         var random = Randomness.of(seed);
         var generated = new ArrayList<Step>();
-        var hosts = scenario.ring().hosts();
-        if (hosts.isPresent()) {
-            hosts.get()
-                    .random()
-                    .ifPresent(settings -> generated.addAll(
-                            new HostStepGenerator(hosts.get(), settings, random.fork("host steps")).generate()));
-            return with(scenario, generated)
-                    .with(hosts.get().withoutRandomSteps().ring());
-        }
+        generated.addAll(founding(scenario, random.fork("founding")));
         scenario.operations()
                 .ifPresent(settings -> generated.addAll(
-                        new OperationGenerator(scenario, random.fork("drawn operations")).generate(settings)));
+                        new OperationGenerator(with(scenario, generated), random.fork("drawn operations"))
+                                .generate(settings)));
+        scenario.operations()
+                .filter(settings -> settings.kinds().contains(StatementGenerator.KIND))
+                .ifPresent(settings -> generated.addAll(
+                        new StatementGenerator(scenario, random.fork("statements")).generate(settings)));
         var operated = with(scenario, generated);
         scenario.faults()
                 .ifPresent(settings ->
                         generated.addAll(new FaultGenerator(operated, random.fork("drawn faults")).generate(settings)));
         return withStorage(with(scenario, generated), random.fork("drawn storage"))
                 .withRandomSteps(Optional.empty(), Optional.empty());
+    }
+
+    /** Starts the seeds of {@code hosts:} unless a step does: at once, or in half of the runs with random faults, one by one. */
+    private static List<Step> founding(Scenario scenario, Randomness random) {
+        var ring = scenario.ring();
+        var seeds = ring.onePerProcess(
+                ring.members().stream().map(RingSpec.Node::node).toList());
+        boolean isStaggered = scenario.faults().isPresent() && random.nextBoolean();
+        return seeds.stream()
+                .filter(seed -> ring.hosts().isPresent() && !isStartedFirst(seed, scenario))
+                .map(seed -> new Step(
+                        new Step.At(
+                                isStaggered
+                                        ? RandomChoices.between(Duration.ZERO, STAGGER_MAX, random)
+                                        : Duration.ZERO),
+                        new Start(seed)))
+                .toList();
+    }
+
+    /** Returns whether a step starts a seed before any step stops it. */
+    private static boolean isStartedFirst(NodeId seed, Scenario scenario) {
+        var order = new StepOrder(scenario.timeline());
+        var process = scenario.ring().sharingProcess(seed);
+        return IntStream.range(0, scenario.timeline().size())
+                .boxed()
+                .sorted(Comparator.comparing(index -> order.earliestStart(index).orElseThrow()))
+                .map(index -> scenario.timeline().get(index).action())
+                .filter(action -> action instanceof Fault fault
+                        && (fault.crashed().contains(seed) || !Collections.disjoint(fault.restarted(), process)))
+                .findFirst()
+                .filter(Start.class::isInstance)
+                .isPresent();
     }
 
     private static Scenario with(Scenario scenario, List<Step> generated) {

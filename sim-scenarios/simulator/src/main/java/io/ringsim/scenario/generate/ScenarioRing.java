@@ -5,6 +5,7 @@ import io.ringsim.gossip.simulated.ClusterSettings;
 import io.ringsim.host.Profile;
 import io.ringsim.network.simulated.LinkQuality;
 import io.ringsim.network.simulated.NetworkSettings;
+import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.CustomStrategy;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
@@ -13,16 +14,22 @@ import io.ringsim.ring.Token;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.NodeState;
 import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.sim.HostLayout;
 import io.ringsim.sim.RingDesign;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.TokenAllocation;
 import io.ringsim.storage.sized.StorageSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The ring definition for a scenario and a seed. Missing tokens are generated, and the model is translated into
@@ -33,7 +40,7 @@ import java.util.TreeMap;
  */
 public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<NodeId, List<Token>> joiners) {
     public static ScenarioRing of(Scenario written, long seed) {
-        var scenario = written.requireRing().withProfileFor(seed);
+        var scenario = written.withProfileFor(seed);
         var partitioner = scenario.ring().partitioner();
         var keyspaces = keyspaces(scenario);
         var allocation = allocation(scenario, seed);
@@ -42,7 +49,7 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 .forEach(node -> allocation.add(node.node(), node.location(), node.tokens()));
         scenario.bootstraps().forEach(joining -> allocation.reserve(joining.tokens()));
         var members = new ArrayList<RingDesign.Member>();
-        for (var node : scenario.ring().nodes()) {
+        for (var node : scenario.ring().members()) {
             var tokens = node.tokens().isEmpty()
                     ? allocation.allocate(node.node(), node.location(), node.numTokens())
                     : node.tokens();
@@ -55,6 +62,29 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
                 .filter(CustomStrategy.class::isInstance)
                 .forEach(custom -> custom.replicas(design.ring()));
         return new ScenarioRing(design, settings(scenario), joiners(scenario, allocation));
+    }
+
+    /** Returns the hosts of a scenario with {@code hosts:}. Those that are not seeds choose their tokens when they join. */
+    public static Optional<HostLayout> layout(Scenario scenario) {
+        var plugins = scenario.model().plugins();
+        int allocateFor = plugins.hasRandomTokens(scenario.profile())
+                ? 0
+                : plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        return scenario.ring()
+                .hosts()
+                .map(hosts -> new HostLayout(
+                        scenario.ring().nodes().stream()
+                                .collect(Collectors.groupingBy(
+                                        RingSpec.Node::location,
+                                        LinkedHashMap::new,
+                                        Collectors.mapping(RingSpec.Node::node, Collectors.toList())))
+                                .entrySet()
+                                .stream()
+                                .map(host -> new HostLayout.Host(
+                                        host.getValue(), host.getKey(), hosts.numTokens(), allocateFor))
+                                .toList(),
+                        hosts.seeds(),
+                        hosts.config()));
     }
 
     private static TokenAllocation allocation(Scenario scenario, long seed) {
@@ -114,6 +144,9 @@ public record ScenarioRing(RingDesign design, RingSettings settings, SortedMap<N
      * A node of profile 0.6 that asks the most loaded member for a token has an empty list.
      */
     public SortedMap<NodeId, List<Token>> configuredTokens(Scenario scenario) {
+        if (scenario.ring().hosts().isPresent()) {
+            return Collections.emptySortedMap();
+        }
         if (!scenario.model().plugins().choosesTokenByLoad(scenario.profile())) {
             var known = new TreeMap<>(joiners);
             if (allocatesAtJoin(scenario)) {

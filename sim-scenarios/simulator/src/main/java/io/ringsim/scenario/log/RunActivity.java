@@ -202,11 +202,6 @@ public final class RunActivity {
         return List.copyOf(endedSessions);
     }
 
-    /** Returns the faults that have ended, in that order. */
-    List<FaultRun> endedFaults() {
-        return List.copyOf(endedFaults);
-    }
-
     /** Returns the faults that have ended, followed by the active faults, which end now. */
     public List<FaultRun> faults(Duration now) {
         return Stream.concat(endedFaults.stream(), activeFaults.stream().map(fault -> fault.until(now)))

@@ -451,9 +451,9 @@ public sealed interface RunEvent {
             implements OfNode {}
 
     /**
-     * The process of a host started or ended. Only in a scenario with hosts.
+     * The process of a host ended by itself.
      *
-     * @param change what happened: {@code loses power}
+     * @param change what happened: {@code had to restart}
      */
     @JsonTypeName("host")
     record HostChanged(Duration at, String host, String change) implements RunEvent {
@@ -464,20 +464,26 @@ public sealed interface RunEvent {
     }
 
     /**
-     * A client received the response to a CQL statement, or gave up. Only in a scenario with hosts. The log shows the
+     * A client received the response to a CQL statement, or gave up.  The log shows the
      * statements that concern a whole table.
      *
+     * @param row the id of the row that the statement changes; empty if it concerns a whole table
      * @param outcome {@code ok}; {@code invalid} or {@code rejected} if the statement had no effect; or {@code unknown}
      * @param result the rows of a read, or the error
      */
     @JsonTypeName("statement")
-    record StatementEnded(Duration at, NodeId node, Duration started, String cql, String outcome, String result)
+    record StatementEnded(
+            Duration at,
+            NodeId node,
+            Duration started,
+            String cql,
+            Optional<Integer> row,
+            String outcome,
+            String result)
             implements OfNode {
         @Override
         public Optional<String> logText() {
-            return cql.startsWith("INSERT") || cql.contains(" WHERE ")
-                    ? Optional.empty()
-                    : Optional.of(cql + ": " + outcome + details(result));
+            return row.isPresent() ? Optional.empty() : Optional.of(cql + ": " + outcome + details(result));
         }
     }
 

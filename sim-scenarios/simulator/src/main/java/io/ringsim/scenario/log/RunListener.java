@@ -1,7 +1,6 @@
 package io.ringsim.scenario.log;
 
 import io.ringsim.ring.NodeId;
-import io.ringsim.runtime.Clock;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.workload.History;
 import java.time.Duration;
@@ -29,9 +28,6 @@ public interface RunListener {
 
     /** Receives the simulated ring, for listeners that need more than events. Called once, before the first event. */
     default void onRing(SimulatedRing ring) {}
-
-    /** Receives the virtual clock of a scenario with hosts, in place of {@link #onRing}. */
-    default void onHosts(Clock clock) {}
 
     /** Receives the initial state of the nodes. Called once. */
     default void onStart(List<RunResult.NodeRun> nodes) {}

@@ -7,12 +7,16 @@ import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultTarget;
+import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RunningOperation;
+import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.Membership;
 import io.ringsim.workload.Clients;
@@ -51,6 +55,7 @@ public final class RunLog implements RingListener {
     private final RunActivity activity = new RunActivity();
     private final List<NodeId> movers = new ArrayList<>();
     private final List<Step> leftOut = new ArrayList<>();
+    private final List<RunResult.FaultRun> exits = new ArrayList<>();
     private boolean hasChanges;
 
     public RunLog(RunListener listener, SimulatedRing ring) {
@@ -117,6 +122,26 @@ public final class RunLog implements RingListener {
     @Override
     public void onRestartStep(Duration now, RunningOperation restart) {
         events.accept(new RunEvent.StepReached(now, restart.node(), restart.name(), restart.step()));
+    }
+
+    /** Only hosts end by themselves without a storage fault: when they have been downed, or must join a larger cluster. */
+    @Override
+    public void onProcessExit(Duration now, SimulatedNode node, String reason) {
+        if (node.host().isPresent()) {
+            var nodes = node.sharingProcess().stream().map(SimulatedNode::id).toList();
+            events.accept(new RunEvent.HostChanged(now, "the host of " + node, reason));
+            exits.add(new RunResult.FaultRun(
+                    "exit", reason, now, now, FaultTarget.of(nodes), Impact.STOPPED, Fault.Injection.INSTANT));
+        }
+    }
+
+    /** Returns the times at which hosts have ended by themselves, as if each were a fault. */
+    public List<RunResult.FaultRun> exits() {
+        return List.copyOf(exits);
+    }
+
+    public void statementEnded(RunEvent.StatementEnded statement) {
+        events.accept(statement);
     }
 
     private RunEvent withPosition(RunEvent.StateChanged changed) {
@@ -262,9 +287,9 @@ public final class RunLog implements RingListener {
         return load.summary();
     }
 
-    /** Returns the faults that have ended, in that order. */
+    /** Returns the faults that have ended, in that order, followed by the active faults as if they ended now. */
     public List<RunResult.FaultRun> faults() {
-        return activity.endedFaults();
+        return activity.faults(ring.now());
     }
 
     /** Returns the stream sessions that have ended, in that order. */

@@ -83,7 +83,7 @@ final class TimelinePlanner {
 
     TimelinePlanner(Scenario scenario, long seed, boolean predictsSimulation) {
         this.predictsSimulation = predictsSimulation;
-        this.scenario = scenario;
+        this.scenario = scenario.requireRing();
         this.seed = seed;
         // Cassandra's allocator runs at each step, so the ring need not predict its tokens.
         boolean allocates = scenario.model().plugins().usesCassandraAllocator(scenario.profile());

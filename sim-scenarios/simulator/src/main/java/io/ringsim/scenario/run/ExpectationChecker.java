@@ -13,10 +13,12 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.statement.Statements;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedRing;
+import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.yaml.InlineYaml;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Evaluates a scenario's expectations against a run, and determines which results can still change. */
 final class ExpectationChecker implements Observations {
@@ -36,6 +39,7 @@ final class ExpectationChecker implements Observations {
     private final SettlingTracker settling;
     private final InvariantChecks invariants;
     private final HangDetector hangs;
+    private final Statements statements;
     private final SortedMap<Duration, List<String>> disagreements = new TreeMap<>();
 
     ExpectationChecker(
@@ -46,7 +50,9 @@ final class ExpectationChecker implements Observations {
             Supplier<List<RunResult.StepRun>> steps,
             SettlingTracker settling,
             InvariantChecks invariants,
-            HangDetector hangs) {
+            HangDetector hangs,
+            Statements statements) {
+        this.statements = statements;
         this.hangs = hangs;
         this.invariants = invariants;
         this.scenario = scenario;
@@ -101,6 +107,14 @@ final class ExpectationChecker implements Observations {
     @Override
     public List<RingClients> clients() {
         return clients.get();
+    }
+
+    @Override
+    public List<MeasuredRequest> requests() {
+        return Stream.concat(
+                        clients().stream().flatMap(some -> some.history().requests().stream()),
+                        statements.measured().stream())
+                .toList();
     }
 
     @Override

@@ -171,7 +171,7 @@ final class FaultInjector implements FaultContext {
         if (++scheduled > SCHEDULED_MAX) {
             throw new IllegalStateException("plug-ins may inject at most " + SCHEDULED_MAX + " faults in a run");
         }
-        return Faults.parse(step, ring.nodes(), model);
+        return Faults.parse(step, ring, model);
     }
 
     /** Throws if the handle of a fault cannot end it. */

@@ -16,7 +16,7 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.expectation.OperationEnds;
 import io.ringsim.scenario.fault.Crash;
-import io.ringsim.scenario.fault.Restart;
+import io.ringsim.scenario.fault.Start;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RunningOperation;
@@ -158,7 +158,7 @@ final class OperationDriver implements RingListener {
         }
         settling.retried(step);
         if (stopped.remove(operation.node())) {
-            new Restart(operation.node()).inject(faults);
+            new Start(operation.node()).inject(faults);
         }
         if (!operator.isDone(operation, checker.members())) {
             start(step, operation);
@@ -205,7 +205,7 @@ final class OperationDriver implements RingListener {
     }
 
     private void abort(OperatorAction failed) {
-        boolean isItself = failed instanceof OperatorAction.Replace replace && replace.isSameNode();
+        boolean isItself = failed instanceof OperatorAction.Replace replace && replace.isSameNode() && !ring.hasHosts();
         if (!isItself && (isForDead(failed) || !hasPendingDeadMember())) {
             return;
         }

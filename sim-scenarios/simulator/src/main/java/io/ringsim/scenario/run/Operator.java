@@ -53,6 +53,10 @@ final class Operator {
         if (operation instanceof OperatorAction.Replace replace) {
             return replace(replace, known);
         }
+        if (operation instanceof OperatorAction.Bootstrap
+                && known.filter(host -> host.starts() == 0).isPresent()) {
+            known.get().restart(); // the first start of a host that is not a seed
+        }
         if (known.isPresent() && !known.get().isRunning()) {
             return refused(operation, Refusal.down(operation.node()).reason());
         }
@@ -100,7 +104,9 @@ final class Operator {
         return joins
                 ? mode.filter(is -> is == Mode.NORMAL || is == Mode.DECOMMISSIONED)
                         .isPresent()
-                : mode.filter(Mode::hasLeft).isPresent();
+                : find(operation.node())
+                        .filter(node -> node.mode().hasLeft() || !node.isPresent())
+                        .isPresent();
     }
 
     /**

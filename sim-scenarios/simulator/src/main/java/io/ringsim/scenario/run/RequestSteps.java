@@ -18,7 +18,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import java.util.List;
-import java.util.Map;
+import java.util.Map.Entry;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,38 +53,37 @@ final class RequestSteps {
 
     /** Returns the values of the request's form. */
     private static SortedMap<String, String> values(Request request) {
-        Map<String, String> all = switch (request.kind()) {
-            case DECOMMISSION -> Map.of("force", flag(((Decommission) request).force()));
-            case UNSAFE_RECOVER -> Map.of("force", flag(((UnsafeRecover) request).force()));
-            case MOVE -> Map.of("token", ((Move) request).token().toString());
+        List<Entry<String, String>> all = switch (request.kind()) {
+            case DECOMMISSION -> List.of(entry("force", flag(((Decommission) request).force())));
+            case UNSAFE_RECOVER -> List.of(entry("force", flag(((UnsafeRecover) request).force())));
+            case MOVE -> List.of(entry("token", ((Move) request).token().toString()));
             case REBUILD -> values((Rebuild) request);
             case ALTER -> values((Alter) request);
             case REPAIR -> values(((Repair) request).options());
-            case REMOVE, ASSASSINATE, CLEANUP, FLUSH, DRAIN -> Map.of();
+            case REMOVE, ASSASSINATE, CLEANUP, FLUSH, DRAIN -> List.of();
             case BOOTSTRAP, JOIN, REPLACE -> throw new IllegalArgumentException(request.name() + " has no form");
         };
-        var given = new TreeMap<>(all);
+        var given = new TreeMap<String, String>();
+        all.forEach(value -> given.put(value.getKey(), value.getValue()));
         given.values().removeIf(String::isEmpty);
         return given;
     }
 
-    private static Map<String, String> values(Rebuild rebuild) {
-        return Map.of(
-                "from",
-                rebuild.fromDatacenter().orElse(""),
-                "keyspace",
-                rebuild.keyspace().orElse(""));
+    private static List<Entry<String, String>> values(Rebuild rebuild) {
+        return List.of(
+                entry("from", rebuild.fromDatacenter().orElse("")),
+                entry("keyspace", rebuild.keyspace().orElse("")));
     }
 
-    private static Map<String, String> values(Alter alter) {
-        return Map.ofEntries(
+    private static List<Entry<String, String>> values(Alter alter) {
+        return List.of(
                 entry("replication_factor", Integer.toString(alter.replicas())),
                 entry("dc", alter.datacenter().orElse("")),
                 entry("keyspace", alter.keyspace().orElse("")));
     }
 
-    private static Map<String, String> values(RepairOptions options) {
-        return Map.ofEntries(
+    private static List<Entry<String, String>> values(RepairOptions options) {
+        return List.of(
                 entry("keyspace", list(options.keyspaces())),
                 entry("dc", list(options.datacenters())),
                 entry("hosts", list(options.hosts())),

@@ -21,8 +21,10 @@ import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Statement;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.check.DiskChecks;
+import io.ringsim.scenario.check.HostChecks;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.Quarantines;
 import io.ringsim.scenario.check.StreamChecks;
@@ -33,9 +35,11 @@ import io.ringsim.scenario.check.membership.MembershipChecks;
 import io.ringsim.scenario.generate.ScenarioGenerator;
 import io.ringsim.scenario.generate.ScenarioRing;
 import io.ringsim.scenario.log.EarlyEnd;
+import io.ringsim.scenario.log.RequestCounts;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.scenario.statement.Statements;
 import io.ringsim.sim.Invariant;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RunningOperation;
@@ -111,6 +115,8 @@ final class RingRun implements AutoCloseable {
     private final OperationDriver operations;
 
     private final StepClient stepClient;
+    private final Statements statements;
+    private final HostChecks hosts;
     private final HangDetector hangs;
     private final RingHealth health;
     private final List<RunClients> clients = new ArrayList<>();
@@ -135,23 +141,26 @@ final class RingRun implements AutoCloseable {
                 start.design(),
                 start.settings(),
                 SimulationSettings.defaults().seed(seed),
-                Optional.empty(),
+                ScenarioRing.layout(scenario),
                 subsystems,
                 empty -> {
                     setTokenOrigins(empty, scenario, seed);
                     listener.beforeStart(empty);
                 });
         this.log = new RunLog(listener, ring);
-        this.stepClient = new StepClient(ring, agenda, listener);
+        this.stepClient =
+                new StepClient(ring, agenda, listener, scenario.model().clientTimeout());
         this.health = new RingHealth(scenario);
         this.faults = new FaultInjector(ring, agenda, log, scenario.model(), health);
         this.settling = new SettlingTracker(ring, faults);
         this.invariants = new InvariantChecks(ring, log, scenario);
         this.hangs = new HangDetector(scenario, ring, log, settling, invariants);
+        this.statements = new Statements(scenario, ring, log, invariants);
+        this.hosts = new HostChecks(scenario, ring, log, invariants);
         var joining = start.joiners().values().stream().flatMap(List::stream).toList();
         scenario.workloads().forEach(workload -> startClients(workload, joining));
         this.checker = new ExpectationChecker(
-                scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs);
+                scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs, statements);
         this.membership = new MembershipChecks(ring, start.settings(), scenario.model(), invariants);
         var quarantine = start.settings().gossip().timeouts().quarantine();
         this.quarantines =
@@ -169,6 +178,7 @@ final class RingRun implements AutoCloseable {
         ring.listen(sources);
         ring.listen(quarantines);
         ring.listen(membership);
+        ring.listen(hosts);
         faults.listen(membership::onFault);
         ring.network().observe(log.sessions());
     }
@@ -386,12 +396,15 @@ final class RingRun implements AutoCloseable {
         sources.finish();
         new StreamChecks(scenario, ring, log, invariants).check();
         clients.forEach(this::checkClients);
+        var counts = Stream.concat(
+                        availability.stream().flatMap(judged -> judged.counts().stream()), statements.check().stream())
+                .toList();
         var histories = ringClients().stream().map(RingClients::history).toList();
         if (!histories.isEmpty()) {
             listener.onHistory(histories);
         }
         rethrowPluginFailure();
-        return conclude(limit, histories);
+        return conclude(limit, histories, counts);
     }
 
     /**
@@ -467,6 +480,7 @@ final class RingRun implements AutoCloseable {
 
     private boolean wantsAttention() {
         return stepClient.poll()
+                || statements.poll()
                 || afterTurn()
                 || keepPace()
                 || log.hasNewEvents()
@@ -521,7 +535,9 @@ final class RingRun implements AutoCloseable {
         var plans = Stream.of(agenda.next(), scheduledChecks.next()).flatMap(Optional::stream);
         var next = Stream.concat(limits, plans).min(Comparator.naturalOrder()).orElseThrow();
         var left = next.minus(ring.now());
-        return isGossipSpreading() && left.compareTo(POLL_INTERVAL) > 0 ? POLL_INTERVAL : left;
+        return (isGossipSpreading() || settling.isAnyHostJoining()) && left.compareTo(POLL_INTERVAL) > 0
+                ? POLL_INTERVAL
+                : left;
     }
 
     /** Returns whether a node has reached a state that a step waits for, but not all peers have seen it yet. */
@@ -531,7 +547,11 @@ final class RingRun implements AutoCloseable {
 
     private boolean isOver() {
         boolean busy = ring.unfinishedOperations().stream().anyMatch(operation -> !hangs.hangs(operation));
-        return agenda.isEmpty() && !busy && (timeline.conditions().isEmpty() || !mayStillTrigger());
+        return agenda.isEmpty()
+                && statements.isIdle()
+                && !settling.isAnyHostJoining()
+                && !busy
+                && (timeline.conditions().isEmpty() || !mayStillTrigger());
     }
 
     /** Returns whether a state change is still spreading, or a restarted node is still starting up. */
@@ -713,8 +733,13 @@ final class RingRun implements AutoCloseable {
             }
         }
         if (settling.faultFreeSince().isPresent()) {
+            statements.finish(time -> !ring.runUntil(this::isInterrupted, time));
+            if (isStopped) {
+                return Optional.of(EarlyEnd.INTERRUPTED);
+            }
             invariants.check(Invariant.livenessIsKnown());
         } else {
+            statements.skipFinish(FAULT_AT_END);
             invariants.skip(Check.LIVENESS_IS_KNOWN, FAULT_AT_END);
         }
         for (var invariant : List.of(
@@ -727,6 +752,7 @@ final class RingRun implements AutoCloseable {
                 Invariant.nothingLeaks())) {
             invariants.check(invariant);
         }
+        hosts.finish(settling.faultFreeSince().isPresent());
         var disks = new DiskChecks(ring, log, invariants);
         disks.checkCleanups(faults.faultFreeSince());
         disks.checkFiles();
@@ -750,6 +776,9 @@ final class RingRun implements AutoCloseable {
     }
 
     private StepProgress act(Step step) {
+        if (step.action() instanceof Statement statement) {
+            return statements.start(statement, step.retry())::get;
+        }
         if (step.action() instanceof ClientStep client) {
             return stepClient.start(client);
         }
@@ -780,13 +809,12 @@ final class RingRun implements AutoCloseable {
      *
      * @param limit the limit that ended it early, if any
      */
-    private RunResult conclude(Optional<EarlyEnd> limit, List<History> histories) {
+    private RunResult conclude(Optional<EarlyEnd> limit, List<History> histories, List<RequestCounts> counts) {
         var findings = checker.findings();
         var nodes = nodes();
         invariants.report(
                 Check.NO_ACTOR_THROWS, CheckResult.of(ring.simulation().trace().events(), exceptions()));
-        invariants.report(
-                Check.FILES_ARE_READABLE, CheckResult.of(ring.design().hasRows() ? nodes.size() : 0, List.of()));
+        invariants.report(Check.FILES_ARE_READABLE, CheckResult.of(ring.storesRows() ? nodes.size() : 0, List.of()));
         var earlyEnd = limit.or(() -> invariants.hasFatalViolation()
                 ? Optional.of(new EarlyEnd(EarlyEnd.Kind.CHECK_FAILED, "a check failed"))
                 : Optional.empty());
@@ -805,12 +833,15 @@ final class RingRun implements AutoCloseable {
                 invariants.results(earlyEnd.map(EarlyEnd::reason)),
                 expectations,
                 nodes,
-                availability.map(judged -> RunResult.ClientsRun.of(
-                        histories.stream()
-                                .flatMap(history -> history.requests().stream())
-                                .toList(),
-                        timeline.steps(),
-                        judged.counts())));
+                availability.isEmpty() && statements.measured().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(RunResult.ClientsRun.of(
+                                Stream.concat(
+                                                histories.stream().flatMap(history -> history.requests().stream()),
+                                                statements.measured().stream())
+                                        .toList(),
+                                timeline.steps(),
+                                counts)));
     }
 
     /** Abandons the simulation, whose nodes cannot be queried any more, and returns a result in which this check failed. */
@@ -868,6 +899,7 @@ final class RingRun implements AutoCloseable {
      */
     private List<String> exceptions() {
         return ring.simulation().failures().stream()
+                .filter(failure -> !ring.hasHosts() || failure.actor().contains("/user")) // Akka restarts its own
                 .filter(failure -> Stream.iterate(failure.cause(), Objects::nonNull, Throwable::getCause)
                         .noneMatch(StoreNotOpened.class::isInstance))
                 .map(failure -> rootCause(failure.cause()))

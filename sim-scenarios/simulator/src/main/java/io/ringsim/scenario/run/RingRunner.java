@@ -3,7 +3,6 @@ package io.ringsim.scenario.run;
 import io.ringsim.node.Subsystems;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.hosts.HostsRun;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import java.time.Duration;
@@ -30,9 +29,7 @@ public final class RingRunner implements ScenarioRunner {
     @RealWorld("wall-clock time is only reported; the simulation never reads it")
     public RunResult run(Scenario scenario, long seed, RunListener listener) {
         long began = System.nanoTime();
-        if (scenario.hasHosts()) {
-            return HostsRun.run(scenario, seed, listener).took(Duration.ofNanos(System.nanoTime() - began));
-        }
+
         try (var run = new RingRun(scenario, seed, listener, subsystems)) {
             var result = run.run();
             return result.took(Duration.ofNanos(System.nanoTime() - began));

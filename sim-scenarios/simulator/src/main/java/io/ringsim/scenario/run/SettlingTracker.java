@@ -17,6 +17,9 @@ final class SettlingTracker {
     /** An operation that did not complete and is waiting for its retry. */
     private record PendingRetry(Step step, String why) {}
 
+    /** Longer than a host needs to reconnect after a partition, and to retry a failed join. */
+    private static final Duration JOINING_MAX = Duration.ofMinutes(4);
+
     private final SimulatedRing ring;
     private final FaultInjector faults;
     private final List<PendingRetry> retries = new ArrayList<>();
@@ -84,6 +87,18 @@ final class SettlingTracker {
                         || (node.isRunning()
                                 && node.mode() == Mode.STARTING
                                 && node.disk().stage() == NodeRecord.Stage.COMPLETED));
+    }
+
+    /** Returns whether a host is starting or joining by itself, and may still succeed because the last change was recent. */
+    boolean isAnyHostJoining() {
+        return ring.hasHosts()
+                && ring.nodes().stream()
+                        .anyMatch(node -> node.isRunning()
+                                && node.isPresent()
+                                && (node.mode() == Mode.STARTING || node.mode() == Mode.JOINING))
+                && undisturbedSince()
+                        .filter(since -> since.plus(JOINING_MAX).compareTo(ring.now()) < 0)
+                        .isEmpty();
     }
 
     /** Returns one message for each unfinished activity. */

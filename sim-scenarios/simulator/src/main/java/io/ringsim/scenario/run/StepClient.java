@@ -27,8 +27,6 @@ import java.util.Optional;
 
 /** The client that sends the requests of {@code read} and {@code write} steps, and logs their outcomes. */
 final class StepClient {
-    /** Exceeds the timeouts of a coordinator. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
     /** A row that workloads neither write nor read. */
     private static final Bytes ROW = Bytes.utf8("step");
@@ -36,6 +34,7 @@ final class StepClient {
     private static final Bytes COLUMN = Bytes.utf8("value");
 
     private final SimulatedRing ring;
+    private final Duration timeout;
     private final RunSchedule agenda;
     private final RunListener listener;
     private final Map<RunEvent.RequestSent, ClientRequest<?>> open = new LinkedHashMap<>();
@@ -43,8 +42,9 @@ final class StepClient {
     private int count;
     private long timestamp;
 
-    StepClient(SimulatedRing ring, RunSchedule agenda, RunListener listener) {
+    StepClient(SimulatedRing ring, RunSchedule agenda, RunListener listener, Duration timeout) {
         this.ring = ring;
+        this.timeout = timeout;
         this.agenda = agenda;
         this.listener = listener;
     }
@@ -62,7 +62,7 @@ final class StepClient {
                 .ifPresentOrElse(
                         node -> open.put(sent, send(send, node)),
                         () -> end(sent, false, "connection refused: " + send.node() + " is not running"));
-        agenda.at(now.plus(TIMEOUT), () -> {
+        agenda.at(now.plus(timeout), () -> {
             if (open.containsKey(sent)) {
                 end(sent, false, "client timeout: " + send.node() + " did not respond");
             }

@@ -68,7 +68,7 @@ public final class StorageTrace implements RunListener {
      */
     @Override
     public void onRing(SimulatedRing ring) {
-        if (!ring.design().hasRows()) {
+        if (!ring.storesRows()) {
             throw BadInput.in(
                     "--storage",
                     "the tables of this run model only sizes, so its nodes have no commit log or memtables",

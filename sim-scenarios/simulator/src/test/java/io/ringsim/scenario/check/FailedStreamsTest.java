@@ -53,7 +53,7 @@ class FailedStreamsTest {
     private static List<String> withoutCause(FailureCause cause, FaultRun fault, SessionRun... earlier) {
         var failed = session("n1", "n2", "FAILED", "n2 violated the stream protocol", 0);
         return FailedStreams.withoutCause(
-                List.of(new FailedStreams.Failure(failed, Set.of(cause))), List.of(earlier), List.of(fault));
+                List.of(new FailedStreams.Failure(failed, Set.of(cause), false)), List.of(earlier), List.of(fault));
     }
 
     @Test
@@ -64,6 +64,19 @@ class FailedStreamsTest {
                     .containsExactly("the stream session of n1 with n2 failed at 160.0s, but no fault affected it:"
                             + " n2 violated the stream protocol");
         }
+    }
+
+    @Test
+    void corruptionCanBreakADataChannelButNotMakeANodeRejectRanges() {
+        var failed = session("n1", "n2", "FAILED", "the receiver closed the connection", 0);
+        var corruption = List.of(fault(Impact.CORRUPTION, FaultTarget.parse("*"), 90, 130));
+        var broken = new FailedStreams.Failure(failed, Set.of(FailureCause.OTHER), true);
+        var rejected = new FailedStreams.Failure(failed, Set.of(FailureCause.OTHER, FailureCause.NOT_A_REPLICA), true);
+
+        assertThat(FailedStreams.withoutCause(List.of(broken), List.of(), corruption))
+                .isEmpty();
+        assertThat(FailedStreams.withoutCause(List.of(rejected), List.of(), corruption))
+                .hasSize(1);
     }
 
     @ParameterizedTest

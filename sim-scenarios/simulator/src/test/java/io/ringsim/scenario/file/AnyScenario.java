@@ -48,8 +48,8 @@ import io.ringsim.scenario.fault.LinkOutage;
 import io.ringsim.scenario.fault.Links;
 import io.ringsim.scenario.fault.MessageFault;
 import io.ringsim.scenario.fault.Pause;
-import io.ringsim.scenario.fault.Restart;
 import io.ringsim.scenario.fault.SlowDisk;
+import io.ringsim.scenario.fault.Start;
 import io.ringsim.scenario.fault.StuckDisk;
 import io.ringsim.scenario.fault.Verb;
 import io.ringsim.scenario.fault.VerbFault;
@@ -267,7 +267,8 @@ final class AnyScenario {
                 Optional.empty(),
                 tables.size() > 1 ? "web" : Workload.DEFAULT_NAME,
                 Optional.of(ring.datacenters().get(0).name()),
-                Workload.Arrivals.CLOSED));
+                Workload.Arrivals.CLOSED,
+                Workload.Transport.DIRECT));
     }
 
     private List<Step> timeline(RingSpec ring) {
@@ -277,7 +278,7 @@ final class AnyScenario {
             Step.Action action = action(ring);
             steps.add(new Step(start, action));
             if (action instanceof Crash crash) {
-                steps.add(new Step(start(), new Restart(crash.nodes().get(0))));
+                steps.add(new Step(start(), new Start(crash.nodes().get(0))));
                 ring.nodes().stream()
                         .filter(member -> crash.nodes().contains(member.node()) && random.withProbability(0.5))
                         .forEach(member -> steps.add(new Step(start(), replace(member))));

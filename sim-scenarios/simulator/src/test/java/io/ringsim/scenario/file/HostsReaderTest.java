@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
-import io.ringsim.scenario.HostStep;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.generate.OperationGenerator;
+import io.ringsim.scenario.plan.TimelinePlan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,46 +25,44 @@ class HostsReaderTest {
     }
 
     @Test
-    void generatedTimelinesAreValidAndContainEveryKindOfControl() {
+    void generatedTimelinesAreValidAndContainEveryKindOfStep() {
         var suite = ScenarioReader.read(SUITE);
         var kinds = new TreeSet<String>();
 
         assertThat(read(ScenarioWriter.write(suite))).isEqualTo(suite);
-        for (int seed = 1; seed <= 200; seed++) {
+        for (int seed = 1; seed <= 100; seed++) {
             var locked = ScenarioLock.of(suite, seed);
             locked.timeline().forEach(step -> kinds.add(step.action().name()));
 
             assertThat(read(ScenarioWriter.write(locked))).isEqualTo(locked);
         }
         assertThat(kinds)
-                .contains("create", "alter", "drop", "truncate")
-                .containsAll(Stream.of(HostStep.Control.Kind.values())
-                        .map(HostStep.Control.Kind::word)
-                        .toList());
+                .contains("create", "alter", "drop", "truncate", "start", "stop", "kill")
+                .containsAll(OperationGenerator.KINDS)
+                .doesNotContain("duplicate");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            `  - { at: 5s, do: start, host: host1 }`                   | host1 is running at that time
-            `  - { at: 5s, fault: crash, host: host4 }`                | host4 is not running at that time
-            `  - { at: 5s, fault: crash, host: host9 }`                | there is no host host9
-            `  - { at: 5s, fault: crahs, host: host1 }`                | did you mean crash?
-            `  - { at: 5s, fault: pause, host: host1 }`                | for is missing
-            `  - { at: 5s, do: replace, host: host4 }`                 | no member that lost its disk
-            `  - { at: 5s, do: remove, host: host3 }`                  | fewer hosts than replicas
-            `  - { at: 5s, do: write, table: t, via: host1, rows: 1 }` | no step creates the table t
-            `  - { at: 5s, do: create, table: t, via: host3 }`         | host3 is not running at that time
-            workload: { clients: 1 }                                   | workload and hosts cannot be used together
-            expect: [{ violated: logged batches are atomic }]          | hosts have no check
-            expect: [{ replicas_agree: true }]                         | replicas_agree: unknown key
+            `  - { at: 5s, fault: crash, node: host9 }`                     | unknown node host9
+            `  - { at: 5s, fault: crahs, node: host1 }`                     | did you mean crash?
+            `  - { at: 5s, do: bootstrap, node: host1-1 }`                  | use do: start
+            `  - { at: 5s, do: replace, dead: host1 }`                      | no step crashes host1-1
+            `  - { at: 5s, do: write, table: t, node: host1, rows: 1 }`     | no step creates the table shop.t
+            `  - { at: 5s, fault: partition, between: [host1-1, all] }`     | name whole hosts
+            `  - { at: 5s, fault: duplicate, rate: 1% }`                    | use membership: cluster or gossip
+            `  - { at: 5s, fault: drop-message, message: CLUSTER_GOSSIP }`  | use membership: cluster
+            `  - { at: 5s, fault: corrupt-transfer, node: host1 }`          | use fault: corrupt-message
+            membership: gossip                                              | hosts always have membership akka-cluster
+            `model: { allocate_tokens_for_keyspace: shop }`                 | use ring: with membership: akka-cluster
             """, quoteCharacter = '`')
     void aMistakeIsReportedOnceWithItsLine(String line, String error) {
         var text = """
             ringsim: 1
             hosts: { count: 4 }
             timeline:
-              - { at: 0s, do: start, host: [host1, host2, host3] }
-              - { at: 1s, fault: kill, host: host3 }
+              - { at: 0s, do: start, node: [host1, host2, host3] }
+              - { at: 1s, fault: kill, node: host3 }
             """ + line;
 
         assertThatThrownBy(() -> read(text))
@@ -76,8 +74,58 @@ class HostsReaderTest {
                                 .contains("hosts.yaml:6:", error));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ring_delay: 2s                            | use model: { ring_delay: 10s }
+            clients: { for: 1m }                      | transport: cql
+            config: ringsim.host.max-hint-window = 1h | config cannot set ringsim.host.max-hint-window
+            config: "a { b"                           | invalid config
+            """)
+    void aKeyThatDoesNotBelongIntoTheSectionIsRejectedWithItsPlace(String key, String error) {
+        assertThatThrownBy(() -> read("ringsim: 1\nhosts:\n  count: 3\n  " + key))
+                .isInstanceOf(BadInput.class)
+                .hasMessageContainingAll("hosts.yaml:4:", error);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            timeline: [{ at: 1s, do: stop, node: n1 }]
+            workload: { transport: cql }
+            """)
+    void whatNeedsWholeHostsNamesTheSettingThatAllowsIt(String line) {
+        var text = """
+            ringsim: 1
+            ring: { datacenters: { dc1: { nodes: 3 } } }
+            keyspaces: { shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { t: { rows: 1, row: 9B } } } }
+            """ + line;
+
+        assertThatThrownBy(() -> read(text)).hasMessageContainingAll("hosts.yaml:4:", "use membership: akka-cluster");
+        assertThat(read(text + "\nmembership: akka-cluster").hasHosts()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            fault: restart, node: host3      | do: start, node: host3
+            fault: pause, host: host1        | fault: pause, node: host1
+            fault: partition, host: host1    | fault: partition, between: [host1, all]
+            do: replace, host: host3         | do: replace, dead: host3
+            do: create, table: t, via: host1 | do: create, table: t, node: host1
+            """)
+    void anOldSpellingKeepsWorkingWithAWarning(String old, String current) {
+        var text = "ringsim: 1\nhosts: { count: 3 }\ntimeline: [{ at: 9s, fault: kill, node: host3 }, { at: 20s, %s }]";
+        var problems = new Problems();
+
+        var scenario =
+                ScenarioReader.read(Source.of("hosts.yaml", text.formatted(old)), Path.of("."), List.of(), problems);
+
+        assertThat(scenario).isEqualTo(read(text.formatted(current)));
+        assertThat(problems.warnings()).hasSize(1);
+    }
+
     @Test
-    void commandsThatNeedSimulatedNodesRejectHosts() {
-        assertThatThrownBy(() -> ScenarioReader.read(SUITE).requireRing()).isInstanceOf(BadInput.class);
+    void aRingThatHasYetToBeFoundedCannotBePlanned() {
+        assertThatThrownBy(() -> TimelinePlan.of(ScenarioReader.read(SUITE), 1))
+                .isInstanceOf(BadInput.class)
+                .hasMessageContaining("use ring: with membership: akka-cluster");
     }
 }

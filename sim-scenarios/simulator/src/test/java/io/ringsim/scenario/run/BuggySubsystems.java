@@ -8,6 +8,7 @@ import io.ringsim.network.Channel;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
+import io.ringsim.node.Node;
 import io.ringsim.node.Subsystems;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Node subsystems that are wrapped to introduce one {@link Bug}. */
 final class BuggySubsystems implements Subsystems {
@@ -77,6 +79,16 @@ final class BuggySubsystems implements Subsystems {
 
     private BugState memory(NodeId node) {
         return memories.computeIfAbsent(node, BugState::new);
+    }
+
+    @Override
+    public boolean resumesJoinAfterRestart() {
+        return well.resumesJoinAfterRestart();
+    }
+
+    @Override
+    public void expose(NodeId self, Supplier<Node.State> state) {
+        well.expose(self, state);
     }
 
     private static <M> ActorRef<M> between(

@@ -33,7 +33,7 @@ class ShrunkBugsTest {
           - { at: 1s, fault: partition, between: [n1, n2] }
           - { at: 2s, fault: crash, node: n2 }
           - { at: 20s, fault: heal }
-          - { at: 21s, fault: restart, node: n2 }
+          - { at: 21s, do: start, node: n2 }
           - { at: 30s, fault: crash, node: n3 }
           - { at: 50s, do: remove, node: n3 }
         expect:

@@ -74,7 +74,7 @@ class VerdictTest {
             timeline:
               - { at: 0s, fault: crash, node: n2 }
               - { at: 1m, do: decommission, node: n3 }
-              - { at: 10m, fault: restart, node: n2 }
+              - { at: 10m, do: start, node: n2 }
               - { at: 12m, do: decommission, node: n3 }
             expect:
               - { operation: decommission n3, outcome: failed }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +46,7 @@ public final class RingHealth {
 
         private Period(Impact impact, FaultTarget target, Duration from) {
             this.impact = impact;
-            this.nodes = Set.copyOf(target.nodes());
+            this.nodes = new HashSet<>(target.nodes());
             this.links = target.links();
             this.oneWay = target.oneWay();
             this.from = from;

@@ -15,6 +15,7 @@ import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.membership.Connectivity.Activity;
 import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RingSettings;
+import io.ringsim.sim.SimulatedHost;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.Membership;
@@ -70,7 +71,13 @@ public final class MembershipChecks implements RingListener {
 
         this.links = new Connectivity(members);
         this.rules = new DetectionRules(settings, links);
-        members.forEach(node -> views.put(node, new MembershipView(members)));
+        for (var node : members) {
+            if (ring.node(node).isRunning()) {
+                views.put(node, new MembershipView(members));
+            } else {
+                links.set(node, Activity.STOPPED, Duration.ZERO);
+            }
+        }
         this.isNetworkReliable = !isUnreliable(model.network());
         if (!isNetworkReliable) {
             links.disturb(LinkSet.all(), false, Duration.ZERO, Duration.ZERO);
@@ -147,7 +154,11 @@ public final class MembershipChecks implements RingListener {
 
     private void updateActivity(NodeId node, Duration now) {
         var view = views.get(node);
-        var activity = view == null ? Activity.STOPPED : takesPart(node) ? Activity.ACTIVE : Activity.IDLE;
+        boolean isDraining =
+                ring.node(node).host().filter(SimulatedHost::isShuttingDown).isPresent();
+        var activity = view == null && !isDraining
+                ? Activity.STOPPED
+                : view != null && takesPart(node) ? Activity.ACTIVE : Activity.IDLE;
         if (activity != links.activity(node)) {
             review();
             links.set(node, activity, now);

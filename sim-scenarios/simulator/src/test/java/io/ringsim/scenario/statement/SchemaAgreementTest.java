@@ -1,4 +1,4 @@
-package io.ringsim.scenario.hosts;
+package io.ringsim.scenario.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class RingAgreementTest {
+class SchemaAgreementTest {
     @Test
     void aNodeThatMissedASchemaChangeIsReported() {
         var replication = ReplicationStrategy.of("SimpleStrategy", new TreeMap<>(Map.of("replication_factor", "1")));
@@ -20,7 +20,7 @@ class RingAgreementTest {
         var schemas =
                 new TreeMap<>(Map.of(new NodeId("n1"), changed, new NodeId("n2"), changed, new NodeId("n3"), old));
 
-        assertThat(RingAgreement.differentSchemas(schemas))
+        assertThat(Statements.differentSchemas(schemas))
                 .singleElement()
                 .asString()
                 .startsWith("n3 and n1 have different schemas");

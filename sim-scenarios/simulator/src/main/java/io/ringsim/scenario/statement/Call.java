@@ -1,12 +1,14 @@
-package io.ringsim.scenario.hosts;
+package io.ringsim.scenario.statement;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
-import io.ringsim.scenario.HostStep.Statement;
-import io.ringsim.scenario.HostStep.Statement.Kind;
-import io.ringsim.scenario.HostsSpec;
+import io.ringsim.scenario.Statement.Kind;
+import io.ringsim.sim.CqlReply;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A CQL request and its response.
@@ -18,20 +20,39 @@ import java.util.Optional;
  * @param key the row, or {@link #ALL_KEYS}
  * @param end the time of the response or of the client's timeout
  */
-record Call(int number, Kind kind, String table, int key, NodeId via, Duration start, Duration end, Response response) {
+record Call(int number, Kind kind, Table table, int key, NodeId via, Duration start, Duration end, CqlReply response) {
     static final int ALL_KEYS = -1;
 
-    Call ended(Duration now, Response answer) {
+    /**
+     * The table of a request.
+     *
+     * @param replication the replication of a keyspace that is created and dropped with the table, as a CQL map
+     */
+    record Table(TableId id, Optional<String> replication) {}
+
+    /** Returns the column {@code v} of the response's rows, by {@code id}. */
+    SortedMap<Integer, Integer> rows() {
+        var values = new TreeMap<Integer, Integer>();
+        for (var row : response.rows()) {
+            var value = row.get(response.columns().indexOf("v"));
+            values.put(
+                    row.get(response.columns().indexOf("id")).toBuffer().getInt(),
+                    value.isEmpty() ? 0 : value.toBuffer().getInt());
+        }
+        return values;
+    }
+
+    Call ended(Duration now, CqlReply answer) {
         return new Call(number, kind, table, key, via, start, now, answer);
     }
 
     boolean isAcknowledged() {
-        return response.status() == Response.Status.OK;
+        return response.status() == CqlReply.Status.OK;
     }
 
     /** Returns whether the request took effect, or may have. */
     boolean isPossible() {
-        return isAcknowledged() || response.status() == Response.Status.UNKNOWN;
+        return isAcknowledged() || response.status() == CqlReply.Status.UNKNOWN;
     }
 
     /** Returns the column that identifies this CREATE or ALTER. */
@@ -41,23 +62,22 @@ record Call(int number, Kind kind, String table, int key, NodeId via, Duration s
 
     /** Returns the statement that must succeed first, if this request creates a table with its own keyspace. */
     Optional<String> prerequisite() {
-        return kind == Kind.CREATE && hasOwnKeyspace()
-                ? Optional.of("CREATE KEYSPACE IF NOT EXISTS " + Statement.keyspaceOf(table)
-                        + " WITH replication = {'class': 'NetworkTopologyStrategy', '" + HostsSpec.DATACENTER + "': "
-                        + HostsSpec.REPLICATION_FACTOR + "}")
-                : Optional.empty();
+        return table.replication()
+                .filter(any -> kind == Kind.CREATE)
+                .map(replication ->
+                        "CREATE KEYSPACE IF NOT EXISTS " + keyspace() + " WITH replication = " + replication);
     }
 
-    private boolean hasOwnKeyspace() {
-        return !Statement.keyspaceOf(table).equals(HostsSpec.KEYSPACE);
+    private String keyspace() {
+        return '"' + table.id().keyspace() + '"';
     }
 
     String cql() {
-        var name = Statement.keyspaceOf(table) + ".\"" + Statement.nameOf(table) + "\"";
+        var name = keyspace() + ".\"" + table.id().table() + '"';
         return switch (kind) {
             case CREATE -> "CREATE TABLE " + name + " (id int PRIMARY KEY, v int, " + column() + " int)";
             case ALTER -> "ALTER TABLE " + name + " ADD " + column() + " int";
-            case DROP -> hasOwnKeyspace() ? "DROP KEYSPACE " + Statement.keyspaceOf(table) : "DROP TABLE " + name;
+            case DROP -> table.replication().isPresent() ? "DROP KEYSPACE " + keyspace() : "DROP TABLE " + name;
             case TRUNCATE -> "TRUNCATE " + name;
             case WRITE -> "INSERT INTO " + name + " (id, v) VALUES (" + key + ", " + number + ")";
             case DELETE -> "DELETE FROM " + name + " WHERE id = " + key;

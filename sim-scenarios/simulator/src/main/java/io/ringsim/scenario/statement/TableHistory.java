@@ -1,12 +1,11 @@
-package io.ringsim.scenario.hosts;
+package io.ringsim.scenario.statement;
 
 import io.ringsim.check.CheckResult;
 import io.ringsim.check.CheckTally;
 import io.ringsim.data.Amounts;
-import io.ringsim.scenario.HostStep.Statement;
-import io.ringsim.scenario.HostStep.Statement.Kind;
-import io.ringsim.scenario.HostsSpec;
-import io.ringsim.scenario.hosts.Response.Status;
+import io.ringsim.data.TableId;
+import io.ringsim.scenario.Statement.Kind;
+import io.ringsim.sim.CqlReply.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,10 +43,10 @@ final class TableHistory {
      *
      * @param settled the time from which no request of unknown outcome takes effect
      */
-    TableHistory(String table, List<Call> all, Duration settled, List<DataLoss> losses) {
-        this.name = Statement.keyspaceOf(table) + "." + Statement.nameOf(table);
+    TableHistory(TableId table, List<Call> all, Duration settled, List<DataLoss> losses) {
+        this.name = table.toString();
         this.calls = all.stream()
-                .filter(call -> call.table().equals(table))
+                .filter(call -> call.table().id().equals(table))
                 .sorted(Comparator.comparing(Call::number))
                 .toList();
         this.changes = calls.stream().filter(call -> call.kind().changesTable()).toList();
@@ -110,21 +110,23 @@ final class TableHistory {
             if (read.kind() != Kind.READ || !read.isAcknowledged()) {
                 continue;
             }
-            var keys = new TreeSet<>(read.response().rows().keySet());
+            var rows = read.rows();
+            var keys = new TreeSet<>(rows.keySet());
             keys.addAll(read.key() == Call.ALL_KEYS ? mutations.keySet() : List.of(read.key()));
             var created = creatorOf(read).map(this::createdBy).orElse(Duration.ZERO);
-            keys.forEach(key -> checkRow(read, key, created, writes, deletes));
+            keys.forEach(key -> checkRow(read, key, Optional.ofNullable(rows.get(key)), created, writes, deletes));
             writes.endRead(read);
             deletes.endRead(read);
         }
         return new Reads(writes.tally.result(), deletes.tally.result());
     }
 
-    private void checkRow(Call read, int key, Duration created, Findings writes, Findings deletes) {
+    private void checkRow(
+            Call read, int key, Optional<Integer> value, Duration created, Findings writes, Findings deletes) {
         var earlier = mutations.getOrDefault(key, List.of()).stream()
                 .filter(call -> call.isPossible() && !isBefore(read.end(), call.start()))
                 .toList();
-        var value = Optional.ofNullable(read.response().rows().get(key));
+
         var source = earlier.stream()
                 .filter(call -> call.kind() == Kind.WRITE && value.equals(Optional.of(call.number())))
                 .findFirst();
@@ -176,12 +178,15 @@ final class TableHistory {
     /** Returns why a quorum can lack an acknowledged write or delete at the given time. */
     Optional<String> excuse(Call mutation, Duration time) {
         for (var loss : losses) {
-            var host = HostsSpec.name(loss.host());
-            if (!isBefore(mutation.start(), loss.at()) || isBefore(time, loss.at())) {
+            var host = loss.process().get(0);
+            if (!isBefore(mutation.start(), loss.at())
+                    || isBefore(mutation.end(), loss.from())
+                    || isBefore(time, loss.at())) {
                 continue;
             }
-            if (losses.stream().anyMatch(other -> other.host() != loss.host() && other.isOpenAt(loss.at()))) {
-                return Optional.of(host + " lost its data before the loss of another host was made up for");
+            if (losses.stream()
+                    .anyMatch(other -> !other.process().equals(loss.process()) && other.isOpenAt(loss.at()))) {
+                return Optional.of(host + " lost its data before the loss of another replica was made up for");
             } else if (loss.streamed().isEmpty() && loss.isOpenAt(time)) {
                 return Optional.of(host + " lost its copy at " + Amounts.timestamp(loss.at())
                         + ", streaming was not reported as complete, and the ring had not been repaired yet");
@@ -195,10 +200,11 @@ final class TableHistory {
         return excuse(mutation, end)
                 .or(() -> losses.stream()
                         .filter(loss -> loss.repaired().isEmpty()
-                                && isBefore(mutation.start(), loss.streamed().orElse(end)))
+                                && isBefore(mutation.start(), loss.streamed().orElse(end))
+                                && !isBefore(mutation.end(), loss.from()))
                         .findFirst()
-                        .map(loss -> "writes before " + HostsSpec.name(loss.host())
-                                + " was replaced or removed, which only a repair brings to all replicas"));
+                        .map(loss -> "writes before the data of "
+                                + loss.process().get(0) + " was restored, which only a repair brings to all replicas"));
     }
 
     /** Collects the anomalies of one read into one violation. Each write or delete is reported once. */
@@ -280,23 +286,20 @@ final class TableHistory {
     record Availability(List<Call> required, CheckResult result) {}
 
     /**
-     * Checks that the requests within healthy periods succeeded. TRUNCATE needs all hosts, and a request may fail while
+     * Checks that the requests to a healthy ring succeeded. A request may fail while
      * another one changes the table. Schema changes may also fail while any other one is in progress.
      *
+     * @param isDue selects the requests during which the ring was healthy
      * @param all the requests to all tables
      */
-    Availability checkAvailability(List<Fleet.Healthy> periods, List<Call> all) {
+    Availability checkAvailability(Predicate<Call> isDue, List<Call> all) {
         var tally = new CheckTally();
         var allChanges = all.stream().filter(call -> call.kind().changesTable()).toList();
         var required = new ArrayList<Call>();
         for (var call : calls) {
-            boolean isDue = periods.stream()
-                    .anyMatch(period -> !isBefore(call.start(), period.from())
-                            && !isBefore(period.until(), call.end())
-                            && period.serving().contains(HostsSpec.hostOf(call.via()))
-                            && (period.isComplete() || call.kind() != Kind.TRUNCATE));
+
             boolean isInvalid = call.response().status() == Status.INVALID;
-            if (!isDue || (isInvalid && (call.kind() == Kind.CREATE || !certainlyExists(call)))) {
+            if (!isDue.test(call) || (isInvalid && (call.kind() == Kind.CREATE || !certainlyExists(call)))) {
                 continue;
             }
             var rivals = call.kind().changesTable() ? allChanges : changes;

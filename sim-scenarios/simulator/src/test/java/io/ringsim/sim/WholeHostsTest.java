@@ -10,9 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests rings that use real Akka Cluster membership, as deployed rings do. */
+/** Tests rings of whole hosts, whose table has only sizes. */
 @Tag("agent")
-class AkkaClusterLayerTest {
+class WholeHostsTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private static SimulatedRing ring(int nodes) {

@@ -1,20 +1,18 @@
-package io.ringsim.scenario.hosts;
+package io.ringsim.sim;
 
 import akka.util.ByteString;
-import io.ringsim.scenario.hosts.Response.Status;
+import io.ringsim.data.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.TreeMap;
+import java.util.List;
 
 /**
- * The client's side of native protocol v4, for unprepared statements on tables whose columns are all {@code int}. It
+ * The client's side of native protocol v4, for unprepared statements on tables whose columns have simple types. It
  * shares no code with the server, so that the two cannot agree on a mistake.
  */
 final class CqlFrames {
     static final int HEADER = 9;
-    static final int QUORUM = 4;
-    static final int ALL = 5;
 
     private static final int VERSION = 4;
     private static final int HAS_WARNINGS = 0x08;
@@ -28,14 +26,6 @@ final class CqlFrames {
     private static final int ROWS = 2;
     private static final int ONE_TABLE = 0x01;
     private static final int HAS_MORE_PAGES = 0x02;
-
-    private static final int UNAVAILABLE = 0x1000;
-    private static final int OVERLOADED = 0x1001;
-    private static final int IS_BOOTSTRAPPING = 0x1002;
-    private static final int WRITE_TIMEOUT = 0x1100;
-    private static final int READ_TIMEOUT = 0x1200;
-    private static final int INVALID = 0x2200;
-    private static final int ALREADY_EXISTS = 0x2400;
 
     private CqlFrames() {}
 
@@ -72,40 +62,25 @@ final class CqlFrames {
         return frame.slice(2, 4).toByteBuffer().getShort();
     }
 
-    static Response response(ByteString frame) {
+    static CqlReply response(ByteString frame) {
         var body = frame.drop(HEADER).toByteBuffer();
         for (int warnings = (frame.apply(1) & HAS_WARNINGS) == 0 ? 0 : body.getShort(); warnings > 0; warnings--) {
             string(body);
         }
         int opcode = frame.apply(4);
         if (opcode == ERROR) {
-            int code = body.getInt();
-            return Response.of(status(code), errorKind(code), string(body));
+            return CqlReply.error(body.getInt(), string(body));
         }
-        return opcode == RESULT && body.getInt() == ROWS ? rows(body) : Response.DONE;
+        return opcode == RESULT && body.getInt() == ROWS ? rows(body) : CqlReply.DONE;
     }
 
-    private static String errorKind(int code) {
-        return switch (code) {
-            case UNAVAILABLE -> "unavailable";
-            case WRITE_TIMEOUT, READ_TIMEOUT -> "timeout";
-            case INVALID, ALREADY_EXISTS, OVERLOADED, IS_BOOTSTRAPPING -> "refused";
-            default -> "failure";
-        };
-    }
-
-    private static Status status(int code) {
-        return switch (code) {
-            case INVALID, ALREADY_EXISTS -> Status.INVALID;
-            case UNAVAILABLE, OVERLOADED, IS_BOOTSTRAPPING -> Status.REJECTED;
-            default -> Status.UNKNOWN;
-        };
-    }
-
-    private static Response rows(ByteBuffer body) {
+    private static CqlReply rows(ByteBuffer body) {
         int flags = body.getInt();
         if ((flags & HAS_MORE_PAGES) != 0) {
-            return Response.of(Status.UNKNOWN, "the result is paged, although the client did not ask for pages");
+            return CqlReply.failed(
+                    CqlReply.Status.UNKNOWN,
+                    "failure",
+                    "the result is paged, although the client did not ask for pages");
         }
         var columns = new ArrayList<String>();
         for (int left = body.getInt(); left > 0; left--) {
@@ -116,15 +91,13 @@ final class CqlFrames {
             columns.add(string(body));
             body.getShort(); // the type
         }
-        var rows = new TreeMap<Integer, Integer>();
+        var rows = new ArrayList<List<Bytes>>();
         for (int left = body.getInt(); left > 0; left--) {
-            var values = new int[columns.size()];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = body.getInt() < 0 ? 0 : body.getInt();
-            }
-            rows.put(values[columns.indexOf("id")], values[columns.indexOf("v")]);
+            rows.add(columns.stream()
+                    .map(column -> Bytes.read(body, Math.max(0, body.getInt())))
+                    .toList());
         }
-        return new Response(Status.OK, "", "", columns, rows);
+        return CqlReply.of(columns, rows);
     }
 
     private static String string(ByteBuffer body) {

@@ -1,55 +1,75 @@
-package io.ringsim.scenario.hosts;
+package io.ringsim.scenario.statement;
 
-import static io.ringsim.scenario.HostStep.Statement.Kind.ALTER;
-import static io.ringsim.scenario.HostStep.Statement.Kind.CREATE;
-import static io.ringsim.scenario.HostStep.Statement.Kind.DELETE;
-import static io.ringsim.scenario.HostStep.Statement.Kind.DROP;
-import static io.ringsim.scenario.HostStep.Statement.Kind.READ;
-import static io.ringsim.scenario.HostStep.Statement.Kind.TRUNCATE;
-import static io.ringsim.scenario.HostStep.Statement.Kind.WRITE;
+import static io.ringsim.scenario.Statement.Kind.ALTER;
+import static io.ringsim.scenario.Statement.Kind.CREATE;
+import static io.ringsim.scenario.Statement.Kind.DELETE;
+import static io.ringsim.scenario.Statement.Kind.DROP;
+import static io.ringsim.scenario.Statement.Kind.READ;
+import static io.ringsim.scenario.Statement.Kind.TRUNCATE;
+import static io.ringsim.scenario.Statement.Kind.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringsim.scenario.HostStep.Statement.Kind;
-import io.ringsim.scenario.HostsSpec;
-import io.ringsim.scenario.hosts.Response.Status;
+import io.ringsim.data.Bytes;
+import io.ringsim.data.TableId;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Statement.Kind;
+import io.ringsim.sim.CqlReply;
+import io.ringsim.sim.CqlReply.Status;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks doctored histories of one row. Request N starts at 10 N seconds, and takes one second. */
 class TableHistoryTest {
     private static final int KEY = 7;
+    private static final TableId TABLE = new TableId("shop", "t");
+    private static final List<NodeId> N2 = List.of(new NodeId("n2"));
 
     private final List<Call> calls = new ArrayList<>();
     private final List<DataLoss> losses = new ArrayList<>();
     private final Call create = call(CREATE, Status.OK);
 
     private Call call(Kind kind, Status status) {
-        return call(kind, Response.of(status, status == Status.OK ? "" : "an error"));
+        return call(kind, CqlReply.failed(status, "", ""));
     }
 
-    private Call call(Kind kind, Response response) {
+    private Call call(Kind kind, CqlReply response) {
         int number = calls.size() + 1;
         var start = Duration.ofSeconds(10L * number);
-        var call = new Call(number, kind, "t", KEY, HostsSpec.node(1, 1), start, start.plusSeconds(1), response);
+        var call = new Call(
+                number,
+                kind,
+                new Call.Table(TABLE, Optional.empty()),
+                KEY,
+                new NodeId("n1"),
+                start,
+                start.plusSeconds(1),
+                response);
         calls.add(call);
         return call;
     }
 
     /** Adds a read that returns the effects of the given CREATE, ALTER and write requests. */
     private void read(Call... visible) {
-        var rows = new TreeMap<Integer, Integer>();
-        Stream.of(visible).filter(call -> call.kind() == WRITE).forEach(write -> rows.put(KEY, write.number()));
+        var rows = Stream.of(visible)
+                .filter(call -> call.kind() == WRITE)
+                .map(write -> List.of(bytes(KEY), bytes(write.number())));
         var columns = Stream.of(visible).filter(call -> call.kind() != WRITE).map(Call::column);
-        call(READ, new Response(Status.OK, "", "", columns.toList(), rows));
+        call(READ, CqlReply.of(Stream.concat(Stream.of("id", "v"), columns).toList(), rows.toList()));
+    }
+
+    private static Bytes bytes(int value) {
+        return Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(value).array());
     }
 
     /** Returns the history of a ring that settled just before the last request. */
     private TableHistory history() {
-        return new TableHistory("t", calls, calls.get(calls.size() - 1).start().minusSeconds(1), losses);
+        return new TableHistory(
+                TABLE, calls, calls.get(calls.size() - 1).start().minusSeconds(1), losses);
     }
 
     private List<String> lost() {
@@ -115,7 +135,7 @@ class TableHistoryTest {
         read(create);
         assertThat(lost()).hasSize(1);
 
-        calls.set(1, calls.get(1).ended(calls.get(1).end(), Response.of(Status.UNKNOWN, "timeout")));
+        calls.set(1, calls.get(1).ended(calls.get(1).end(), CqlReply.failed(Status.UNKNOWN, "timeout", "timed out")));
         assertThat(lost()).isEmpty();
     }
 
@@ -142,7 +162,8 @@ class TableHistoryTest {
     @Test
     void aCompleteReplacementExcusesNoRead() {
         var write = call(WRITE, Status.OK);
-        losses.add(new DataLoss(2, write.end()).streamedBy(write.end().plusSeconds(15)));
+        losses.add(new DataLoss(
+                N2, Duration.ZERO, write.end(), Optional.of(write.end().plusSeconds(15)), Optional.empty()));
         read(create);
 
         assertThat(lost()).hasSize(1);
@@ -151,7 +172,12 @@ class TableHistoryTest {
     @Test
     void anIncompleteReplacementExcusesEarlierWritesOnlyUntilTheRepair() {
         var write = call(WRITE, Status.OK);
-        losses.add(new DataLoss(2, write.end()).repairedBy(write.end().plusSeconds(15)));
+        losses.add(new DataLoss(
+                N2,
+                Duration.ZERO,
+                write.end(),
+                Optional.empty(),
+                Optional.of(write.end().plusSeconds(15))));
         read(create);
         assertThat(history().checkReads().writes().tolerated()).hasSize(1);
         assertThat(lost()).isEmpty();
@@ -162,7 +188,7 @@ class TableHistoryTest {
 
     @Test
     void aLostDiskDoesNotExcuseLaterWrites() {
-        losses.add(new DataLoss(2, create.end()));
+        losses.add(new DataLoss(N2, Duration.ZERO, create.end(), Optional.empty(), Optional.empty()));
         call(WRITE, Status.OK);
         read(create);
 
@@ -194,13 +220,11 @@ class TableHistoryTest {
     }
 
     @Test
-    void onlyRequestsWithinAHealthyPeriodMustSucceed() {
+    void onlyRequestsToAHealthyRingMustSucceed() {
         call(WRITE, Status.REJECTED);
-        var truncate = call(TRUNCATE, Status.REJECTED);
         var write = call(WRITE, Status.UNKNOWN);
-        var oneHostDown = new Fleet.Healthy(truncate.start(), write.end(), List.of(1, 2), false);
 
-        var result = history().checkAvailability(List.of(oneHostDown), calls).result();
+        var result = history().checkAvailability(write::equals, calls).result();
 
         assertThat(result.messages()).singleElement().asString().contains("1 request;", write.toString());
     }

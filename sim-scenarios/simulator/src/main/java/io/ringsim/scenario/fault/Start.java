@@ -11,14 +11,14 @@ import io.ringsim.yaml.MappingSchema;
 import java.util.List;
 import java.util.Optional;
 
-/** Restarts a crashed node. */
-public record Restart(NodeId node) implements Fault {
-    static final String NAME = "restart";
-    static final FaultKind KIND =
-            new FaultKind(NAME, MappingSchema.EMPTY.requiredKey("node", "nodes"), Restart::read, null);
+/** Starts the process of a node that has crashed or stopped, or of a host for the first time. */
+public record Start(NodeId node) implements Fault {
+    static final String NAME = "start";
+    static final FaultKind KIND = new FaultKind(
+            NAME, MappingSchema.EMPTY.requiredKey("node", "nodes"), Start::read, null, Faults.Scope.PROCESS);
 
-    static Optional<Restart> read(FaultKeys step) {
-        return step.node().map(Restart::new);
+    static Optional<Start> read(FaultKeys step) {
+        return step.node().map(Start::new);
     }
 
     @Override
@@ -53,9 +53,10 @@ public record Restart(NodeId node) implements Fault {
 
     @Override
     public void inject(FaultContext context) {
-        if (!context.end(this::ends)) {
-            context.find(this, node).ifPresent(Crash::start);
-        }
+        context.find(this, node).ifPresent(started -> {
+            started.sharingProcess().forEach(each -> context.end(new Start(each.id())::ends));
+            Crash.start(started);
+        });
     }
 
     @Override

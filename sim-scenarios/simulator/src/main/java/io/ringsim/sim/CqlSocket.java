@@ -1,4 +1,4 @@
-package io.ringsim.scenario.hosts;
+package io.ringsim.sim;
 
 import akka.actor.typed.ActorSystem;
 import akka.japi.Pair;
@@ -11,24 +11,23 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
-import io.ringsim.scenario.hosts.Response.Status;
-import io.ringsim.workload.MeasuredRequest;
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.statement.ConsistencyCodes;
 import java.io.IOException;
-import java.time.Duration;
+import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 
 /**
- * A client's TCP connection to the CQL server of a node. Each request gets exactly one response, and is never retried.
- * Only for simulations, in which the caller and the stream's callbacks never run concurrently.
+ * A TCP connection to the CQL server of a node. Only for simulations, in which the caller and the stream's callbacks
+ * never run concurrently.
  */
-final class SimulatedCqlClient {
+final class CqlSocket implements CqlClient {
     private static final int STREAMS = 1 << 15;
 
-    private record Pending(ByteString frame, Duration deadline, Consumer<Response> callback) {}
+    private record Pending(ByteString frame, Consumer<CqlReply> callback) {}
 
     private final Map<Integer, Pending> pending = new LinkedHashMap<>();
     private final Pair<BoundedSourceQueue<ByteString>, UniqueKillSwitch> socket;
@@ -37,9 +36,9 @@ final class SimulatedCqlClient {
     private boolean isReady;
     private boolean isClosed;
 
-    SimulatedCqlClient(ActorSystem<?> system, String address, int port) {
+    CqlSocket(ActorSystem<?> system, InetSocketAddress server) {
         socket = Source.<ByteString>queue(STREAMS)
-                .via(Tcp.get(system).outgoingConnection(address, port))
+                .via(Tcp.get(system).outgoingConnection(server.getHostString(), server.getPort()))
                 .viaMat(KillSwitches.single(), Keep.both())
                 .map(this::onBytes)
                 .to(Sink.onComplete(done -> close(isReady ? "the connection was closed" : "cannot connect")))
@@ -47,30 +46,20 @@ final class SimulatedCqlClient {
         write(CqlFrames.startup(0));
     }
 
-    boolean isClosed() {
+    @Override
+    public boolean isClosed() {
         return isClosed;
     }
 
-    /**
-     * Sends a request as soon as the connection is ready.
-     *
-     * @param frame returns the request for a stream id
-     */
-    void send(IntFunction<ByteString> frame, Duration deadline, Consumer<Response> callback) {
+    /** Sends the statement as soon as the connection is ready. */
+    @Override
+    public void send(String cql, ConsistencyLevel level, long timestamp, Consumer<CqlReply> callback) {
         lastStream = lastStream % (STREAMS - 1) + 1;
-        var request = new Pending(frame.apply(lastStream), deadline, callback);
+        var request =
+                new Pending(CqlFrames.query(lastStream, cql, ConsistencyCodes.codeOf(level), timestamp), callback);
         pending.put(lastStream, request);
         if (isReady) {
             write(request.frame());
-        }
-    }
-
-    /** Closes the connection if a request is past its deadline, as a driver does with a defunct connection. */
-    void expire(Duration now) {
-        if (pending.values().stream().anyMatch(request -> request.deadline().compareTo(now) <= 0)) {
-            close(
-                    MeasuredRequest.CLIENT_TIMEOUT,
-                    isReady ? "no response before the client's timeout" : "cannot connect");
         }
     }
 
@@ -90,13 +79,13 @@ final class SimulatedCqlClient {
         return bytes;
     }
 
-    private void onResponse(int stream, Response response) {
+    private void onResponse(int stream, CqlReply response) {
         if (isReady) {
             var request = pending.remove(stream);
             if (request != null) {
                 request.callback().accept(response);
             }
-        } else if (response.status() == Status.OK) {
+        } else if (response.status() == CqlReply.Status.OK) {
             isReady = true;
             List.copyOf(pending.values()).forEach(request -> write(request.frame()));
         } else {
@@ -104,19 +93,12 @@ final class SimulatedCqlClient {
         }
     }
 
-    /** Closes the connection. Pending requests fail with the given reason. */
-    void close(String reason) {
-        close("connection-lost", reason);
-    }
-
-    private void close(String errorKind, String reason) {
+    @Override
+    public void close(String reason) {
         if (!isClosed) {
             isClosed = true;
             socket.second().abort(new IOException(reason));
-            var failure = Response.of(
-                    isReady ? Status.UNKNOWN : Status.REJECTED,
-                    isReady ? errorKind : MeasuredRequest.NO_COORDINATOR,
-                    reason);
+            var failure = isReady ? CqlReply.lost(reason) : CqlReply.notSent(reason);
             var failed = List.copyOf(pending.values());
             pending.clear();
             failed.forEach(request -> request.callback().accept(failure));

@@ -1,0 +1,66 @@
+package io.ringsim.scenario.fault;
+
+import io.ringsim.input.Problems;
+import io.ringsim.yaml.Yaml;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** Translates the spellings of steps that were merged into others, and warns of each with its new form. */
+public final class OldSpellings {
+    private final Map<String, Yaml.Entry> keys;
+    private final Problems problems;
+
+    private OldSpellings(Yaml.Mapping step, Problems problems) {
+        this.keys = new LinkedHashMap<>(step.entries());
+        this.problems = problems;
+    }
+
+    /** Returns a step in its current spelling. */
+    public static Yaml translate(Yaml written, Problems problems) {
+        if (!(written instanceof Yaml.Mapping step)) {
+            return written;
+        }
+        var old = new OldSpellings(step, problems);
+        old.translate();
+        return new Yaml.Mapping(step.place(), old.keys);
+    }
+
+    private void translate() {
+        if (is("fault", "restart")) {
+            rename("fault", "do", "do: start", value -> word(value, Start.NAME));
+        }
+        if (is("fault", "partition")) {
+            rename(
+                    "host",
+                    "between",
+                    "between: [HOSTS, all]",
+                    side -> new Yaml.Sequence(side.place(), List.of(side, word(side, "all"))));
+        } else if (is("do", "replace")) {
+            rename("host", "dead", "dead:", value -> value);
+        } else if (keys.containsKey("do") || Faults.shapes().keySet().stream().anyMatch(name -> is("fault", name))) {
+            rename("host", "node", "node:", value -> value);
+            rename("via", "node", "node:", value -> value);
+        }
+    }
+
+    private boolean is(String key, String text) {
+        var entry = keys.get(key);
+        return entry != null
+                && entry.value() instanceof Yaml.Scalar scalar
+                && scalar.text().equals(text);
+    }
+
+    private static Yaml word(Yaml like, String text) {
+        return new Yaml.Scalar(like.place(), text, false, false, false);
+    }
+
+    private void rename(String key, String newKey, String spelling, UnaryOperator<Yaml> value) {
+        var entry = keys.containsKey(newKey) ? null : keys.remove(key);
+        if (entry != null) {
+            problems.warning(entry.key(), "this use of " + key + ": is an old spelling", "use " + spelling);
+            keys.put(newKey, new Yaml.Entry(entry.key(), value.apply(entry.value())));
+        }
+    }
+}

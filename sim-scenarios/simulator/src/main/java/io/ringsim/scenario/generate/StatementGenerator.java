@@ -1,0 +1,81 @@
+package io.ringsim.scenario.generate;
+
+import io.ringsim.data.TableId;
+import io.ringsim.runtime.Randomness;
+import io.ringsim.scenario.RandomSteps;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Statement;
+import io.ringsim.scenario.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Generates schema changes, and requests to the rows of the changed tables, through random members. */
+public final class StatementGenerator {
+    /** The name of these steps in {@code operations.mix}. */
+    public static final String KIND = "schema";
+
+    private static final List<Statement.Kind> CHANGES =
+            List.of(Statement.Kind.ALTER, Statement.Kind.DROP, Statement.Kind.TRUNCATE);
+    private static final List<Statement.Kind> REQUESTS =
+            List.of(Statement.Kind.WRITE, Statement.Kind.WRITE, Statement.Kind.DELETE, Statement.Kind.READ);
+    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Duration CHANGE_GAP_MAX = Duration.ofSeconds(30);
+    private static final Duration REQUEST_GAP_MAX = Duration.ofSeconds(6);
+    private static final int KEYS = 20;
+    private static final int ROWS_MAX = 10;
+
+    private final List<RingSpec.Node> members;
+
+    /** The first table is never dropped or truncated, and the last one is created and dropped with its keyspace. */
+    private final List<TableId> tables;
+
+    private final Randomness random;
+    private final List<Step> steps = new ArrayList<>();
+
+    StatementGenerator(Scenario scenario, Randomness random) {
+        var keyspace = scenario.keyspaces().get(0).name();
+        this.members = scenario.ring().members();
+        this.tables = List.of(
+                new TableId(keyspace, "random1"), new TableId(keyspace, "random2"), new TableId("random", "random3"));
+        this.random = random;
+    }
+
+    List<Step> generate(RandomSteps settings) {
+        tables.forEach(table -> add(settings.from(), Statement.Kind.CREATE, table));
+        for (var at = after(settings.from(), CHANGE_GAP_MAX);
+                at.compareTo(settings.until()) < 0;
+                at = after(at, CHANGE_GAP_MAX)) {
+            var table = random.pick(tables);
+            for (int concurrent = random.withProbability(0.25) ? 2 : 1; concurrent > 0; concurrent--) {
+                var kind = table.equals(tables.get(0)) ? Statement.Kind.ALTER : random.pick(CHANGES);
+                add(at, kind, table);
+                if (kind == Statement.Kind.DROP) {
+                    add(after(at, REQUEST_GAP_MAX), Statement.Kind.CREATE, table);
+                }
+            }
+        }
+        for (var at = settings.from(); at.compareTo(settings.until()) < 0; at = after(at, REQUEST_GAP_MAX)) {
+            add(at, random.pick(REQUESTS), random.pick(tables));
+        }
+        return steps;
+    }
+
+    private Duration after(Duration time, Duration gapMax) {
+        return RandomChoices.between(time, time.plus(gapMax), random);
+    }
+
+    private void add(Duration at, Statement.Kind kind, TableId table) {
+        var statement = new Statement(
+                kind,
+                table,
+                table.equals(tables.get(tables.size() - 1)),
+                random.pick(members).node(),
+                kind.changesRows() ? random.nextInt(KEYS) : 0,
+                kind.changesRows() ? 1 + random.nextInt(ROWS_MAX) : 0);
+        steps.add(
+                new Step(new Step.At(at), statement, Optional.of(RETRY).filter(any -> kind == Statement.Kind.CREATE)));
+    }
+}

@@ -1,0 +1,75 @@
+package io.ringsim.sim;
+
+import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.server.DirectSession;
+import io.ringsim.cql.system.CqlClusterInfo;
+import io.ringsim.cql.type.CqlValue;
+import io.ringsim.data.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** Executes CQL on a node that has no CQL server, as an application with an embedded ring does. */
+final class DirectCqlClient implements CqlClient {
+    private static final CqlClusterInfo CLUSTER = new CqlClusterInfo("RingSim", node -> Optional.empty());
+
+    private final SimulatedRing ring;
+    private final SimulatedNode node;
+    private final List<Consumer<CqlReply>> pending = new ArrayList<>();
+
+    DirectCqlClient(SimulatedRing ring, SimulatedNode node) {
+        this.ring = ring;
+        this.node = node;
+    }
+
+    @Override
+    public void send(String cql, ConsistencyLevel level, long timestamp, Consumer<CqlReply> callback) {
+        var state = ring.peek(node).filter(any -> node.acceptsClients());
+        if (state.isEmpty()) {
+            callback.accept(CqlReply.notSent("cannot connect"));
+            return;
+        }
+        pending.add(callback);
+        var unused = new DirectSession(ring.system(), node.process(), CLUSTER, state.get())
+                .execute(
+                        cql,
+                        new DirectSession.Parameters(List.of(), level, timestamp, Integer.MAX_VALUE, Optional.empty()))
+                .whenComplete((page, failure) -> {
+                    if (pending.remove(callback)) {
+                        callback.accept(failure == null ? reply(page) : reply(failure));
+                    }
+                });
+    }
+
+    private static CqlReply reply(DirectSession.Page page) {
+        return CqlReply.of(
+                page.columns(),
+                page.rows().stream()
+                        .map(row -> row.stream()
+                                .map(value -> value instanceof CqlValue.Scalar scalar ? scalar.bytes() : Bytes.EMPTY)
+                                .toList())
+                        .toList());
+    }
+
+    private static CqlReply reply(Throwable failure) {
+        var cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof CqlError error
+                ? CqlReply.error(error.response().code, error.response().message)
+                : CqlReply.lost(String.valueOf(cause));
+    }
+
+    @Override
+    public void close(String reason) {
+        var failed = List.copyOf(pending);
+        pending.clear();
+        failed.forEach(callback -> callback.accept(CqlReply.lost(reason)));
+    }
+
+    @Override
+    public boolean isClosed() {
+        return false;
+    }
+}

@@ -1,0 +1,24 @@
+# A host that loses power resets no connections. Its peers kept retransmitting on the old ones, at growing intervals, so
+# the restarted host heard nothing from them. It reported them unreachable, and every host marked them down.
+ringsim: 1
+name: return-after-a-power-loss
+description: The return of a host after a power loss leaves the other hosts available.
+hosts:
+  count: 4
+  seeds: 4
+  nodes: 1
+  num_tokens: 4
+  config: akka.cluster.split-brain-resolver.stable-after = 7s
+keyspaces:
+  shop:
+    replication: { class: NetworkTopologyStrategy, dc1: 3 }
+    tables:
+      orders: { rows: 10, row: 10B }
+model: { commitlog_sync: batch }
+workload: { transport: cql, clients: 2, rate: 4/s, for: 1m30s }
+timeline:
+  - { at: 15s, do: create, table: t, node: host1, name: formed }
+  - { at: 20s, fault: crash, node: host3, restart_after: 28s }
+  - { at: 21s, do: alter, table: t, node: host1, repeat: 30, every: 1s } # keeps the old connection in use
+expect:
+  - { failed_requests: 0, type: write, after: formed }

@@ -1,0 +1,289 @@
+package io.ringsim.scenario.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringsim.check.Check;
+import io.ringsim.check.CheckResult;
+import io.ringsim.fixtures.Golden;
+import io.ringsim.input.Problems;
+import io.ringsim.input.Source;
+import io.ringsim.runtime.TestTier;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.Impact;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.explain.HistoryRecorder;
+import io.ringsim.scenario.explain.KeyHistory;
+import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.file.ScenarioLock;
+import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.file.ScenarioWriter;
+import io.ringsim.scenario.log.RunListener;
+import io.ringsim.scenario.log.RunResult;
+import io.ringsim.sweep.Shrinker;
+import io.ringsim.sweep.TrialExecutor;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs scenarios on whole hosts. Select the seeds of the sweep with {@code -Dringsim.seeds=1000..2000}. */
+@Tag("agent")
+class HostsSuiteTest {
+    private static final Path SUITES =
+            Path.of(System.getProperty("ringsim.root"), "sim-scenarios/simulator/src/main/resources/suites");
+
+    private static Scenario suite(String name, String... overrides) {
+        return ScenarioReader.read(
+                Source.read(SUITES.resolve(name + ".yaml")), SUITES, List.of(overrides), new Problems());
+    }
+
+    private static Scenario parse(String text) {
+        return ScenarioReader.read(Source.of("test.yaml", text), SUITES, List.of(), new Problems());
+    }
+
+    private static RunResult run(Scenario scenario, long seed) {
+        return new RingRunner().run(scenario, seed, RunListener.SILENT);
+    }
+
+    private static RunResult.InvariantRun check(RunResult run, Check check) {
+        return run.invariants().stream()
+                .filter(any -> any.name().equals(check.title()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            alter-on-the-minority-side | SCHEMA_CHANGES_SURVIVE
+            concurrent-alters          | SCHEMA_CHANGES_SURVIVE
+            removal-is-forgotten         | MEMBERSHIP_MATCHES_OPERATIONS
+            removal-after-a-full-restart | MEMBERSHIP_MATCHES_OPERATIONS
+            departure-is-not-recorded    | MEMBERSHIP_MATCHES_OPERATIONS
+            hints-of-a-dropped-table     | READS_ARE_CONSISTENT
+            ready-before-formed          | READS_ARE_CONSISTENT
+            undeliverable-hint           | WRITES_REACH_REPLICAS
+            first-seed-loses-its-disk    | HOSTS_FORM_ONE_RING
+            leaving-host-stops           | REQUESTS_SUCCEED
+            return-after-a-power-loss    | REQUESTS_SUCCEED
+            """)
+    void aFixedDefectPassesItsCheck(String name, Check check) {
+        var run = run(suite("host-regressions/" + name), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(check(run, check).status()).isEqualTo(CheckResult.Status.PASSED);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"replacement-misses-writes", "removal-misses-writes"})
+    void quorumReadsNeedNoRepairAfterTheLossOfAHost(String name) {
+        var run = run(suite("host-regressions/" + name), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(check(run, Check.READS_ARE_CONSISTENT).examined()).isPositive();
+        assertThat(check(run, Check.READS_ARE_CONSISTENT).tolerated()).isEmpty();
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::operation)
+                .doesNotContain("repair");
+    }
+
+    static LongStream seeds() {
+        return TestTier.seedStream(2);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void hostsSurviveRandomFaultsOperationsAndSchemaChanges(long seed) {
+        var scenario = suite("hosts");
+
+        var run = run(scenario, seed);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(check(run, Check.READS_ARE_CONSISTENT).examined()).isPositive();
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theChaosSuiteRunsOnWholeHosts(long seed) {
+        var run = run(suite("chaos", "profile=ringsim", "membership=akka-cluster"), seed);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
+    @Test
+    void aRingThatReplacesAHostPassesItsChecksAndReplaysFromItsLockFile() {
+        var scenario = parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 2 }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 5, row: 9B } } }
+            model: { ring_delay: 2s }
+            workload: { transport: cql, clients: 1, rate: 3/s, mix: { writes: 50%, deletes: 20%, batches: 20% }, keys: { count: 4 } }
+            timeline:
+              - { at: 8s, do: create, table: app.t, node: host1, retry: 1s }
+              - { after: previous, do: write, table: app.t, node: host2, rows: 3 }
+              - { after: previous, do: alter, table: app.t, node: host3 }
+              - { at: 12s, fault: lose-disk, node: host2 }
+              - { at: 20s, do: replace, dead: host2, retry: 2s }
+            expect: [{ failed_requests: 0, workload: timeline }]
+            """);
+
+        var run = run(scenario, 1);
+        var replay = run(parse(ScenarioLock.text(scenario, 1)), 1);
+
+        assertThat(run.reason()).isEmpty();
+        assertThat(List.of(
+                        Check.READS_ARE_CONSISTENT,
+                        Check.WRITES_ARE_DURABLE,
+                        Check.SCHEMA_CHANGES_SURVIVE,
+                        Check.SCHEMAS_AGREE,
+                        Check.HOSTS_FORM_ONE_RING,
+                        Check.HOSTS_ARE_READY))
+                .allMatch(check -> check(run, check).status() == CheckResult.Status.PASSED);
+        assertThat(replay.traceHash()).isEqualTo(run.traceHash());
+    }
+
+    /** Bytes are conserved only in size-only tables, whose files are the only ones that can arrive corrupt just once. */
+    @Tag("full")
+    @Test
+    void everyFaultButDuplicateRunsOnWholeHostsAndSoDoesEveryCheck() {
+        var faults = run(ScenarioReader.read(Golden.resource("scenarios/hosts/every-fault.yaml")), 1);
+        var operations = run(ScenarioReader.read(Golden.resource("scenarios/hosts/every-operation.yaml")), 1);
+
+        assertThat(faults.reason() + operations.reason()).isEmpty();
+        assertThat(Faults.shapes().keySet())
+                .filteredOn(kind -> faults.faults().stream()
+                        .noneMatch(fault -> fault.fault().equals(kind) && fault.impact() != Impact.NONE))
+                .as("the kinds without an impact")
+                .containsExactlyInAnyOrder(
+                        "duplicate",
+                        "start",
+                        "heal",
+                        "wrong-clock",
+                        "drop-message",
+                        "delay-message",
+                        "duplicate-message");
+        assertThat(faults.faults())
+                .noneMatch(fault -> fault.injection() == Fault.Injection.NO_MATCH
+                        || fault.injection() == Fault.Injection.NO_TARGET);
+        assertThat(Check.values())
+                .filteredOn(check -> check(faults, check).examined()
+                                + check(operations, check).examined()
+                        == 0)
+                .isEmpty();
+    }
+
+    @Tag("full")
+    @Test
+    void aBugPlantedInWholeHostsIsExplainedAndShrunk() {
+        var runner = new RingRunner(parts -> new BuggySubsystems(Bug.LOSES_WRITES, parts));
+        var scenario = parse("""
+            ringsim: 1
+            membership: akka-cluster
+            ring: { datacenters: { dc1: { nodes: 3, num_tokens: 1 } } }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 3 }, tables: { orders: { rows: 1, row: 9B } } }
+            workload: { transport: cql, clients: 1, rate: 10/s, keys: { count: 1 }, for: 8s }
+            timeline:
+              - { at: 1s, fault: pause, node: n2, for: 1s }
+              - { at: 3s, fault: slow-disk, node: n3, factor: 2, for: 1s }
+            """);
+
+        var run = runner.run(scenario, scenario.seed(), RunListener.SILENT);
+        var recorder = new HistoryRecorder(run, "k0", "");
+        var replay = runner.run(scenario, scenario.seed(), recorder);
+        var shrunk = Shrinker.shrink(scenario, new TrialExecutor(() -> runner, 1, () -> false), progress -> {});
+
+        assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
+        assertThat(replay.traceHash()).isEqualTo(run.traceHash());
+        assertThat(recorder.history(replay).events())
+                .filteredOn(event -> event.event() == KeyHistory.Kind.LOGGED)
+                .map(event -> event.node().orElseThrow().value())
+                .contains("n1", "n2", "n3");
+        assertThat(recorder.history(replay).events())
+                .filteredOn(event -> event.event() == KeyHistory.Kind.LOGGED)
+                .allMatch(event -> event.detail().startsWith("write from")
+                        || event.detail().startsWith("hint from"));
+        assertThat(shrunk.orElseThrow().scenario().timeline()).isEmpty();
+    }
+
+    @Tag("full")
+    @Test
+    void aSlowDiskAndAModelWorkWithAHostsSection() {
+        var run = run(parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 4 }
+            model: { max_hint_window: 10s }
+            timeline:
+              - { at: 0s, do: start, node: [host1, host2, host3] }
+              - { at: 20s, do: create, table: t, node: host1 }
+              - { at: 24s, fault: slow-disk, node: host2, factor: 10, for: 20s }
+              - { at: 25s, do: write, table: t, node: host1, rows: 10 }
+            """), 1);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+    }
+
+    @Tag("full")
+    @Test
+    void aHostThatNeverBecomesReadyFailsTheRun() {
+        var runner = new RingRunner(parts -> new BuggySubsystems(Bug.NEVER_FORGIVES, parts));
+        var scenario = parse("""
+            ringsim: 1
+            hosts: { count: 3, nodes: 1, num_tokens: 1 }
+            timeline: [{ at: 20s, fault: pause, node: host2, for: 8s }]
+            expect: [{ violated: reachable peers are marked up }]
+            """);
+
+        var run = runner.run(scenario, 1, RunListener.SILENT);
+
+        assertThat(check(run, Check.HOSTS_ARE_READY).status()).isEqualTo(CheckResult.Status.FAILED);
+    }
+
+    @Tag("full")
+    @Test
+    void aRollingRestartOfHostsIsOneStepAndLosesNoRow() {
+        var scenario = parse("""
+                ringsim: 1
+                hosts: { count: 3 }
+                timeline:
+                  - { at: 0s, do: create, table: t, node: host1, retry: 2s }
+                  - { after: previous, wait: 5s, do: write, table: t, node: host1, rows: 5 }
+                  - { after: previous, do: rolling-restart, node: [host1, host2], down: 5s }
+                """);
+
+        var run = run(scenario, 1);
+
+        assertThat(parse(ScenarioWriter.write(scenario))).isEqualTo(scenario);
+        assertThat(run.reason()).isEmpty();
+        assertThat(run.steps()).extracting(RunResult.StepRun::label).endsWith("write", "rolling-restart host1 host2");
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::started)
+                .satisfies(starts ->
+                        assertThat(starts.get(1)).isEqualTo(starts.get(0)).isLessThan(starts.get(2)));
+    }
+
+    @Tag("full")
+    @Test
+    void aHostWithTwoNodesBootstrapsWithoutARestart() {
+        var run = run(parse("""
+            ringsim: 1
+            hosts: { count: 4, seeds: 3, nodes: 2, num_tokens: 2 }
+            model: { ring_delay: 2s }
+            timeline: [{ at: 15s, do: bootstrap, node: host4 }]
+            """), 42);
+
+        assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
+        assertThat(run.operations())
+                .extracting(RunResult.OperationRun::operation)
+                .containsExactly("bootstrap", "bootstrap");
+    }
+}
