@@ -1,5 +1,6 @@
 package io.ringsim.client;
 
+import io.ringsim.ring.NodeId;
 import java.util.Locale;
 import org.apiguardian.api.API;
 
@@ -75,4 +76,14 @@ public interface RequestListener {
 
     /** Called when hints or batchlog entries are discarded without being delivered. */
     default void onDiscarded(Discard reason, int count) {}
+
+    /** Called when a read asks another replica because those that it chose are late. */
+    default void onSpeculated() {}
+
+    /**
+     * Called when a coordinator stops waiting for a replica's response to a read, even if the read has succeeded without it.
+     *
+     * @param nanos the time since the request was sent
+     */
+    default void onReadExpired(NodeId coordinator, NodeId replica, long nanos) {}
 }

@@ -1,10 +1,8 @@
 package io.ringsim.coordinator;
 
-import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
-import io.ringsim.data.TableId;
-import io.ringsim.ring.Token;
+import java.util.Optional;
 
 /** Starts client reads: single-partition reads and pages of range reads. */
 final class ClientReads {
@@ -35,9 +33,10 @@ final class ClientReads {
         }
         var round = PartitionRound.first(read.query(), requests.plans().table(table));
         var token = read.query().key().token();
-        read(round, table, token, read.level(), read.ring(), client);
+        var plan = requests.plans().read(table, token, read.level(), read.ring());
+        begin(round, plan, requests.speculation(table), client);
         if (requests.shouldReadRepair()) {
-            repair(round, requests.plans().read(table, token, read.level(), read.ring()), read.ring());
+            repair(round, plan, read.ring());
         }
     }
 
@@ -47,33 +46,26 @@ final class ClientReads {
         var localDatacenter = ring.view().location(setup.self()).datacenter();
         read.ofAll(replica ->
                         !isLocal || ring.view().location(replica).datacenter().equals(localDatacenter))
-                .ifPresent(all -> begin(round, all, requests.discardingClient()));
+                .ifPresent(all -> begin(round, all, Optional.empty(), requests.discardingClient()));
     }
 
-    private void read(
+    private void begin(
             ReadRound round,
-            TableId table,
-            Token token,
-            ConsistencyLevel level,
-            Coordinator.RingSnapshot ring,
+            ReadPlan plan,
+            Optional<ReadCoordinator.Speculation> speculation,
             WaitingClient<ReadOutcome> client) {
-        var plan = requests.plans().read(table, token, level, ring);
         var unavailable = plan.unavailable();
         if (unavailable.isPresent()) {
             client.tell(unavailable.get());
             return;
         }
-        begin(round, plan, client);
-    }
-
-    private void begin(ReadRound round, ReadPlan plan, WaitingClient<ReadOutcome> client) {
         long id = requests.next();
         var timeout = setup.settings().readRequestTimeout();
         requests.begin(
                 "read-",
                 id,
-                ReadCoordinator.create(
-                        new ReadCoordinator.Setup(id, round, plan, replicas, timeout, client, requests.coordinator())));
+                ReadCoordinator.create(new ReadCoordinator.Setup(
+                        id, round, plan, replicas, timeout, speculation, client, requests.coordinator())));
     }
 
     void readRange(Coordinator.ReadRange read, WaitingClient.OnObsolete onObsolete) {
@@ -105,12 +97,8 @@ final class ClientReads {
             return;
         }
         var client = requests.<ReadOutcome>internalClient(RequestListener.Kind.RANGE, part.replyTo());
-        read(
-                RangeRound.first(query, requests.plans().table(query.table())),
-                query.table(),
-                query.range().right(),
-                part.level(),
-                part.ring(),
-                client);
+        var plan = requests.plans().read(query.table(), query.range().right(), part.level(), part.ring());
+        // As in Cassandra, a range read does not speculate.
+        begin(RangeRound.first(query, requests.plans().table(query.table())), plan, Optional.empty(), client);
     }
 }

@@ -5,11 +5,13 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.schema.Schema;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Tracks in-flight client requests. Spawns one actor per request and routes replica responses to that actor. */
@@ -23,6 +25,7 @@ final class ClientRequests {
     private final Map<Long, ActorRef<Replicas.Event>> inFlight = new TreeMap<>();
     private final Randomness random;
     private final DiscardLog discards;
+    private final ReadLatencies latencies;
     private ReplicaPlanner plans;
     private long next;
 
@@ -32,8 +35,9 @@ final class ClientRequests {
         this.clock = Clock.of(context.getSystem());
         this.random = Randomness.of(context.getSystem(), "read-repair-" + setup.self() + "-" + setup.generation());
         this.discards = new DiscardLog(setup.self(), setup.requests(), clock);
+        this.latencies = new ReadLatencies(setup, clock);
         this.plans = new ReplicaPlanner(
-                setup.self(), setup.schema(), setup.settings().acknowledgements());
+                setup.self(), setup.schema(), setup.settings().acknowledgements(), latencies.proximity());
         this.next = (long) setup.generation() << Integer.SIZE;
     }
 
@@ -51,7 +55,8 @@ final class ClientRequests {
     }
 
     void serve(Schema schema) {
-        plans = new ReplicaPlanner(setup.self(), schema, plans.acknowledgements());
+        plans = new ReplicaPlanner(setup.self(), schema, plans.acknowledgements(), plans.snitch());
+        latencies.use(schema);
     }
 
     /** Returns the current time in seconds since the epoch. */
@@ -90,6 +95,18 @@ final class ClientRequests {
 
     void ended(long request) {
         inFlight.remove(request);
+    }
+
+    void ended(Coordinator.ReadEnded read) {
+        ended(read.request());
+        latencies.add(read);
+    }
+
+    /** Returns when a partition read of the table speculates, or empty if it never does. */
+    Optional<ReadCoordinator.Speculation> speculation(TableId table) {
+        return latencies
+                .speculationDelay(table)
+                .map(delay -> new ReadCoordinator.Speculation(table, delay, setup.requests()));
     }
 
     <O extends RequestListener.Outcome> WaitingClient<O> client(

@@ -210,6 +210,15 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** Signals that a request actor has replied to its client. */
     record Ended(long request) implements Command {}
 
+    /**
+     * Signals that a read has replied to its client, and no longer waits for a replica.
+     *
+     * @param speculating the table, if the read could speculate
+     * @param nanos the time until the reply
+     */
+    record ReadEnded(long request, Optional<TableId> speculating, long nanos, List<ReadCoordinator.Timing> replicas)
+            implements Command {}
+
     /** The id of a batchlog entry stored for a peer. As a command, signals that the entry has been removed. */
     record BatchlogId(NodeId peer, long id) implements Comparable<BatchlogId>, Command {
         @Override
@@ -281,6 +290,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                 })
                 .onMessage(FromPeer.class, this::onFromPeer)
                 .onMessage(Ended.class, then(ended -> requests.ended(ended.request())))
+                .onMessage(ReadEnded.class, then(requests::ended))
                 .onMessage(ConnectionLost.class, lost -> this) // requests that are waiting for this peer will time out
                 .build();
     }

@@ -17,6 +17,7 @@ import org.apiguardian.api.API;
  * @param readRepair the background read repair settings (default: off)
  * @param acknowledgements how pending replicas count towards the consistency level (default: one more acknowledgement
  *     for each)
+ * @param routing speculative retry and the dynamic snitch (default: both, as in profile {@code ringsim})
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record CoordinatorSettings(
@@ -25,7 +26,8 @@ public record CoordinatorSettings(
         Duration rangeRequestTimeout,
         HintSettings hints,
         ReadRepair readRepair,
-        AcknowledgementRule acknowledgements) {
+        AcknowledgementRule acknowledgements,
+        ReadRouting routing) {
     /**
      * Validates the timeouts.
      *
@@ -46,7 +48,8 @@ public record CoordinatorSettings(
                 Duration.ofSeconds(10),
                 HintSettings.defaults(),
                 ReadRepair.NONE,
-                AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING);
+                AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING,
+                ReadRouting.defaults(ReadRouting.Speculation.BOUNDED));
     }
 
     /**
@@ -55,42 +58,60 @@ public record CoordinatorSettings(
      * @throws IllegalArgumentException if the timeout is zero or negative
      */
     public CoordinatorSettings withTimeout(Duration timeout) {
-        return new CoordinatorSettings(timeout, timeout, timeout, hints, readRepair, acknowledgements);
+        return new CoordinatorSettings(timeout, timeout, timeout, hints, readRepair, acknowledgements, routing);
     }
 
     /** {@return a copy with the given timeout for writes, which must be positive} */
     public CoordinatorSettings withWriteTimeout(Duration timeout) {
         return new CoordinatorSettings(
-                timeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, acknowledgements);
+                timeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, acknowledgements, routing);
     }
 
     /** {@return a copy with the given timeout for reads, which must be positive} */
     public CoordinatorSettings withReadTimeout(Duration timeout) {
         return new CoordinatorSettings(
-                writeRequestTimeout, timeout, rangeRequestTimeout, hints, readRepair, acknowledgements);
+                writeRequestTimeout, timeout, rangeRequestTimeout, hints, readRepair, acknowledgements, routing);
     }
 
     /** {@return a copy with the given timeout for range reads, which must be positive} */
     public CoordinatorSettings withRangeTimeout(Duration timeout) {
         return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, timeout, hints, readRepair, acknowledgements);
+                writeRequestTimeout, readRequestTimeout, timeout, hints, readRepair, acknowledgements, routing);
     }
 
     /** {@return a copy with the given hinted handoff settings} */
     public CoordinatorSettings with(HintSettings other) {
         return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, other, readRepair, acknowledgements);
+                writeRequestTimeout,
+                readRequestTimeout,
+                rangeRequestTimeout,
+                other,
+                readRepair,
+                acknowledgements,
+                routing);
     }
 
     /** {@return a copy with the given background read repair settings} */
     public CoordinatorSettings with(ReadRepair other) {
         return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, other, acknowledgements);
+                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, other, acknowledgements, routing);
     }
 
     /** {@return a copy with the given rule for pending replicas} */
     public CoordinatorSettings with(AcknowledgementRule other) {
         return new CoordinatorSettings(
-                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, other);
+                writeRequestTimeout, readRequestTimeout, rangeRequestTimeout, hints, readRepair, other, routing);
+    }
+
+    /** {@return a copy with the given settings of speculative retry and the dynamic snitch} */
+    public CoordinatorSettings with(ReadRouting other) {
+        return new CoordinatorSettings(
+                writeRequestTimeout,
+                readRequestTimeout,
+                rangeRequestTimeout,
+                hints,
+                readRepair,
+                acknowledgements,
+                other);
     }
 }

@@ -4,23 +4,27 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.ReadOutcome.ReadFailed;
 import io.ringsim.client.ReadOutcome.ReadTimedOut;
+import io.ringsim.client.RequestListener;
 import io.ringsim.coordinator.Replicas.Answered;
 import io.ringsim.coordinator.Replicas.TimedOut;
 import io.ringsim.coordinator.StorageMessage.Mutate;
 import io.ringsim.coordinator.StorageMessage.Mutated;
 import io.ringsim.coordinator.StorageMessage.Refused;
 import io.ringsim.data.Rejection;
+import io.ringsim.data.TableId;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,11 +36,14 @@ import java.util.TreeSet;
  * the result. Reads whose replica sets overlap are therefore monotonic. The client receives exactly one outcome, within
  * the read timeout.
  *
- * <p>If a replica rejects the read, for example because its table is corrupt, the next closest replica is queried
- * instead, as long as enough replicas remain.
+ * <p>If the replicas have not responded within the table's speculation delay, one more replica is queried, and the first
+ * responses that satisfy the level count. [service/reads/AbstractReadExecutor] If a replica rejects the read, for
+ * example because its table is corrupt, the next closest replica is queried instead, as long as enough replicas remain.
  *
  * <p>As in Cassandra, each message to a peer has its own id, and only the first response to it counts. A late or
  * duplicate response is therefore never mistaken for that of a later round or repair.
+ *
+ * <p>After the outcome, the actor waits for the replicas that are late, because the dynamic snitch needs their latency.
  */
 final class ReadCoordinator {
     /**
@@ -44,6 +51,7 @@ final class ReadCoordinator {
      *
      * @param firstRound the first round, without any responses
      * @param plan the replica plan; must not be {@linkplain ReadPlan#unavailable unavailable}
+     * @param speculation empty if the read never speculates
      * @param client receives the outcome
      * @param ended notified after the client
      */
@@ -53,11 +61,22 @@ final class ReadCoordinator {
             ReadPlan plan,
             Replicas replicas,
             Duration timeout,
+            Optional<Speculation> speculation,
             WaitingClient<ReadOutcome> client,
-            ActorRef<? super Coordinator.Ended> ended) {}
+            ActorRef<? super Coordinator.ReadEnded> ended) {}
+
+    /** The time after which a read of a table asks one more replica, and the listener that counts when it does. */
+    record Speculation(TableId table, Duration delay, RequestListener listener) {}
+
+    /** The time that a replica took to respond to a read request, or for which it has not responded. */
+    record Timing(NodeId replica, long nanos, boolean hasResponded) {}
 
     /** The current replica plan, and the replicas that rejected the read with their reasons. */
     private record Progress(ReadPlan plan, SortedMap<NodeId, Rejection> refused) {
+        private Progress with(ReadPlan other) {
+            return new Progress(other, refused);
+        }
+
         private Optional<Progress> without(NodeId replica, Refused rejection) {
             if (Incarnations.isObsolete(rejection)) {
                 return Optional.empty(); // a replica that still has the incarnation would return deleted rows
@@ -68,53 +87,107 @@ final class ReadCoordinator {
         }
     }
 
-    /** A message that a peer has not responded to yet. */
-    private record Awaited(NodeId replica, long id) {}
+    /** A read request or a repair that a replica has not responded to yet. Only those of the current phase count. */
+    private record Awaited(NodeId replica, long id, boolean isRead, int phase, long sentAt) {}
+
+    /** Signals that the speculation delay has passed. */
+    private enum Speculate implements Replicas.Event {
+        INSTANCE
+    }
+
+    /** The key of the only timer, which signals first the speculation delay, and then the timeout. */
+    private static final String TIMER = "timer";
+
+    /** A repair is late after this fraction of the timeout. It may wait for an fsync, so the latency of reads is no guide. */
+    private static final int REPAIR_DELAY_DIVISOR = 10;
 
     private final ActorContext<Replicas.Event> context;
+    private final TimerScheduler<Replicas.Event> timers;
     private final Setup setup;
-    private final Deque<Awaited> awaited = new ArrayDeque<>();
+    private final Clock clock;
+    private final long started;
+    private final List<Awaited> awaited = new ArrayList<>();
+    private final List<Timing> timings = new ArrayList<>();
+    private int phase;
     private int sent;
 
-    private ReadCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
+    private ReadCoordinator(ActorContext<Replicas.Event> context, TimerScheduler<Replicas.Event> timers, Setup setup) {
         this.context = context;
+        this.timers = timers;
         this.setup = setup;
+        this.clock = setup.client().clock();
+        this.started = clock.nanos();
     }
 
     static Behavior<Replicas.Event> create(Setup setup) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startSingleTimer(TimedOut.INSTANCE, setup.timeout());
-            var progress = new Progress(setup.plan(), Collections.emptySortedMap());
-            return new ReadCoordinator(context, setup).ask(setup.firstRound(), progress);
-        }));
+        var progress = new Progress(setup.plan(), Collections.emptySortedMap());
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new ReadCoordinator(context, timers, setup).ask(setup.firstRound(), progress)));
     }
 
-    private Behavior<Replicas.Event> ask(ReadRound round, Progress progress) {
-        awaited.clear();
+    private Behavior<Replicas.Event> ask(ReadRound round, Progress before) {
+        phase++;
+        var self = setup.replicas().self();
+        // Two responses of the local store cannot be told apart, so it gets no second request while it is late.
+        boolean isStoreLate = awaited.stream().anyMatch(late -> late.isRead() && isLocal(late.replica()));
+        var progress =
+                isStoreLate ? before.plan().without(self).map(before::with).orElse(before) : before;
         var contacts = progress.plan().contacts();
         contacts.forEach(replica -> ask(replica, round));
-        return contacts.isEmpty() ? resolve(round, progress) : waiting(round, progress);
+        if (contacts.isEmpty()) {
+            return resolve(round, progress);
+        }
+        var delay = speculationDelay(progress);
+        if (delay.filter(Duration::isZero).isPresent()) {
+            return speculate(round, progress);
+        }
+        startTimer(delay);
+        return waiting(round, progress);
     }
 
     private void ask(NodeId replica, ReadRound round) {
-        setup.replicas().sendRequest(context, replica, round.request(nextId(replica)));
+        setup.replicas().sendRequest(context, replica, round.request(nextId(replica, true)));
+    }
+
+    private Optional<Duration> speculationDelay(Progress progress) {
+        return setup.speculation()
+                .filter(any -> progress.plan().spare().isPresent())
+                .map(Speculation::delay);
+    }
+
+    /** Starts the timer for the speculation, unless the timeout expires first. */
+    private void startTimer(Optional<Duration> speculationDelay) {
+        var remaining = Duration.ofNanos(Math.max(0, setup.timeout().toNanos() - (clock.nanos() - started)));
+        var delay = speculationDelay.filter(time -> time.compareTo(remaining) < 0);
+        timers.startSingleTimer(
+                TIMER, delay.isPresent() ? Speculate.INSTANCE : TimedOut.INSTANCE, delay.orElse(remaining));
     }
 
     /** Returns the id of the next message to the replica, and awaits the response. */
-    private long nextId(NodeId replica) {
-        if (isLocal(replica)) {
-            return setup.id();
-        }
-        long id = setup.id() + sent++ % ClientRequests.IDS_PER_REQUEST;
-        awaited.add(new Awaited(replica, id));
+    private long nextId(NodeId replica, boolean isRead) {
+        // The local store responds exactly once, through one adapter for reads and one for writes.
+        long id = setup.id() + (isLocal(replica) ? (isRead ? 0 : 1) : sent++ % ClientRequests.IDS_PER_REQUEST);
+        awaited.add(new Awaited(replica, id, isRead, phase, clock.nanos()));
         return id;
     }
 
-    /** Returns whether the response is the first to an awaited message. The local store responds exactly once. */
+    /** Records a response, and returns whether it is the first one to a message of the current phase. */
     private boolean accept(Answered answered) {
-        return isLocal(answered.replica())
-                || awaited.remove(
-                        new Awaited(answered.replica(), answered.answer().id()));
+        for (int i = 0; i < awaited.size(); i++) {
+            var message = awaited.get(i);
+            if (message.id() == answered.answer().id() && message.replica().equals(answered.replica())) {
+                awaited.remove(i);
+                time(message, true);
+                return message.phase() == phase;
+            }
+        }
+        return false;
+    }
+
+    private void time(Awaited message, boolean hasResponded) {
+        if (message.isRead()) {
+            timings.add(new Timing(message.replica(), clock.nanos() - message.sentAt(), hasResponded));
+        }
     }
 
     private boolean isLocal(NodeId replica) {
@@ -125,8 +198,25 @@ final class ReadCoordinator {
     private Behavior<Replicas.Event> waiting(ReadRound round, Progress progress) {
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(Answered.class, answered -> onAnswered(answered, round, progress))
+                .onMessageEquals(Speculate.INSTANCE, () -> speculate(round, progress))
                 .onMessageEquals(TimedOut.INSTANCE, () -> timedOut(round.responders()))
                 .build();
+    }
+
+    private Behavior<Replicas.Event> speculate(ReadRound round, Progress progress) {
+        startTimer(Optional.empty());
+        var spare = progress.plan().spare(); // empty if it has replaced a replica that rejected the read
+        spare.ifPresent(replica -> {
+            onSpeculation("speculating read retry on " + replica);
+            ask(replica, round);
+        });
+        return waiting(
+                round, spare.map(progress.plan()::with).map(progress::with).orElse(progress));
+    }
+
+    private void onSpeculation(String traceEvent) {
+        setup.replicas().tracing().step(traceEvent);
+        setup.speculation().orElseThrow().listener().onSpeculated();
     }
 
     private Behavior<Replicas.Event> onAnswered(Answered answered, ReadRound before, Progress progress) {
@@ -136,16 +226,17 @@ final class ReadCoordinator {
         if (answered.answer() instanceof Refused rejection) {
             return onRefused(answered.replica(), rejection, before, progress);
         }
-        if (answered.answer() instanceof Mutated) {
-            return Behaviors.same(); // late acknowledgement of a local repair from before the read was restarted
-        }
         return next(before.with(answered.replica(), answered.answer()), progress);
     }
 
     private Behavior<Replicas.Event> next(ReadRound round, Progress progress) {
-        return round.responders().size() == progress.plan().contacts().size()
-                ? resolve(round, progress)
-                : waiting(round, progress);
+        var responders = round.responders();
+        var plan = progress.plan();
+        if (!plan.requirement().isMetBy(responders)) {
+            return waiting(round, progress);
+        }
+        boolean isAnyLate = responders.size() < plan.contacts().size();
+        return resolve(round, isAnyLate ? progress.with(plan.preferring(responders)) : progress);
     }
 
     private Behavior<Replicas.Event> onRefused(NodeId replica, Refused rejection, ReadRound round, Progress progress) {
@@ -160,24 +251,29 @@ final class ReadCoordinator {
     }
 
     private Behavior<Replicas.Event> resolve(ReadRound round, Progress progress) {
-        long nowSeconds = round.nowSeconds()
-                .orElseGet(() -> Clock.of(context.getSystem()).instant().getEpochSecond());
+        long nowSeconds = round.nowSeconds().orElseGet(() -> clock.instant().getEpochSecond());
         var retry = round.shortReadRetry(nowSeconds);
         if (retry.isPresent()) {
             return ask(retry.get(), progress);
         }
         var merged = round.merge(nowSeconds, progress.plan().contacts());
+        if (merged.repairs().isEmpty()) {
+            return end(merged.outcome());
+        }
+        phase++;
         var pendingRepairs = new TreeMap<NodeId, Integer>();
         merged.repairs().forEach((replica, missing) -> {
-            missing.forEach(each -> setup.replicas().sendRequest(context, replica, new Mutate(nextId(replica), each)));
+            missing.forEach(each ->
+                    setup.replicas().sendRequest(context, replica, new Mutate(nextId(replica, false), each)));
             pendingRepairs.put(replica, missing.size());
         });
+        startTimer(speculationDelay(progress).map(any -> setup.timeout().dividedBy(REPAIR_DELAY_DIVISOR)));
         return repairing(pendingRepairs, merged.outcome(), progress);
     }
 
     /**
-     * Waits for the stale replicas to acknowledge their repairs. If a replica rejects a repair, restarts the read
-     * without that replica.
+     * Waits for the stale replicas to acknowledge their repairs. If a replica rejects a repair or is late, restarts the
+     * read with another replica.
      *
      * @param pendingRepairs the number of unacknowledged repairs for each replica
      */
@@ -188,8 +284,16 @@ final class ReadCoordinator {
         }
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(Answered.class, answered -> onRepaired(answered, pendingRepairs, outcome, progress))
+                .onMessageEquals(Speculate.INSTANCE, () -> onRepairsLate(pendingRepairs.keySet(), progress))
                 .onMessageEquals(TimedOut.INSTANCE, () -> timedOut(upToDate(pendingRepairs, progress)))
                 .build();
+    }
+
+    private Behavior<Replicas.Event> onRepairsLate(Set<NodeId> late, Progress progress) {
+        onSpeculation("speculating read retry, because the read repair of " + late + " is late");
+        var others = new ArrayList<>(progress.plan().alive());
+        others.removeAll(late);
+        return ask(setup.firstRound(), progress.with(progress.plan().preferring(others)));
     }
 
     private Behavior<Replicas.Event> onRepaired(
@@ -220,7 +324,9 @@ final class ReadCoordinator {
 
     private Behavior<Replicas.Event> timedOut(Collection<NodeId> answered) {
         var requirement = setup.plan().requirement();
-        return end(new ReadTimedOut(setup.plan().level(), requirement.received(answered), requirement.required()));
+        setup.client()
+                .tell(new ReadTimedOut(setup.plan().level(), requirement.received(answered), requirement.required()));
+        return stop(clock.nanos() - started);
     }
 
     private Behavior<Replicas.Event> failed(
@@ -234,7 +340,32 @@ final class ReadCoordinator {
 
     private Behavior<Replicas.Event> end(ReadOutcome outcome) {
         setup.client().tell(outcome);
-        setup.ended().tell(new Coordinator.Ended(setup.id()));
+        awaited.removeIf(message -> !message.isRead());
+        if (!awaited.isEmpty()) {
+            startTimer(Optional.empty());
+        }
+        return timingLateReplicas(clock.nanos() - started);
+    }
+
+    /** Waits for the replicas that have not responded in time for the outcome. */
+    private Behavior<Replicas.Event> timingLateReplicas(long latency) {
+        if (awaited.isEmpty()) {
+            return stop(latency);
+        }
+        return Behaviors.receive(Replicas.Event.class)
+                .onMessage(Answered.class, answered -> {
+                    accept(answered);
+                    return timingLateReplicas(latency);
+                })
+                .onMessageEquals(TimedOut.INSTANCE, () -> stop(latency))
+                .build();
+    }
+
+    private Behavior<Replicas.Event> stop(long latency) {
+        awaited.forEach(message -> time(message, false));
+        setup.ended()
+                .tell(new Coordinator.ReadEnded(
+                        setup.id(), setup.speculation().map(Speculation::table), latency, List.copyOf(timings)));
         return Behaviors.stopped();
     }
 }

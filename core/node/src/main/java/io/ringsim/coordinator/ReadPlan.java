@@ -9,16 +9,18 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The replica plan of a read: the closest live replicas, exactly as many as the consistency level requires. Pending
  * replicas are neither contacted nor counted.
  *
  * @param alive the live replicas
- * @param contacts the replicas to contact, closest first; all of them must respond
+ * @param contacts the replicas to contact, closest first; one more than required once the read has speculated
  */
 record ReadPlan(ConsistencyLevel level, List<NodeId> alive, List<NodeId> contacts, ConsistencyRequirement requirement) {
     ReadPlan {
@@ -60,6 +62,32 @@ record ReadPlan(ConsistencyLevel level, List<NodeId> alive, List<NodeId> contact
         return requirement.unavailable(level, remaining).isPresent()
                 ? Optional.empty()
                 : Optional.of(new ReadPlan(level, remaining, nearest(remaining, requirement), requirement));
+    }
+
+    /** Returns the closest replica that counts for the level and is no contact. EACH_QUORUM has none. [CASSANDRA-11980] */
+    Optional<NodeId> spare() {
+        if (level != ConsistencyLevel.EACH_QUORUM) {
+            for (var replica : alive) {
+                if (!contacts.contains(replica)
+                        && requirement.parts().get(0).among().contains(replica)) {
+                    return Optional.of(replica);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the plan with one more contact. */
+    ReadPlan with(NodeId spare) {
+        return new ReadPlan(
+                level, alive, Stream.concat(contacts.stream(), Stream.of(spare)).toList(), requirement);
+    }
+
+    /** Returns the plan in which the given replicas count as the closest. */
+    ReadPlan preferring(Collection<NodeId> responsive) {
+        var sorted = new ArrayList<>(alive);
+        sorted.sort(Comparator.comparing(replica -> !responsive.contains(replica)));
+        return new ReadPlan(level, sorted, nearest(sorted, requirement), requirement);
     }
 
     /** Returns a plan that contacts every live replica matching the filter, or empty if this plan already does. */

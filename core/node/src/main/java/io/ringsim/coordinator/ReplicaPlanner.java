@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Validates requests before they start, and selects the replicas that take part in them. */
-record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledgements) {
+record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledgements, Proximity snitch) {
     private static final int BATCHLOG_REPLICAS = 2;
 
     /**
@@ -136,8 +136,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     ReadPlan read(TableId table, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
-        return ReadPlan.of(
-                ring.view(), keyspace(table.keyspace()), token, level, self, Proximity.BY_LOCATION, alive(ring));
+        return ReadPlan.of(ring.view(), keyspace(table.keyspace()), token, level, self, snitch, alive(ring));
     }
 
     /** Splits the query's range into subranges that each have a single set of replicas. */

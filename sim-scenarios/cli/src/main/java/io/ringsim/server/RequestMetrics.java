@@ -8,11 +8,12 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.ringsim.client.RequestListener;
+import io.ringsim.ring.NodeId;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Records the count and the latency of client requests, and the count of discarded writes. */
+/** Records the count and the latency of client requests, their late replicas, and the count of discarded writes. */
 final class RequestMetrics implements RequestListener {
     private static final double NANOS = 1e9;
 
@@ -36,6 +37,18 @@ final class RequestMetrics implements RequestListener {
             .name("ringsim_discarded_writes_total")
             .help("Hints and batchlog entries that were discarded without being delivered, by reason")
             .labelNames("reason")
+            .withoutExemplars()
+            .build();
+
+    private final Counter speculated = Counter.builder()
+            .name("ringsim_speculative_retries_total")
+            .help("Reads that asked another replica, because those that they chose were late")
+            .withoutExemplars()
+            .build();
+    private final Counter expired = Counter.builder()
+            .name("ringsim_replica_read_timeouts_total")
+            .help("Read requests to which a replica did not respond in time, even if the read succeeded without it")
+            .labelNames("replica")
             .withoutExemplars()
             .build();
 
@@ -70,7 +83,18 @@ final class RequestMetrics implements RequestListener {
         discarded.labelValues(reason.toString()).inc(count);
     }
 
+    @Override
+    public void onSpeculated() {
+        speculated.inc();
+    }
+
+    @Override
+    public void onReadExpired(NodeId coordinator, NodeId replica, long nanos) {
+        expired.labelValues(replica.value()).inc();
+    }
+
     List<MetricSnapshot> collect() {
-        return List.of(requests.collect(), durations.collect(), discarded.collect());
+        return List.of(
+                requests.collect(), durations.collect(), discarded.collect(), speculated.collect(), expired.collect());
     }
 }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,7 @@ class DeployedRingTest {
                         .map(why -> "no host can be cut off, each time one is frozen instead: " + why)
                         .orElse("a namespace for each host, cut off by pulling its cable"));
         begin();
+        readWhileFrozen(hosts.get(2));
         var fourth = host("h4", "r1");
         hosts.add(fourth);
         fourth.start();
@@ -167,6 +170,21 @@ class DeployedRingTest {
         host.signal("STOP");
         awaitUp(others(host), 2 * NODES);
         host.signal("CONT");
+        awaitUp(hosts, 3 * NODES);
+    }
+
+    /** Speculative retry hides a frozen host from the reads of the others, before and after they mark it down. */
+    private void readWhileFrozen(TestHost frozen) throws Exception {
+        var readers = Executors.newCachedThreadPool();
+        frozen.signal("STOP");
+        var replies = readers.invokeAll(others(frozen).stream()
+                .<Callable<String>>map(host -> () -> host.tell("read 30"))
+                .toList());
+        frozen.signal("CONT");
+        readers.shutdown();
+        for (var reply : replies) {
+            assertThat(reply.get()).isEqualTo("failed []");
+        }
         awaitUp(hosts, 3 * NODES);
     }
 

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,6 +45,7 @@ import java.util.concurrent.locks.LockSupport;
  *   <li>{@code write}: writes continuously through its nodes at QUORUM, and records acknowledged writes in a file.
  *   <li>{@code pause}: pauses the writes.
  *   <li>{@code verify FILE}: reads every write in the file at QUORUM, and prints how many were found out of how many.
+ *   <li>{@code read SECONDS}: reads at QUORUM for that time, without retries, and prints the outcomes of failed reads.
  *   <li>{@code actors}: lists the actors of its nodes.
  *   <li>{@code stop}: stops the host.
  * </ul>
@@ -108,6 +110,8 @@ final class HostUnderLoad {
             return "paused " + written;
         } else if (line.equals("actors")) {
             return actors();
+        } else if (line.startsWith("read ")) {
+            return read(Duration.ofSeconds(Long.parseLong(line.substring("read ".length()))));
         }
         return verify(Path.of(line.substring("verify ".length())));
     }
@@ -215,14 +219,7 @@ final class HostUnderLoad {
     private boolean isThere(String name, int number) {
         var isThere = new AtomicBoolean();
         Wait.until("a read of " + name + " succeeds", () -> {
-            var outcome = AskPattern.<Node.Command, ReadOutcome>ask(
-                            node(number).orElseThrow(),
-                            replyTo -> new ClientCommand.Read(
-                                    PartitionQuery.all(ORDERS, key(name)), ConsistencyLevel.QUORUM, replyTo),
-                            TIMEOUT,
-                            process.system().scheduler())
-                    .toCompletableFuture()
-                    .join();
+            var outcome = read(name, number).join();
             if (outcome instanceof ReadOutcome.Found rows) {
                 isThere.set(rows.partition().rowCount() == 1
                         && rows.partition().row(0).cell(0).value().toUtf8().equals("value of " + name));
@@ -232,6 +229,29 @@ final class HostUnderLoad {
             return false;
         });
         return isThere.get();
+    }
+
+    private String read(Duration time) {
+        var reads = new ArrayList<CompletableFuture<ReadOutcome>>();
+        for (long end = System.nanoTime() + time.toNanos(); System.nanoTime() < end; ) {
+            reads.add(read("key-" + reads.size(), reads.size()));
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        return "failed "
+                + reads.stream()
+                        .map(CompletableFuture::join)
+                        .filter(outcome -> !(outcome instanceof ReadOutcome.Found))
+                        .toList();
+    }
+
+    private CompletableFuture<ReadOutcome> read(String name, int number) {
+        return AskPattern.<Node.Command, ReadOutcome>ask(
+                        node(number).orElseThrow(),
+                        replyTo -> new ClientCommand.Read(
+                                PartitionQuery.all(ORDERS, key(name)), ConsistencyLevel.QUORUM, replyTo),
+                        TIMEOUT,
+                        process.system().scheduler())
+                .toCompletableFuture();
     }
 
     private static Key key(String name) {

@@ -4,6 +4,7 @@ import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRepair;
+import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.operation.OperationSettings;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.Partitioner;
@@ -21,7 +22,7 @@ public enum Profile {
     /**
      * A deployed RingSim ring, and the default. It has the rules of Cassandra 4.1, except that the cluster layer replaces
      * gossip, that removals require a majority, that the ranges of a dead node stream from several replicas,
-     * that a write does not need a leaving replica or its successor, that token allocation accepts any number of racks, and
+     * that a write does not need a leaving replica or its successor, that reads also speculate after an outage, that token allocation accepts any number of racks, and
      * that streaming retries a corrupt file.
      */
     RINGSIM("ringsim"),
@@ -134,15 +135,17 @@ public enum Profile {
 
     /** {@return the rules and default settings of client requests, such as the hint window and read repair} */
     public CoordinatorSettings requests() {
-        var modern = CoordinatorSettings.defaults();
+        var routing = ReadRouting.defaults(ReadRouting.Speculation.UNBOUNDED);
+        var modern = CoordinatorSettings.defaults().with(routing);
         return switch (this) {
             case V0_6 ->
                 modern.with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
                         .with(modern.hints().withWindow(HintSettings.NO_WINDOW))
-                        .with(ReadRepair.ALWAYS);
-            case V2_1, V3_11 -> modern.with(ReadRepair.SOME);
+                        .with(ReadRepair.ALWAYS)
+                        .with(ReadRouting.defaults(ReadRouting.Speculation.NONE).withDynamicSnitch(false));
+            case V2_1, V3_11 -> modern.with(ReadRepair.SOME).with(routing.withBadnessThreshold(0.1));
             case V4_0, V4_1, V5_0 -> modern;
-            case RINGSIM -> modern.with(AcknowledgementRule.STAYING_REPLICAS_SUFFICE);
+            case RINGSIM -> CoordinatorSettings.defaults().with(AcknowledgementRule.STAYING_REPLICAS_SUFFICE);
         };
     }
 

@@ -10,6 +10,8 @@ import static io.ringsim.host.SettingType.TIMEOUT;
 import static io.ringsim.host.SettingType.count;
 import static io.ringsim.host.SettingType.size;
 
+import io.ringsim.coordinator.ReadRouting;
+import io.ringsim.data.SpeculativeRetry;
 import io.ringsim.host.HostSettings.Tuning;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.storage.table.CompactionSettings;
@@ -176,6 +178,35 @@ public final class SettingTable {
             (tuning, probability) -> tuning.with(
                     tuning.requests().with(tuning.requests().readRepair().withProbability(probability))));
 
+    public static final Setting<SpeculativeRetry> SPECULATIVE_RETRY = add(
+            "speculative_retry",
+            SettingType.SPECULATIVE_RETRY,
+            "When a read asks one more replica: at a percentile of the table's latency (`99p`), after a time (`50ms`), `MIN(99p,50ms)`, `MAX(99p,50ms)`, `ALWAYS` or `NONE`. A table that CQL creates has its own option.",
+            tuning -> routing(tuning).speculativeRetry(),
+            (tuning, policy) -> with(tuning, routing(tuning).with(policy)),
+            (profile, policy) -> checkSpeculation(profile));
+
+    public static final Setting<Boolean> DYNAMIC_SNITCH = add(
+            "dynamic_snitch",
+            FLAG,
+            "Whether reads avoid replicas that have recently been slow.",
+            tuning -> routing(tuning).dynamicSnitch(),
+            (tuning, isEnabled) -> with(tuning, routing(tuning).withDynamicSnitch(isEnabled)));
+
+    public static final Setting<Double> BADNESS_THRESHOLD = add(
+            "dynamic_snitch_badness_threshold",
+            SettingType.RATIO,
+            "How much slower the closest replica may be before reads avoid it. With 1, it may take twice as long.",
+            tuning -> routing(tuning).badnessThreshold(),
+            (tuning, threshold) -> with(tuning, routing(tuning).withBadnessThreshold(threshold)));
+
+    public static final Setting<Duration> SNITCH_RESET_INTERVAL = add(
+            "dynamic_snitch_reset_interval",
+            TIMEOUT,
+            "The interval at which the dynamic snitch forgets all latencies, so that reads try a slow replica again.",
+            tuning -> routing(tuning).resetInterval(),
+            (tuning, interval) -> with(tuning, routing(tuning).withResetInterval(interval)));
+
     public static final Setting<SyncMode> COMMITLOG_SYNC = add(
             "commitlog_sync",
             SYNC_MODE,
@@ -262,6 +293,20 @@ public final class SettingTable {
         if (profile.streaming().maxStreamingRetries() == 0) {
             throw new Setting.NoEffect(profile, "never retries a file", "use profile: ringsim or \"2.1\"");
         }
+    }
+
+    private static void checkSpeculation(Profile profile) {
+        if (profile.requests().routing().speculation() == ReadRouting.Speculation.NONE) {
+            throw new Setting.NoEffect(profile, "has no speculative retry", "use profile 2.1 or later");
+        }
+    }
+
+    private static ReadRouting routing(Tuning tuning) {
+        return tuning.requests().routing();
+    }
+
+    private static Tuning with(Tuning tuning, ReadRouting routing) {
+        return tuning.with(tuning.requests().with(routing));
     }
 
     private static void checkEntireSSTables(Profile profile, boolean entire) {

@@ -2,6 +2,7 @@ package io.ringsim.host;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.ringsim.data.SpeculativeRetry;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.storage.engine.SyncMode;
@@ -34,6 +35,12 @@ record SettingType<T>(
 
     static final SettingType<Double> FRACTION =
             new SettingType<>("share", Units::fraction, Units::formatFraction, Config::getString);
+
+    static final SettingType<Double> RATIO = new SettingType<>(
+            "{ \"type\": \"number\", \"minimum\": 0 }", SettingType::ratio, Units::formatFraction, Config::getString);
+
+    static final SettingType<SpeculativeRetry> SPECULATIVE_RETRY =
+            new SettingType<>("{ \"type\": \"string\" }", SettingType::policy, String::valueOf, Config::getString);
 
     static final SettingType<Duration> TIME = new SettingType<>(
             "time",
@@ -97,6 +104,22 @@ record SettingType<T>(
             } catch (ConfigException | IllegalArgumentException alsoInvalid) {
                 throw asWritten;
             }
+        }
+    }
+
+    private static double ratio(String text) {
+        if (!text.matches("\\d{1,9}(\\.\\d+)?")) {
+            throw new MalformedText("'" + text + "' is not a number of at least 0", "use a value such as 0.1 or 1");
+        }
+        return Double.parseDouble(text);
+    }
+
+    private static SpeculativeRetry policy(String text) {
+        try {
+            return SpeculativeRetry.parse(text);
+        } catch (IllegalArgumentException invalid) {
+            throw new MalformedText(
+                    String.valueOf(invalid.getMessage()), "use 99p, 50ms, MIN(99p,50ms), ALWAYS or NONE");
         }
     }
 

@@ -60,4 +60,8 @@ public interface RingListener {
     /** Called before the process of a node ends by itself. It is started again. */
     @API(status = API.Status.INTERNAL)
     default void onProcessExit(Duration now, SimulatedNode node, String reason) {}
+
+    /** Called when a coordinator stops waiting for a replica that has not responded to a read request. */
+    @API(status = API.Status.INTERNAL)
+    default void onReadExpired(NodeId coordinator, NodeId replica, Duration waited) {}
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import io.ringsim.client.RequestListener;
 import io.ringsim.data.Amounts;
 import io.ringsim.gossip.GossipState;
 import io.ringsim.gossip.SimulatedMembershipLayer;
@@ -228,5 +229,10 @@ final class SharedSystem implements Deployment, Subsystems {
                 peer -> !ring.node(peer).location().datacenter().equals(here),
                 watcher);
         return ring.probes().spawnStreamer(node, setup);
+    }
+
+    @Override
+    public RequestListener requests() {
+        return ring.requests();
     }
 }

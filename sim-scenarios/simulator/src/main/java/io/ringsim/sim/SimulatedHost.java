@@ -6,7 +6,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
-import io.ringsim.client.RequestListener;
 import io.ringsim.cql.server.CqlServer;
 import io.ringsim.cql.server.Interceptor;
 import io.ringsim.host.CqlHooks;
@@ -330,7 +329,7 @@ public final class SimulatedHost implements HostDisks {
         private void start() {
             var parts = new HostParts(
                             SimulatedHost.this,
-                            RequestListener.NONE,
+                            ring.requests(),
                             hosts::tapped,
                             (node, member) -> member,
                             Interceptor.NONE)

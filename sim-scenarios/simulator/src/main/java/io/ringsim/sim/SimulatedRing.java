@@ -7,6 +7,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConsistencyLevel;
+import io.ringsim.client.RequestListener;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
@@ -973,6 +974,19 @@ public final class SimulatedRing implements AutoCloseable {
     /** Registers a listener for all future node events. */
     public void listen(RingListener listener) {
         listeners.add(listener);
+    }
+
+    /** Returns the listener for the coordinators of all nodes. */
+    RequestListener requests() {
+        return new RequestListener() {
+            @Override
+            public void onCompleted(Kind kind, Result result, long nanos) {}
+
+            @Override
+            public void onReadExpired(NodeId coordinator, NodeId replica, long nanos) {
+                listeners.forEach(listener -> listener.onReadExpired(coordinator, replica, Duration.ofNanos(nanos)));
+            }
+        };
     }
 
     /** {@return the virtual time since all initial members were up} */

@@ -7,6 +7,7 @@ import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.type.InvalidValueException;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.cql.type.ValueText;
+import io.ringsim.data.SpeculativeRetry;
 import io.ringsim.data.TableOptions;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -178,13 +179,22 @@ public final class TableProperties {
         return switch (name) {
             case "cdc", "incremental_backups", "allow_auto_snapshot" -> String.valueOf(parseBoolean(name, value));
             case "id" -> parse(name, SimpleType.UUID, value);
-            case "speculative_retry", "additional_write_policy" -> RetryPolicies.stored(value);
+            case "speculative_retry", "additional_write_policy" -> retryPolicy(value);
             case "memtable" -> {
                 SubOptions.require(MEMTABLES.contains(value), "Memtable configuration \"" + value + "\" not found.");
                 yield value;
             }
             default -> value;
         };
+    }
+
+    /** Cassandra's errors name {@code speculative_retry} for both options that have such a policy. */
+    private static String retryPolicy(String value) {
+        try {
+            return SpeculativeRetry.parse(value).toString();
+        } catch (IllegalArgumentException invalid) {
+            throw CqlError.config(String.valueOf(invalid.getMessage()));
+        }
     }
 
     private static SortedMap<String, String> stored(String name, SortedMap<String, String> map) {

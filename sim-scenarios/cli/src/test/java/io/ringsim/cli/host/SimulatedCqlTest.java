@@ -153,6 +153,27 @@ class SimulatedCqlTest {
     }
 
     @Test
+    void theTableOptionDecidesWhetherAReadSpeculatesAndTheTraceShowsIt() {
+        var ran = CommandResult.piped("""
+                CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
+                CREATE TABLE shop.fast (who text PRIMARY KEY) WITH speculative_retry = 'NONE';
+                CREATE TABLE shop.never (who text PRIMARY KEY);
+                ALTER TABLE shop.fast WITH speculative_retry = '50ms';
+                ALTER TABLE shop.never WITH speculative_retry = 'NONE';
+                ASK n2
+                CONSISTENCY QUORUM
+                CRASH n4
+                TRACING ON
+                SELECT * FROM shop.fast WHERE who = 'alice';
+                TRACING OFF
+                SELECT * FROM shop.never WHERE who = 'alice';
+                """, "cql", "--simulated", "bootstrap");
+
+        assertThat(ran.out()).containsOnlyOnce("speculating read retry on n6").containsOnlyOnce("(0 rows)");
+        assertThat(ran.err()).containsOnlyOnce("timed out");
+    }
+
+    @Test
     void theCachingOptionDecidesWhichCacheServesARead() {
         var ran = CommandResult.piped("""
                 CREATE KEYSPACE app WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};

@@ -12,10 +12,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
-import io.ringsim.coordinator.AcknowledgementRule;
 import io.ringsim.coordinator.CoordinatorSettings;
-import io.ringsim.coordinator.HintSettings;
-import io.ringsim.coordinator.ReadRepair;
 import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.CqlServer;
@@ -213,13 +210,9 @@ public final class EmbeddedRing implements AutoCloseable {
                 .withSegmentSize(CommitLogSettings.defaults().segmentSize());
         long memory = Math.max(MEMTABLE_BYTES_MIN, Runtime.getRuntime().maxMemory() / HEAP_FRACTION);
         // Longer timeouts than Cassandra's, because build machines are busy.
-        var requests = new CoordinatorSettings(
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(20),
-                HintSettings.defaults(),
-                ReadRepair.NONE,
-                AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING);
+        var requests = CoordinatorSettings.defaults()
+                .withTimeout(Duration.ofSeconds(10))
+                .withRangeTimeout(Duration.ofSeconds(20));
         return new HostSettings.Tuning(
                 EngineSettings.simulated().with(commitLog).withMemory(memory),
                 Profile.RINGSIM.streaming(),

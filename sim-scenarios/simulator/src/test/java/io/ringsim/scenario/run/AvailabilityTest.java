@@ -102,7 +102,7 @@ class AvailabilityTest {
 
         var partial = run(clients + "timeline: [{ at: 1s, fault: partition, between: [n1, n2], for: 20s }]");
         var stuck = run(clients + "timeline: [{ at: 1s, fault: stuck-disk, node: n1, for: 20s }]\n"
-                + "model: { commitlog_sync: batch }");
+                + "model: { commitlog_sync: batch, speculative_retry: NONE }");
 
         assertThat(result(partial, Check.REQUESTS_SUCCEED).tolerated())
                 .anyMatch(failure -> failure.anomaly().contains("healthy but marked down: n1, n2"));
@@ -152,7 +152,10 @@ class AvailabilityTest {
                 timeline: [{ at: 0s, fault: drop-message, message: VERB, for: 1m }]
                 """.replace("VERB", verb));
 
-            assertThat(run.reason()).as(verb).startsWith("requests succeed on healthy replicas: a read");
+            assertThat(run.reason())
+                    .as(verb)
+                    .startsWith("requests succeed on healthy replicas: ")
+                    .contains("a read");
         }
     }
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.client.RequestListener;
 import io.ringsim.network.Channel;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
@@ -175,5 +176,10 @@ final class BuggySubsystems implements Subsystems {
         if (inbox != null) {
             inbox.received(asked, channel.type().cast(answer));
         }
+    }
+
+    @Override
+    public RequestListener requests() {
+        return well.requests();
     }
 }

@@ -30,17 +30,25 @@ final class Assessor {
     private final SimulatedRing ring;
     private final RingHealth health;
     private final NodeTimelines timelines;
+    private final Speculations speculations;
     private final IdentityHashMap<RingView, Optional<TokenRing>> ringsAfter = new IdentityHashMap<>();
 
-    Assessor(SimulatedRing ring, RingHealth health, NodeTimelines timelines) {
+    Assessor(SimulatedRing ring, RingHealth health, NodeTimelines timelines, Speculations speculations) {
         this.ring = ring;
         this.health = health;
         this.timelines = timelines;
+        this.speculations = speculations;
     }
 
     /** Returns whether the node has been a running member without a fault from the given time until now. */
     boolean isHealthy(NodeId node, Duration since) {
         return has(node, Role.SERVING, since) && !health.isAffected(node, since);
+    }
+
+    /** Returns whether a coordinator and a replica have been healthy and connected from the given time until now. */
+    boolean areHealthy(NodeId coordinator, NodeId replica, Duration since) {
+        return isHealthy(coordinator, since)
+                && standing(timelines.statesSince(coordinator, since), replica, false, since) == Standing.HEALTHY;
     }
 
     private boolean has(NodeId node, Role role, Duration since) {
@@ -90,7 +98,12 @@ final class Assessor {
         var states = timelines.statesSince(coordinator, began);
         var datacenter = ring.node(coordinator).location().datacenter();
         var needs = new LinkedHashSet<Need>();
-        states.forEach(state -> needs.addAll(Need.of(call, placement(call, state), coordinator, datacenter)));
+        states.forEach(state -> needs.addAll(Need.of(
+                call,
+                placement(call, state),
+                coordinator,
+                datacenter,
+                speculations.delay(call, coordinator).isPresent())));
         for (var need : needs) {
             assessment.add(need, replica -> {
                 var standing = standing(states, replica, need.pending().contains(replica), began);

@@ -13,6 +13,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.check.InvariantChecks;
 import io.ringsim.scenario.check.availability.Assessment.Standing;
 import io.ringsim.scenario.log.RequestCounts;
+import io.ringsim.sim.RingListener;
 import io.ringsim.sim.RingSettings;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.storage.engine.SyncMode;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Checks that a request succeeds if its coordinator and enough replicas are up, mutually reachable and healthy. Each
@@ -35,7 +37,7 @@ import java.util.Optional;
  * <p>Some failures are tolerated although enough replicas were healthy, and each is reported: a modelled disk or link
  * was measurably too slow, Paxos requests competed, or the failure detector was wrong during a fault.
  */
-public final class AvailabilityChecker implements RequestObserver {
+public final class AvailabilityChecker implements RequestObserver, RingListener {
     /** Whether a request had to succeed and, if not, why. */
     private enum Verdict {
         REQUIRED(""),
@@ -79,7 +81,12 @@ public final class AvailabilityChecker implements RequestObserver {
     private final InvariantChecks invariants;
     private final RingHealth health;
     private final Assessor assessor;
+    private final Speculations speculations;
     private final MessageDelays delays;
+
+    /** The requests of the last read timeout, and the one before them, by their start. */
+    private final TreeMap<Duration, Sent> recent = new TreeMap<>();
+
     private final CoordinatorSettings timeouts;
     private final long syncDelayNanos;
     private final Map<Key, Contention> contention = new HashMap<>();
@@ -90,12 +97,13 @@ public final class AvailabilityChecker implements RequestObserver {
             SimulatedRing ring,
             RingSettings settings,
             RingHealth health,
-            Assessor assessor,
+            NodeTimelines timelines,
             InvariantChecks invariants) {
         this.ring = ring;
         this.invariants = invariants;
         this.health = health;
-        this.assessor = assessor;
+        this.speculations = new Speculations(settings.requests());
+        this.assessor = new Assessor(ring, health, timelines, speculations);
         this.delays = new MessageDelays(() -> ring.now().toNanos());
         this.timeouts = settings.requests();
         this.syncDelayNanos = settings.engine().sync() instanceof SyncMode.Group group
@@ -110,9 +118,9 @@ public final class AvailabilityChecker implements RequestObserver {
             RingSettings settings,
             RingHealth health,
             InvariantChecks invariants) {
-        var availability =
-                new AvailabilityChecker(ring, settings, health, new Assessor(ring, health, timelines), invariants);
+        var availability = new AvailabilityChecker(ring, settings, health, timelines, invariants);
         ring.network().observe(availability.delays);
+        ring.listen(availability);
 
         return availability;
     }
@@ -126,7 +134,29 @@ public final class AvailabilityChecker implements RequestObserver {
                 ? Optional.of(contention(call).began(ring.now()))
                 : Optional.<Contention.Round>empty();
         var sent = new Sent(call, coordinator, ring.now(), diskTimes, round, isFinalRead);
+        recent.put(ring.now(), sent);
+        Optional.ofNullable(recent.floorKey(ring.now().minus(timeouts.readRequestTimeout())))
+                .ifPresent(oldest -> recent.headMap(oldest).clear());
         return outcome -> onEnd(sent, outcome);
+    }
+
+    @Override
+    public void onEvent(Duration now, Node.Event event) {}
+
+    /** Speculative retry and the dynamic snitch hide a silent replica from the clients, so each one is judged here. */
+    @Override
+    public void onReadExpired(NodeId coordinator, NodeId replica, Duration waited) {
+        var began = ring.now().minus(waited);
+        var earlier = recent.floorEntry(began);
+        if (earlier != null
+                && waited.compareTo(timeouts.readRequestTimeout().dividedBy(2)) >= 0
+                && assessor.areHealthy(coordinator, replica, earlier.getKey())
+                && !isSlow(earlier.getValue(), coordinator, replica, waited)
+                && !isSlow(earlier.getValue(), coordinator, coordinator, waited)) {
+            var violation = replica + " did not respond to a read of " + coordinator + " (sent at "
+                    + Amounts.timestamp(began) + "), although both were healthy";
+            invariants.reportAlways(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
+        }
     }
 
     private Contention contention(ObservedRequest call) {
@@ -136,6 +166,7 @@ public final class AvailabilityChecker implements RequestObserver {
     private void onEnd(Sent sent, Optional<Outcome> outcome) {
         var result = outcome.map(Outcome::result).orElse(Result.TIMEOUT);
         var judgement = judge(sent, result, outcome.isPresent());
+        speculations.ended(sent.call(), sent.coordinator(), ring.now().minus(sent.began()));
         var verdict = judgement.verdict();
         var kind = sent.call().kind();
         if (!sent.isFinalRead()) {
@@ -214,9 +245,14 @@ public final class AvailabilityChecker implements RequestObserver {
         }
         var waited = ring.now().minus(sent.began());
         if (!isAnswered || waited.compareTo(timeouts.writeRequestTimeout()) >= 0) {
-            var measured =
-                    assessor.assess(call, sent.coordinator(), sent.began(), (from, to) -> isSlow(sent, from, to));
-            if (!measured.isRequired() || isSlow(sent, sent.coordinator(), sent.coordinator())) {
+            // A replica that is asked in place of a faulty one has only the rest of the time.
+            var available = waited.minus(speculations
+                    .delay(call, sent.coordinator())
+                    .filter(any -> !replicas.nodes(Standing.SUSPECT).isEmpty())
+                    .orElse(Duration.ZERO));
+            var measured = assessor.assess(
+                    call, sent.coordinator(), sent.began(), (from, to) -> isSlow(sent, from, to, available));
+            if (!measured.isRequired() || isSlow(sent, sent.coordinator(), sent.coordinator(), available)) {
                 boolean isRecovering = measured.nodes(Standing.OVERLOADED).isEmpty() && !measured.isRequired();
                 return new Judgement(isRecovering ? Verdict.FAULTY_REPLICA : Verdict.OVERLOAD, Optional.of(measured));
             }
@@ -226,16 +262,15 @@ public final class AvailabilityChecker implements RequestObserver {
     }
 
     /**
-     * Returns whether the measured delays of a replica's link and disk can add up to the time that the request took. The
+     * Returns whether the measured delays of a replica's link and disk can add up to the given time. The
      * disk counts twice, because the phases of a request can wait for different disks.
      */
-    private boolean isSlow(Sent sent, NodeId coordinator, NodeId replica) {
+    private boolean isSlow(Sent sent, NodeId coordinator, NodeId replica, Duration time) {
         var call = sent.call();
         double hops = (double) call.hops() * assessor.steps(call, sent.coordinator(), sent.began());
         long link = delays.longest(coordinator, replica, sent.began().toNanos());
         long disk = ring.node(replica).busyNanos() - sent.diskTimes().getOrDefault(replica, 0L);
-        return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk
-                >= ring.now().minus(sent.began()).toNanos();
+        return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk >= time.toNanos();
     }
 
     /** Describes a failed request. The details are in parentheses, which a sweep ignores when it groups failures. */

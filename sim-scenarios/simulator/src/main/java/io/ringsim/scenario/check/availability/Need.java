@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param members the current replicas, or the candidates for a batchlog entry
  * @param pending the pending replicas
  * @param spare how many nodes of the group may be unresponsive while the coordinator considers them up. A write goes to
- *     all replicas, but a read waits for those that the coordinator chose.
+ *     all replicas, but a read waits for those that the coordinator chose, and asks one more if it speculates.
  */
 record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     private static final int ANY_NUMBER = Integer.MAX_VALUE;
@@ -48,13 +48,14 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     }
 
     /** Returns the distinct needs of a request, all of which must be met. */
-    static List<Need> of(ObservedRequest call, Placement placement, NodeId coordinator, String datacenter) {
+    static List<Need> of(
+            ObservedRequest call, Placement placement, NodeId coordinator, String datacenter, boolean speculates) {
         var needs = new ArrayList<Need>();
         boolean isRead = call.kind() == RequestType.READ || call.kind() == RequestType.SCAN;
         for (var token : call.tokens(placement.view().ring())) {
             var natural = placement.natural(token);
             boolean isForwarded = call.kind() == RequestType.COUNTER && !natural.contains(coordinator);
-            int spare = isRead || isForwarded || call.kind().usesPaxos() ? 0 : ANY_NUMBER;
+            int spare = speculates ? 1 : isRead || isForwarded || call.kind().usesPaxos() ? 0 : ANY_NUMBER;
             var replicas = new Need(0, natural, isRead ? List.of() : placement.pending(token), spare);
             call.levels().forEach(level -> needs.addAll(replicas.at(level, placement, datacenter)));
         }
