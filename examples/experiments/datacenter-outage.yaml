@@ -14,8 +14,8 @@ model:
   token_allocator: random
   network: { inter_dc_latency: 40ms }
 workloads:
-  local: { datacenter: dc1, consistency: LOCAL_QUORUM, rate: 10/s, for: 3m }
-  global: { datacenter: dc1, consistency: QUORUM, rate: 10/s, for: 3m }
+  local: { datacenter: dc1, consistency: LOCAL_QUORUM, rate: 10/s, for: 3m, application_retries: 1 }
+  global: { datacenter: dc1, consistency: QUORUM, rate: 10/s, for: 3m, application_retries: 1 }
 timeline:
   - { name: outage, at: 50s, fault: partition, between: [dc1, dc2], for: 90s }
 expect:

@@ -25,6 +25,8 @@ workload:
   keys: { count: 20, spread: on-tokens }
   value: 30B
   for: 6m
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline:
   - { at: 5s, do: decommission, node: n1 }
   - { when: "n1 streams", fault: crash, node: n1, restart_after: 2s }

@@ -23,6 +23,7 @@ workload:
   retries: 0
   value: 20B
   for: 50s
+  routing: random # so that nodes also forward requests for keys that they do not own
 timeline:
   - { at: 10s, fault: crash, node: n1, restart_after: 5s }
   - { at: 11.5s, fault: crash, node: [n2, n3], restart_after: 5s }

@@ -27,6 +27,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline: []
 operations: { mix: all, from: 1s, until: 1m }
 faults: { mix: all, until: 2m }

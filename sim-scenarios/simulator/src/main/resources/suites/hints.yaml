@@ -23,6 +23,8 @@ workload:
   keys: { count: 60, spread: uniform }
   value: 30B
   for: 70s
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline:
   - { at: 10s, fault: crash, node: n3, restart_after: 50s }
   - { at: 25s, do: decommission, node: n4 }

@@ -25,6 +25,8 @@ workload:
   keys: { count: 20 }
   value: 30B
   for: 2m30s
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 operations: { mix: [all, schema], from: 15s, until: 2m }
 faults: { mix: all, from: 15s, until: 2m30s }
 expect:

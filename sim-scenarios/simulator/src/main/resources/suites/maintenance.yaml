@@ -26,6 +26,8 @@ workload:
   keys: { count: 60, spread: zipf }
   value: 30B
   for: 70s
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline:
   - { at: 10s, fault: crash, node: n3, restart_after: 15s }
   - { at: 40s, do: move, node: n2, token: 1000000000000000000 }

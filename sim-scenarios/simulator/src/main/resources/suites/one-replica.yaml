@@ -25,6 +25,8 @@ workload:
   consistency: { write: [ALL, QUORUM], read: [ONE, QUORUM] }
   value: 30B
   for: 2m
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline:
   - { at: 15s, do: bootstrap, node: n4, dc: dc1, rack: r1 }
   - { at: 50s, fault: slow-disk, node: n1, factor: 150, for: 15s }

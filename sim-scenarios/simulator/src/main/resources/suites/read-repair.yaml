@@ -24,6 +24,8 @@ workload:
   keys: { count: 60, spread: zipf }
   value: 30B
   for: 90s
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline:
   - { at: 10s, fault: crash, node: n1, restart_after: 15s }
   - { at: 40s, fault: crash, node: n3, restart_after: 15s }

@@ -23,6 +23,8 @@ workload:
   equal_timestamps: 50%
   value: 20B
   for: 1m
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline:
   - { at: 10s, fault: loss, rate: 10%, for: 15s }
   - { at: 30s, fault: crash, node: [n1, n2], restart_after: 1s }

@@ -36,6 +36,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 8s711ms, fault: slow-disk, node: n3, read: 67650B/s, write: 50738B/s, for: 2s424ms }
   - { at: 15s928ms, do: decommission, node: n3, retry: 20s }

@@ -63,6 +63,8 @@ workload:
   for: 2m
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 30s965ms, do: decommission, node: n2, retry: 20s }
   - { at: 39s699ms, do: cleanup, node: n1, retry: 20s }

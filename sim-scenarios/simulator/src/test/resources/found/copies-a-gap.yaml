@@ -35,6 +35,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 16s99ms, do: repair, node: n4, retry: 20s }
   - { at: 19s775ms, fault: hold, groups: [[n5], [n3, n4, n2, n1]], one_way: true, for: 504ms }

@@ -35,6 +35,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 3s912ms, fault: duplicate, rate: 0.013, groups: [[n1, n5], [n3, n2, n4]], one_way: true, for: 124ms }
   - { at: 13s213ms, fault: wrong-clock, node: n5, ahead: 9m20s, for: 287ms }

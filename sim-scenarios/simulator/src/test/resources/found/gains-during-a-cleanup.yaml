@@ -63,6 +63,8 @@ workload:
   for: 2m
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 3s771ms, fault: crash, node: n1 }
   - { at: 24s219ms, do: remove, node: n1, retry: 20s }

@@ -63,6 +63,8 @@ workload:
   for: 2m
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 29.834s, do: cleanup, node: n4, retry: 20s }
   - { at: 30.454s, fault: corrupt-message, rate: 0.14, for: 1m29.546s }

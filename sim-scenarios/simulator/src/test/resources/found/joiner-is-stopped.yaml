@@ -35,6 +35,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 24s777ms, fault: crash, node: n3 }
   - { at: 43s580ms, do: remove, node: n3, retry: 20s }

@@ -63,6 +63,8 @@ workload:
   for: 2m
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 1s521ms, fault: crash, node: n1 }
   - { at: 5s486ms, fault: loss, rate: 0.0018, for: 1s536ms }

@@ -35,6 +35,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 26s891ms, fault: loss, rate: 0.017, for: 312ms }
   - { at: 27s401ms, fault: crash, node: n3 }

@@ -36,6 +36,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 1s173ms, fault: wrong-clock, node: n4, ahead: 17s, for: 1s160ms }
   - { at: 7s62ms, do: repair, node: n4, retry: 20s }

@@ -35,6 +35,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 14s486ms, do: decommission, node: n1, retry: 20s }
   - { at: 15s365ms, fault: hold, groups: [[n1, n3, n4], [n2]], for: 14s469ms }

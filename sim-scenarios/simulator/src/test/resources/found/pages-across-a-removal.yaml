@@ -62,6 +62,8 @@ workload:
   for: 2m
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 10s668ms, fault: partition, groups: [[n3, n4], [n1, n2]], one_way: true, for: 769ms }
   - { at: 13s903ms, fault: crash, node: n3 }

@@ -63,6 +63,8 @@ workload:
   for: 2m
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 23s145ms, fault: crash, node: n4, restart_after: 17s253ms }
   - { at: 29s646ms, fault: crash, node: n2 }

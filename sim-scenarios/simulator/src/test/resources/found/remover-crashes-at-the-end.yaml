@@ -35,6 +35,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 23s799ms, fault: wrong-clock, node: n3, behind: 1m4s, for: 455ms }
   - { at: 30s167ms, fault: crash, node: n1 }

@@ -36,6 +36,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 11s754ms, fault: pause, node: n4, for: 155ms }
   - { at: 17s111ms, fault: crash, node: n1 }

@@ -35,6 +35,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 6s291ms, fault: crash, node: n1 }
   - { at: 7s538ms, do: replace, node: n5, dead: n1, retry: 20s }

@@ -36,6 +36,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 2s784ms, do: cleanup, node: n1, retry: 20s }
   - { at: 10s754ms, fault: crash, node: n3 }

@@ -71,6 +71,8 @@ workload:
   for: 1m30s
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 12.158s, fault: crash, node: n6 }
   - { at: 14.14s, do: cleanup, node: n1, retry: 20s }

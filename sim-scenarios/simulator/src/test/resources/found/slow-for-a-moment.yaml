@@ -62,6 +62,8 @@ workload:
   for: 2m
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 12s444ms, do: decommission, node: n4, retry: 20s }
   - { at: 25s586ms, fault: pause, node: n4, for: 4s75ms }

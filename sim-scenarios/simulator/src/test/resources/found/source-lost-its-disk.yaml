@@ -63,6 +63,8 @@ workload:
   for: 2m
   requests: 100000
   arrivals: closed
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 34s935ms, do: cleanup, node: n1, retry: 20s }
   - { at: 38s546ms, fault: corrupt-message, rate: 0.096, for: 1m21s454ms }

@@ -36,6 +36,8 @@ workload:
   keys: { count: 12, spread: on-tokens }
   value: 30B
   for: 2m
+  routing: random
+  application_retries: 1
 timeline:
   - { at: 14s35ms, do: cleanup, node: n3, retry: 20s }
   - { at: 18s757ms, fault: slow-disk, node: n2, read: 349525B/s, write: 256KiB/s, for: 6s388ms }

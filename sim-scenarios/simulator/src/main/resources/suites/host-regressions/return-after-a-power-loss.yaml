@@ -15,7 +15,7 @@ keyspaces:
     tables:
       orders: { rows: 10, row: 10B }
 model: { commitlog_sync: batch }
-workload: { transport: cql, clients: 2, rate: 4/s, for: 1m30s }
+workload: { transport: cql, clients: 2, rate: 4/s, for: 1m30s, routing: random, application_retries: 1 }
 timeline:
   - { at: 15s, do: create, table: t, node: host1, name: formed }
   - { at: 20s, fault: crash, node: host3, restart_after: 28s }

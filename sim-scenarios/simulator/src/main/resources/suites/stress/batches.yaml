@@ -22,6 +22,7 @@ workload:
   retries: 0
   value: 20B
   for: 1m
+  routing: random # so that nodes also forward requests for keys that they do not own
 timeline: []
 faults: { mix: [crash], until: 2m, pace: { every: 8s, shortest: 1s, longest: 1m } }
 expect:

@@ -23,6 +23,8 @@ workload:
   keys: { count: 40 }
   value: 200B
   for: 1m
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline: []
 faults: { mix: [crash, disk-full, stuck-disk, hung-disk], until: 1m, pace: { every: 2s, shortest: 200ms, longest: 5s } }
 expect:

@@ -26,6 +26,8 @@ workload:
   consistency: ONE
   value: 20B
   for: 100s
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline: []
 operations: { mix: [bootstrap], from: 1s, until: 10s }
 faults: { mix: [crash], until: 3m, pace: { every: 12s, shortest: 2s, longest: 1m } }

@@ -24,6 +24,8 @@ workload:
   keys: { count: 2 }
   value: 20B
   for: 20s
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline: []
 faults: { mix: [partition, hold, loss, delay], until: 20s, pace: { every: 1s, shortest: 200ms, longest: 4s } }
 expect:

@@ -27,6 +27,8 @@ workload:
   consistency: ONE
   value: 20B
   for: 40s
+  routing: random # so that nodes also forward requests for keys that they do not own
+  application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline:
   - { at: 42s, do: repair, node: n2, retry: 3s }
 faults: { mix: [crash, partition], until: 2m, pace: { every: 6s, shortest: 1s, longest: 15s } }

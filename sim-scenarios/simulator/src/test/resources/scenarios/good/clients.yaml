@@ -13,7 +13,10 @@ workload:
   keys: { count: 20, spread: on-tokens }
   consistency: { write: [QUORUM, ALL], read: QUORUM }
   timeout: 8s
+  routing: token
+  coordinators: [n1, n2, n4]
   retries: 2
+  application_retries: 1
   equal_timestamps: 5%
   value: 1KiB
   for: 2m

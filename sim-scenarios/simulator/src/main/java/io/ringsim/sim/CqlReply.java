@@ -60,6 +60,6 @@ public record CqlReply(Status status, String errorKind, String error, List<Strin
     }
 
     static CqlReply lost(String reason) {
-        return failed(Status.UNKNOWN, "connection-lost", reason);
+        return failed(Status.UNKNOWN, MeasuredRequest.CONNECTION_LOST, reason);
     }
 }

@@ -6,21 +6,23 @@ import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
+import io.ringsim.client.RequestListener.Outcome;
 import io.ringsim.client.WriteOutcome;
-import io.ringsim.client.WriteType;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.node.ClientCommand;
 import io.ringsim.node.Node;
 import io.ringsim.ring.NodeId;
+import io.ringsim.workload.MeasuredRequest;
 import io.ringsim.workload.TableRequests;
+import io.ringsim.workload.TransportFailure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -36,7 +38,7 @@ final class CqlTransport {
     private static final class Exchange {
         private final Signature signature;
         private boolean hasArrived;
-        private Optional<RequestListener.Outcome> outcome = Optional.empty();
+        private Optional<Outcome> outcome = Optional.empty();
 
         private Exchange(Signature signature) {
             this.signature = signature;
@@ -71,23 +73,11 @@ final class CqlTransport {
     private void send(SimulatedNode node, ClientCommand.Read read) {
         var key = read.query().key();
         var exchange = new Exchange(new Signature(node.id(), key, true, read.level()));
-        send(node, TableRequests.cql(read.query()), exchange, reply -> {
-            var outcome = exchange.outcome.map(ReadOutcome.class::cast);
-            var found = outcome.filter(ReadOutcome.Found.class::isInstance).map(ReadOutcome.Found.class::cast);
-            read.replyTo()
-                    .tell(
-                            switch (reply.status()) {
-                                case OK ->
-                                    new ReadOutcome.Found(
-                                            TableRequests.partition(key, reply.rows()),
-                                            found.map(ReadOutcome.Found::replicas)
-                                                    .orElse(List.of()));
-                                case INVALID, REJECTED ->
-                                    outcome.filter(any -> found.isEmpty()).orElse(new NotCoordinated(reply.error()));
-                                case UNKNOWN ->
-                                    outcome.filter(any -> found.isEmpty())
-                                            .orElse(new ReadOutcome.ReadTimedOut(read.level(), 0, 1));
-                            });
+        send(node, TableRequests.cql(read.query()), exchange, read.replyTo(), reply -> {
+            var found =
+                    exchange.outcome.filter(ReadOutcome.Found.class::isInstance).map(ReadOutcome.Found.class::cast);
+            var replicas = found.map(ReadOutcome.Found::replicas).orElse(List.of());
+            return new ReadOutcome.Found(TableRequests.partition(key, reply.rows()), replicas);
         });
     }
 
@@ -99,27 +89,35 @@ final class CqlTransport {
             ActorRef<? super WriteOutcome> replyTo) {
         var cql = writes.stream().flatMap(TableRequests::cql).collect(Collectors.joining("; ", begin, "; APPLY BATCH"));
         var exchange = new Exchange(signature(node.id(), writes, level));
-        send(node, cql, exchange, reply -> {
-            var outcome = exchange.outcome.map(WriteOutcome.class::cast);
-            var written = outcome.filter(WriteOutcome.Written.class::isInstance);
-            replyTo.tell(
-                    switch (reply.status()) {
-                        case OK -> written.orElse(new WriteOutcome.Written(List.of()));
-                        case INVALID, REJECTED ->
-                            outcome.filter(any -> written.isEmpty()).orElse(new NotCoordinated(reply.error()));
-                        case UNKNOWN ->
-                            outcome.filter(any -> written.isEmpty())
-                                    .orElse(new WriteOutcome.WriteTimedOut(level, 0, 1, WriteType.SIMPLE));
-                    });
+        send(node, cql, exchange, replyTo, reply -> {
+            var written = exchange.outcome.filter(WriteOutcome.Written.class::isInstance);
+            return written.orElse(new WriteOutcome.Written(List.of()));
         });
     }
 
-    private void send(SimulatedNode node, String cql, Exchange exchange, Consumer<CqlReply> callback) {
+    /** Sends a statement. The client accepts every kind of outcome, which the type of its command does not show. */
+    private void send(
+            SimulatedNode node,
+            String cql,
+            Exchange exchange,
+            ActorRef<?> client,
+            Function<CqlReply, Outcome> success) {
         open.add(exchange);
         node.cql().send(cql, exchange.signature.level(), 0, reply -> {
             open.remove(exchange);
-            callback.accept(reply);
+            var outcome = reply.status() == CqlReply.Status.OK ? success.apply(reply) : failure(reply, exchange);
+            client.unsafeUpcast().tell(outcome);
         });
+    }
+
+    private static Outcome failure(CqlReply reply, Exchange exchange) {
+        var atCoordinator = exchange.outcome.filter(outcome -> outcome.result() != RequestListener.Result.OK);
+        if (atCoordinator.isPresent() && !reply.errorKind().equals(MeasuredRequest.CONNECTION_LOST)) {
+            return atCoordinator.get();
+        }
+        return reply.status() == CqlReply.Status.INVALID
+                ? new NotCoordinated(reply.error())
+                : new TransportFailure(reply.errorKind(), reply.status() == CqlReply.Status.UNKNOWN, reply.error());
     }
 
     private static Signature signature(NodeId coordinator, List<Mutation> writes, ConsistencyLevel level) {
@@ -146,8 +144,7 @@ final class CqlTransport {
         return command;
     }
 
-    private <T extends RequestListener.Outcome> ActorRef<? super T> tee(
-            Signature signature, ActorRef<? super T> server) {
+    private <T extends Outcome> ActorRef<? super T> tee(Signature signature, ActorRef<? super T> server) {
         for (var exchange : open) {
             if (!exchange.hasArrived && exchange.signature.equals(signature)) {
                 exchange.hasArrived = true;

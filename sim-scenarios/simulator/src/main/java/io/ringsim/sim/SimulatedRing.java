@@ -478,6 +478,7 @@ public final class SimulatedRing implements AutoCloseable {
         var held = network.hold(LinkSet.around(
                 node.sharingProcess().stream().map(SimulatedNode::id).toList()));
         var resume = deployment.pause(node);
+        node.sharingProcess().forEach(workloads::paused);
         return () -> {
             resume.run();
             held.release();
@@ -574,9 +575,11 @@ public final class SimulatedRing implements AutoCloseable {
      * Starts workload clients, which write and read while the simulation runs.
      *
      * @param workload the table, request mix and rate
-     * @throws IllegalArgumentException if the workload's table is not a row table of this ring
+     * @throws IllegalArgumentException if the workload's table is not a row table of this ring, or one of its
+     *     coordinators is not a node of this ring
      */
     public RingClients run(Workload workload) {
+        workload.policy().coordinators().forEach(this::node);
         return run(workload, List.of());
     }
 

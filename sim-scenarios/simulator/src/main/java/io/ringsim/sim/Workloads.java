@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -41,6 +43,12 @@ import java.util.stream.Stream;
  * acknowledged writes, either because of its settings or because Cassandra behaves the same way.
  */
 final class Workloads {
+    /**
+     * The time after which the Java driver closes a silent connection: {@code advanced.heartbeat.interval} plus
+     * {@code timeout}. It ignores DOWN events while a connection is open. [HeartbeatHandler; NodeStateManager]
+     */
+    private static final Duration HEARTBEAT_FAILURE = Duration.ofSeconds(30 + 5);
+
     private final SimulatedRing ring;
     private final RingSettings settings;
     private final Consumer<Guardian.Command> guardian;
@@ -50,6 +58,7 @@ final class Workloads {
     /** The nodes that have lost data of their own, and not merely missed writes. */
     private final NavigableSet<NodeId> damaged = new TreeSet<>();
 
+    private final SortedMap<NodeId, Duration> lastPaused = new TreeMap<>();
     private String lastRebuild = "";
 
     Workloads(SimulatedRing ring, RingSettings settings, Consumer<Guardian.Command> guardian) {
@@ -266,13 +275,39 @@ final class Workloads {
                 known.view(),
                 known.changes(),
                 members,
-                node.clockAhead());
+                node.clockAhead(),
+                !missesHeartbeats(node));
     }
 
     /** Called when a node's process ends, for any reason. */
     void stopped(NodeId node) {
         wasUnresponsive(node, ring.now());
         timelines.stopped(ring.now(), node);
+        disconnect(node);
+    }
+
+    /** Called when a node's process is paused. */
+    void paused(SimulatedNode node) {
+        lastPaused.put(node.id(), ring.now());
+        if (!running.isEmpty()) {
+            ring.simulation().events().schedule(HEARTBEAT_FAILURE.toNanos(), () -> {
+                if (missesHeartbeats(node)) {
+                    disconnect(node.id());
+                }
+            });
+        }
+    }
+
+    private boolean missesHeartbeats(SimulatedNode node) {
+        return node.isPaused()
+                && ring.now()
+                                .minus(lastPaused.getOrDefault(node.id(), ring.now()))
+                                .compareTo(HEARTBEAT_FAILURE)
+                        >= 0;
+    }
+
+    private void disconnect(NodeId node) {
+        running.forEach(clients -> clients.actor().tell(new Clients.Disconnected(node)));
     }
 
     /** Records that the node was unresponsive from the given time until now. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * behind its schedule takes no memory.
  */
 final class ArrivalSchedule {
-    /** The delay before a retry, and the minimum pause of a closed-loop client after a failure. */
+    /** The delay before an application retry, and the minimum pause of a closed-loop client after a failure. */
     static final Duration BACKOFF = Duration.ofMillis(100);
 
     private final Workload.Arrivals arrivals;

@@ -64,15 +64,6 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             Randomness random,
             Duration begin,
             ActorRef<? super Event> watcher) {
-        /** Returns the available coordinators of the workload's home datacenter, or all if it has none. */
-        List<Contact> homeContacts() {
-            var all = contacts.get();
-            return workload.datacenter()
-                    .map(home -> all.stream()
-                            .filter(contact -> contact.datacenter().equals(home))
-                            .toList())
-                    .orElse(all);
-        }
 
         /** Returns the datacenter under which a request is counted. */
         String datacenter(Optional<Contact> coordinator) {
@@ -107,6 +98,9 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                     && !Collections.disjoint(proof.replicas(), suspects.getOrDefault(key, List.of()));
         }
     }
+
+    /** The connections to a node have closed, so the open requests to that node will get no response. */
+    public record Disconnected(NodeId node) implements Command {}
 
     public record GetHistory(ActorRef<? super History> replyTo) implements Command {}
 
@@ -262,6 +256,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                 .onMessage(Ended.class, this::onEnded)
                 .onMessage(Completed.class, completed -> onCompleted(completed.request()))
                 .onMessage(TolerateLoss.class, this::onTolerateLoss)
+                .onMessage(Disconnected.class, this::onDisconnected)
                 .onMessage(GetHistory.class, request -> {
                     request.replyTo().tell(checker.history(setup.workload(), measured));
                     return this;
@@ -272,7 +267,7 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                 .onSignal(ChildFailed.class, failed -> {
                     throw new IllegalStateException("a client failed", failed.cause());
                 })
-                .onSignal(Terminated.class, ended -> onClientEnded())
+                .onSignal(Terminated.class, ended -> onClientEnded(ended.getRef()))
                 .build();
     }
 
@@ -298,6 +293,12 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                 .filter(key -> loss.suspects().containsKey(key))
                 .toList();
         sideClients.forEach(client -> client.tell(new SideClients.TolerateLoss(keys, loss.reason())));
+        return this;
+    }
+
+    private Behavior<Command> onDisconnected(Disconnected closed) {
+        running.forEach(client -> client.tell(new WorkloadClient.Disconnected(closed.node())));
+        sideClients.forEach(client -> client.tell(new SideClients.Disconnected(closed.node())));
         return this;
     }
 
@@ -347,7 +348,6 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
             isEnding = true;
             running.forEach(client -> client.tell(WorkloadClient.Finish.INSTANCE));
             sideClients.forEach(client -> client.tell(SideClients.Finish.INSTANCE));
-            sideClients.clear();
         }
     }
 
@@ -365,7 +365,9 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         return this;
     }
 
-    private Behavior<Command> onClientEnded() {
+    private Behavior<Command> onClientEnded(ActorRef<?> client) {
+        running.removeIf(client::equals);
+        sideClients.removeIf(client::equals);
         left--;
         return left > 0 ? this : isFinishing ? next() : isEnding ? notifyStopped() : this;
     }

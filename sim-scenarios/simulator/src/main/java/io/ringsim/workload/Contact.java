@@ -14,6 +14,7 @@ import java.util.List;
  * @param changes the number of topology changes that the view includes
  * @param members the actual current members, running or not, and the nodes that will resume a bootstrap
  * @param clockAhead the offset of the node's clock from the true time
+ * @param isConnected false if the node has been paused for so long that a heartbeat has closed its connections
  */
 public record Contact(
         NodeId node,
@@ -22,7 +23,8 @@ public record Contact(
         RingView view,
         int changes,
         List<NodeId> members,
-        Duration clockAhead) {
+        Duration clockAhead,
+        boolean isConnected) {
     /** Returns the members that are missing from the node's view, even as joining nodes. */
     List<NodeId> unknownMembers() {
         return members.stream().filter(member -> !view.knows(member)).toList();

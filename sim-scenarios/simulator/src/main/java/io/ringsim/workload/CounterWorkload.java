@@ -67,7 +67,12 @@ final class CounterWorkload implements SideWorkload {
     }
 
     @Override
-    public Ask next(RequestType type, int client, NodeId coordinator, Duration now) {
+    public Key nextKey() {
+        return key;
+    }
+
+    @Override
+    public Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now) {
         var level = SideWorkload.levelOf(type);
         var name = "counter client " + client + ", at " + level + " through " + coordinator + " at "
                 + Amounts.timestamp(now);

@@ -39,7 +39,7 @@ final class FinalReads implements RequestSource {
     }
 
     @Override
-    public Optional<WorkloadRequest> next(Duration clockAhead) {
+    public Optional<WorkloadRequest> next(IntFunction<Duration> clockAhead) {
         if (key >= keys) {
             return Optional.empty();
         }
@@ -49,8 +49,8 @@ final class FinalReads implements RequestSource {
     }
 
     @Override
-    public Optional<WorkloadRequest> retry(WorkloadRequest failed, int attempts) {
-        return attempts >= ATTEMPTS_MAX
+    public Optional<WorkloadRequest> retry(WorkloadRequest failed, int failures) {
+        return failures >= ATTEMPTS_MAX
                 ? Optional.empty()
                 : Optional.of(new WorkloadRequest.Read(failed.number(), failed.key(), ConsistencyLevel.QUORUM));
     }

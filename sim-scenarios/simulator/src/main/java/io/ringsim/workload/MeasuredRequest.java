@@ -35,10 +35,16 @@ public record MeasuredRequest(
     /** The error of a request for which no coordinator was available. */
     public static final String NO_COORDINATOR = "no-coordinator";
 
-    static String errorOf(Optional<RequestListener.Outcome> outcome) {
-        return outcome.map(RequestListener.Outcome::result)
-                .map(result -> result == RequestListener.Result.OK ? "" : result.toString())
-                .orElse(CLIENT_TIMEOUT);
+    /** The error of a request whose connection closed before the response. */
+    public static final String CONNECTION_LOST = "connection-lost";
+
+    static String errorOf(RequestListener.Outcome outcome) {
+        if (outcome instanceof TransportFailure failure) {
+            return failure.error();
+        }
+        return outcome.result() == RequestListener.Result.OK
+                ? ""
+                : outcome.result().toString();
     }
 
     /** {@return whether the request succeeded} */

@@ -95,22 +95,29 @@ final class QueueWorkload implements SideWorkload {
     }
 
     @Override
-    public Ask next(RequestType type, int client, NodeId through, Duration now) {
-        var queue = random.pick(queues);
+    public Key nextKey() {
+        return random.pick(queues).key();
+    }
+
+    @Override
+    public Ask next(RequestType type, Key partition, int client, NodeId through, Duration now) {
+        var queue = queueOf(partition).orElseThrow();
         return type.isRead() ? read(queue, through, now) : write(queue);
     }
 
     @Override
     public Optional<Violation> resume(Partition held, Duration now) {
-        return queues.stream()
-                .filter(queue -> queue.key().equals(held.key()))
-                .findFirst()
+        return queueOf(held.key())
                 .flatMap(queue -> queue.rows().resume(numbers(held)))
                 .map(violation -> new Violation(
                         violation.kind(),
                         held.key(),
                         "an inspection of the replicas of " + Clients.name(held.key()) + " at " + Amounts.timestamp(now)
                                 + " " + violation.message()));
+    }
+
+    private Optional<Queue> queueOf(Key key) {
+        return queues.stream().filter(queue -> queue.key().equals(key)).findFirst();
     }
 
     private Ask write(Queue queue) {

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
     private final RequestGenerator generator;
     private long number;
     private long current;
-    private Duration clockAhead = Duration.ZERO;
+    private IntFunction<Duration> clockAhead = key -> Duration.ZERO;
     private final List<WorkloadRequest> created = new ArrayList<>();
 
     /**
@@ -60,7 +61,7 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
     }
 
     @Override
-    public Optional<WorkloadRequest> next(Duration clockAhead) {
+    public Optional<WorkloadRequest> next(IntFunction<Duration> clockAhead) {
         if (number > maxRequests) {
             return Optional.empty();
         }
@@ -110,12 +111,12 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
 
     @Override
     public WorkloadRequest write(int key) {
-        return remember(newWrite(current, key, false, timestamp()));
+        return remember(newWrite(current, key, false, timestamp(key)));
     }
 
     @Override
     public WorkloadRequest delete(int key) {
-        return remember(newWrite(current, key, true, timestamp()));
+        return remember(newWrite(current, key, true, timestamp(key)));
     }
 
     private WorkloadRequest remember(WorkloadRequest request) {
@@ -132,9 +133,11 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
         return new Write(own, key, random.pick(workload.writeLevels()), new Version(timestamp, isDeletion, own));
     }
 
-    private long timestamp() {
+    private long timestamp(int key) {
         return ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant())
-                + (hasClock ? skewMicros : TimeUnit.NANOSECONDS.toMicros(clockAhead.toNanos()));
+                + (hasClock
+                        ? skewMicros
+                        : TimeUnit.NANOSECONDS.toMicros(clockAhead.apply(key).toNanos()));
     }
 
     /** The built-in generator, which follows {@link Workload#mix}. */
@@ -177,16 +180,19 @@ final class RandomRequests implements RequestSource, RequestGenerator.Client {
         }
 
         private Write randomWrite(long own, boolean isDeletion) {
-            previous = previous != null && random.withProbability(workload.equalTimestamps())
-                    ? newWrite(
-                            own, previous.key(), isDeletion, previous.version().timestamp())
-                    : newWrite(own, randomKey(), isDeletion, timestamp());
+            if (previous != null && random.withProbability(workload.equalTimestamps())) {
+                previous = newWrite(
+                        own, previous.key(), isDeletion, previous.version().timestamp());
+            } else {
+                int key = randomKey();
+                previous = newWrite(own, key, isDeletion, timestamp(key));
+            }
             return previous;
         }
     }
 
     @Override
-    public Optional<WorkloadRequest> retry(WorkloadRequest failed, int attempts) {
-        return attempts > workload.retries() ? Optional.empty() : Optional.of(failed);
+    public Optional<WorkloadRequest> retry(WorkloadRequest failed, int failures) {
+        return failures > workload.policy().applicationRetries() ? Optional.empty() : Optional.of(failed);
     }
 }

@@ -2,16 +2,17 @@ package io.ringsim.workload;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** The sequence of requests that one client sends. */
 interface RequestSource {
     /**
      * Returns the next request, or empty if there are no more.
      *
-     * @param clockAhead the clock offset of the coordinator that will receive the request
+     * @param clockAhead returns, for the index of a key, the clock offset of the coordinator that will receive a write
      */
-    Optional<WorkloadRequest> next(Duration clockAhead);
+    Optional<WorkloadRequest> next(IntFunction<Duration> clockAhead);
 
-    /** Returns the request to retry after the given number of failed attempts, or empty to give up. */
-    Optional<WorkloadRequest> retry(WorkloadRequest failed, int attempts);
+    /** Returns the request to send after the driver has given up the given number of times, or empty to fail. */
+    Optional<WorkloadRequest> retry(WorkloadRequest failed, int failures);
 }

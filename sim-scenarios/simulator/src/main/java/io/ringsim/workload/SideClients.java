@@ -9,8 +9,10 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestListener;
 import io.ringsim.data.Key;
+import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
+import io.ringsim.workload.ClientSession.Route;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +24,13 @@ import java.util.TreeMap;
 /**
  * The actor that runs the clients of one {@link SideWorkload}. The checks need each client's requests in sequence, so
  * a request that arrives while its client is busy waits, for at most the timeout. The wait counts towards its latency.
- * No request is retried, because not all are idempotent.
+ * A retry is a new request to the {@link SideWorkload}, whose model thus sees every attempt.
  */
 final class SideClients extends AbstractBehavior<SideClients.Command> {
     sealed interface Command {}
+
+    /** Ends the open requests to a node whose connection has closed. */
+    record Disconnected(NodeId node) implements Command {}
 
     /** Stops the clients once the requests that have arrived have ended. */
     enum Finish implements Command {
@@ -49,18 +54,19 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
      */
     private record Open(
             Active active,
+            Key key,
             SideWorkload.Ask ask,
-            Contact contact,
+            Route route,
             ActorRef<RequestListener.Outcome> replyTo,
             RequestObserver.Pending pending) {}
 
-    /** A request, which may have several pages, with the time at which its first page was sent. */
-    private record Active(int client, RequestType type, Duration arrival, Duration began) {}
+    /** A request, which may have several pages, with the time at which its last attempt began. */
+    private record Active(int client, RequestType type, Duration arrival, Duration began, int retries) {}
 
     private final TimerScheduler<Command> timers;
     private final Clients.Setup setup;
     private final SideWorkload work;
-    private final Randomness random;
+    private final ClientSession session;
     private final ActorRef<Clients.Command> counter;
     private final Clock clock;
     private final SortedMap<Integer, Open> open = new TreeMap<>();
@@ -78,7 +84,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         this.timers = timers;
         this.setup = setup;
         this.work = work;
-        this.random = random;
+        this.session = new ClientSession(setup, false, random);
         this.counter = counter;
         this.tolerated = new ToleratedAnomalies(setup.replication());
         this.clock = Clock.of(context.getSystem());
@@ -109,6 +115,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 .onMessage(Arrived.class, arrived -> startDue(arrived.client()))
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(TimedOut.class, this::onTimedOut)
+                .onMessage(Disconnected.class, closed -> onDisconnected(closed.node()))
                 .onMessage(TolerateLoss.class, forget -> {
                     forget.keys().forEach(key -> tolerated.tolerateLoss(key, forget.reason()));
                     return this;
@@ -128,21 +135,27 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     private Behavior<Command> startDue(int client) {
         var schedule = schedules.get(client - 1);
         while (schedule.isDue(now())) {
-            var active = new Active(client, work.nextType(), schedule.take(), now());
+            var active = new Active(client, work.nextType(), schedule.take(), now(), 0);
             var deadline = active.arrival().plus(setup.workload().timeout());
-            var contacts = setup.homeContacts();
+            var router = session.router();
+            var key = work.nextKey();
+            var route = router.apply(Optional.of(key));
             if (deadline.compareTo(now()) <= 0) {
                 complete(active, Optional.empty(), deadline, MeasuredRequest.CLIENT_TIMEOUT);
-            } else if (contacts.isEmpty()) {
+            } else if (route.isEmpty()) {
                 complete(active, Optional.empty(), now(), MeasuredRequest.NO_COORDINATOR);
             } else {
-                endExemptions();
-                var contact = random.pick(contacts);
-                return ask(active, contact, work.next(active.type(), client, contact.node(), now()));
+                return attempt(active, key, route.get());
             }
         }
         schedule.next().ifPresent(next -> timers.startSingleTimer(client, new Arrived(client), next.minus(now())));
         return stopIfDone();
+    }
+
+    private Behavior<Command> attempt(Active active, Key key, Route route) {
+        endExemptions();
+        var node = route.coordinator().node();
+        return ask(active, key, route, work.next(active.type(), key, active.client(), node, now()));
     }
 
     private void endExemptions() {
@@ -160,7 +173,8 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         setup.watcher().tell(new Clients.AnomalyDetected(anomaly));
     }
 
-    private Behavior<Command> ask(Active active, Contact contact, SideWorkload.Ask ask) {
+    private Behavior<Command> ask(Active active, Key key, Route route, SideWorkload.Ask ask) {
+        var contact = route.coordinator();
         int client = active.client();
         var self = getContext().getSelf();
         ActorRef<RequestListener.Outcome> replyTo = getContext().spawnAnonymous(Behaviors.receive((own, outcome) -> {
@@ -170,7 +184,8 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var command = ask.request().apply(replyTo);
         open.put(
                 client,
-                new Open(active, ask, contact, replyTo, setup.observer().onRequest(contact.node(), command, false)));
+                new Open(active, key, ask, route, replyTo, setup.observer().onRequest(contact.node(), command, false)));
+        session.addInFlight(route, 1);
         contact.actor().tell(command);
         timers.startSingleTimer(client, new TimedOut(client), setup.workload().timeout());
         return this;
@@ -187,28 +202,52 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         if (step instanceof SideWorkload.Violation violation) {
             var began = request.active().began();
             boolean isInvented = violation.kind() == Anomaly.Kind.NOT_WRITTEN;
-            report(violation, isInvented ? "" : tolerated.of(violation.key(), request.contact(), began));
+            report(
+                    violation,
+                    isInvented
+                            ? ""
+                            : tolerated.of(violation.key(), request.route().coordinator(), began));
         }
-        return proceed(request, Optional.of(answered.outcome()), step);
+        close(request, Optional.of(answered.outcome()));
+        return step instanceof SideWorkload.Ask nextPage
+                ? ask(request.active(), request.key(), request.route(), nextPage)
+                : retryOrComplete(request, answered.outcome());
     }
 
     private Behavior<Command> onTimedOut(TimedOut late) {
-        return proceed(
-                Objects.requireNonNull(open.get(late.client())), Optional.empty(), SideWorkload.Consistent.INSTANCE);
+        var request = Objects.requireNonNull(open.get(late.client()));
+        close(request, Optional.empty());
+        complete(request.active(), Optional.of(request.route().coordinator()), now(), MeasuredRequest.CLIENT_TIMEOUT);
+        return startDue(late.client());
     }
 
-    /** Continues with the request's next page, or with the client's next request. */
-    private Behavior<Command> proceed(Open request, Optional<RequestListener.Outcome> outcome, SideWorkload.Step step) {
-        var active = request.active();
-        open.remove(active.client());
-        timers.cancel(active.client());
-        request.pending().onEnd(outcome);
-        getContext().stop(request.replyTo());
-        tolerated.recordCoordinator(request.contact());
-        if (step instanceof SideWorkload.Ask next) {
-            return ask(active, request.contact(), next);
+    private Behavior<Command> onDisconnected(NodeId node) {
+        for (var request : List.copyOf(open.values())) {
+            if (request.route().coordinator().node().equals(node)) {
+                close(request, Optional.empty());
+                retryOrComplete(request, TransportFailure.CLOSED);
+            }
         }
-        complete(active, Optional.of(request.contact()), now(), MeasuredRequest.errorOf(outcome));
+        return stopIfDone();
+    }
+
+    private void close(Open request, Optional<RequestListener.Outcome> response) {
+        open.remove(request.active().client());
+        timers.cancel(request.active().client());
+        request.pending().onEnd(response);
+        getContext().stop(request.replyTo());
+        session.addInFlight(request.route(), -1);
+        tolerated.recordCoordinator(request.route().coordinator());
+    }
+
+    private Behavior<Command> retryOrComplete(Open request, RequestListener.Outcome outcome) {
+        var active = request.active();
+        var retry = session.retry(request.route(), outcome, active.type());
+        if (retry.isPresent()) {
+            var again = new Active(active.client(), active.type(), active.arrival(), now(), active.retries() + 1);
+            return attempt(again, request.key(), retry.get());
+        }
+        complete(active, Optional.of(request.route().coordinator()), now(), MeasuredRequest.errorOf(outcome));
         return startDue(active.client());
     }
 
@@ -220,7 +259,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 setup.datacenter(coordinator),
                 active.arrival(),
                 ended,
-                0,
+                active.retries(),
                 error,
                 Optional.empty());
         schedules.get(active.client() - 1).completed(measured);

@@ -25,6 +25,9 @@ interface SideWorkload {
     /** Chooses the type of the next request. The model does not change, because the request may never be sent. */
     RequestType nextType();
 
+    /** Chooses the partition of the next request. */
+    Key nextKey();
+
     static ConsistencyLevel levelOf(RequestType type) {
         return type.usesPaxos() ? ConsistencyLevel.SERIAL : ConsistencyLevel.QUORUM;
     }
@@ -35,7 +38,7 @@ interface SideWorkload {
      * @param client the client's number, starting at 1
      * @param now the virtual time since the start of the history
      */
-    Ask next(RequestType type, int client, NodeId coordinator, Duration now);
+    Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now);
 
     /**
      * Restarts the model of a key from the data on which its replicas agree, after they may have lost writes. Does

@@ -1,7 +1,6 @@
 package io.ringsim.workload;
 
 import akka.actor.typed.ActorRef;
-import io.ringsim.client.NotCoordinated;
 import io.ringsim.client.ReadOutcome;
 import io.ringsim.client.RequestListener;
 import io.ringsim.client.Unavailable;
@@ -159,6 +158,11 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
         };
     }
 
+    /** Returns the key by which a driver routes the request: that of its first statement, and none for a range read. */
+    Optional<Key> routingKey(WorkloadRequest request) {
+        return RequestType.of(request) == RequestType.SCAN ? Optional.empty() : Optional.of(keys.get(request.key()));
+    }
+
     /** Returns the replicas of the request's key according to the coordinator's ring view. */
     KnownReplicas replicas(WorkloadRequest request, Contact contact) {
         var token = keys.get(request.key()).token();
@@ -241,7 +245,7 @@ public record TableRequests(TableId table, ReplicationStrategy replication, List
         }
         boolean isPart = request instanceof Write write
                 && !write.together().isEmpty(); // other writes of the batch may have been sent
-        return !isPart && (outcome instanceof Unavailable || outcome instanceof NotCoordinated)
+        return !isPart && (outcome instanceof Unavailable || outcome.result() == RequestListener.Result.REFUSED)
                 ? new Attempt.Refused(outcome.toString())
                 : new Attempt.Indeterminate(outcome.toString());
     }

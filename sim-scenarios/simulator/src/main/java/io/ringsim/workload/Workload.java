@@ -21,8 +21,8 @@ import org.apiguardian.api.API;
  * @param keys the number and distribution of the keys
  * @param writeLevels the consistency levels from which each write picks one at random; not empty
  * @param readLevels the consistency levels from which each read picks one at random; not empty, and without ANY
- * @param timeout the time after which a client stops waiting for a response
- * @param retries the number of retries of a failed request, each on a newly chosen random coordinator
+ * @param timeout the time after which a client stops waiting for the response to one attempt
+ * @param policy how the clients choose coordinators and retry failed requests
  * @param equalTimestamps the probability that a write reuses the key and timestamp of the client's previous write, from
  *     0 to 1
  * @param valueBytes the size of each value, in bytes; at least {@link #VALUE_BYTES_MIN}
@@ -44,7 +44,7 @@ public record Workload(
         List<ConsistencyLevel> writeLevels,
         List<ConsistencyLevel> readLevels,
         Duration timeout,
-        int retries,
+        ClientPolicy policy,
         double equalTimestamps,
         int valueBytes,
         Duration duration,
@@ -142,9 +142,9 @@ public record Workload(
             throw new IllegalArgumentException(
                     "a workload name is a letter and up to 39 letters, digits, '_' or '-', but got '" + name + "'");
         }
-        if (clients < 1 || rate < 0 || retries < 0 || valueBytes < VALUE_BYTES_MIN || requests < 1) {
-            throw new IllegalArgumentException("invalid workload: " + clients + " clients, rate " + rate + ", "
-                    + retries + " retries, values of " + valueBytes + " bytes, " + requests + " requests");
+        if (clients < 1 || rate < 0 || valueBytes < VALUE_BYTES_MIN || requests < 1) {
+            throw new IllegalArgumentException("invalid workload: " + clients + " clients, rate " + rate
+                    + ", values of " + valueBytes + " bytes, " + requests + " requests");
         }
         if (transport == Transport.CQL && (generator.isPresent() || mix.scans() + mix.adds() + mix.queues() > 0)) {
             throw new IllegalArgumentException(
@@ -158,8 +158,8 @@ public record Workload(
 
     /**
      * Returns the default workload: 5 clients that send a total of 20 requests per second at QUORUM, with
-     * {@link Mix#DEFAULTS} and {@link KeyChoice#DEFAULTS}. It uses a 12 s timeout, 1 retry, 1% equal timestamps and
-     * 100-byte values, lasts at least 30 s, and sends requests at a fixed rate through all nodes.
+     * {@link Mix#DEFAULTS} and {@link KeyChoice#DEFAULTS}. It uses a 12 s timeout, {@link ClientPolicy#DEFAULTS}, 1% equal timestamps and
+     * 100-byte values, lasts at least 30 s, and sends requests at a fixed rate.
      */
     public static Workload on(TableId table) {
         return new Workload(
@@ -171,7 +171,7 @@ public record Workload(
                 List.of(ConsistencyLevel.QUORUM),
                 List.of(ConsistencyLevel.QUORUM),
                 DEFAULT_TIMEOUT,
-                1,
+                ClientPolicy.DEFAULTS,
                 0.01,
                 100,
                 Duration.ofSeconds(30),
@@ -191,7 +191,7 @@ public record Workload(
      * @throws IllegalArgumentException if a value is out of range
      */
     public Workload with(int otherClients, double otherRate) {
-        return copy(otherClients, otherRate, keys);
+        return copy(otherClients, otherRate, keys, policy);
     }
 
     /**
@@ -200,7 +200,12 @@ public record Workload(
      * @param other the number and distribution of the keys
      */
     public Workload with(KeyChoice other) {
-        return copy(clients, rate, other);
+        return copy(clients, rate, other, policy);
+    }
+
+    /** {@return a copy with the given routing and retries} */
+    public Workload with(ClientPolicy other) {
+        return copy(clients, rate, keys, other);
     }
 
     /**
@@ -224,7 +229,7 @@ public record Workload(
                 List.of(write),
                 List.of(read),
                 timeout,
-                retries,
+                policy,
                 equalTimestamps,
                 valueBytes,
                 duration,
@@ -251,7 +256,7 @@ public record Workload(
                 writeLevels,
                 readLevels,
                 timeout,
-                retries,
+                policy,
                 equalTimestamps,
                 valueBytes,
                 minimum,
@@ -349,7 +354,7 @@ public record Workload(
                 writeLevels,
                 readLevels,
                 timeout,
-                retries,
+                policy,
                 equalTimestamps,
                 valueBytes,
                 duration,
@@ -361,7 +366,7 @@ public record Workload(
                 transport);
     }
 
-    private Workload copy(int clients, double rate, KeyChoice keys) {
+    private Workload copy(int clients, double rate, KeyChoice keys, ClientPolicy policy) {
         return new Workload(
                 table,
                 clients,
@@ -371,7 +376,7 @@ public record Workload(
                 writeLevels,
                 readLevels,
                 timeout,
-                retries,
+                policy,
                 equalTimestamps,
                 valueBytes,
                 duration,

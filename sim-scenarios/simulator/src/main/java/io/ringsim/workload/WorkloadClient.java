@@ -9,9 +9,11 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.client.RequestListener;
 import io.ringsim.node.Node;
+import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.workload.Attempt.Open;
+import io.ringsim.workload.ClientSession.Route;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,11 +22,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /**
- * A client actor. It sends each request of its schedule to a random coordinator, and retries it if it fails.
+ * A client actor. It sends each request of its schedule to the coordinators that its {@link ClientSession} chooses.
  *
- * <p>Each open request has a child actor that acts as a connection. After a timeout the client replaces that actor, so
+ * <p>Each open request has a child actor that acts as a connection. After a timeout that actor is not reused, so
  * that a late response is not mistaken for another one. Requests beyond the limit of open requests wait, and fail if
  * they cannot be sent within the timeout.
  */
@@ -49,6 +52,9 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
 
     sealed interface Command {}
 
+    /** Ends the open requests to a node whose connection has closed. */
+    record Disconnected(NodeId node) implements Command {}
+
     /** Stops the client once the requests that have arrived have ended. */
     enum Finish implements Command {
         INSTANCE
@@ -66,8 +72,13 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
 
     private record Connection(int number, ActorRef<RequestListener.Outcome> replyTo) {}
 
-    /** A request that has no final outcome yet. */
-    private record Active(WorkloadRequest request, Duration arrival, int retries) {}
+    /**
+     * A request that has no final outcome yet.
+     *
+     * @param retries the number of attempts after the first
+     * @param failures how often the driver has given up on the request
+     */
+    private record Active(WorkloadRequest request, Duration arrival, int retries, int failures) {}
 
     /**
      * A message to a coordinator that is waiting for its response.
@@ -77,7 +88,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private record Sent(
             Active active,
             List<Attempt> attempts,
-            Contact coordinator,
+            Route route,
             Connection connection,
             RequestObserver.Pending pending) {}
 
@@ -85,11 +96,15 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private final Workload workload;
     private final TableRequests table;
     private final ArrivalSchedule schedule;
+    private final ClientSession session;
     private final Clock clock;
     private final TimerScheduler<Command> timers;
     private final int openMax;
     private final ArrayDeque<Connection> idle = new ArrayDeque<>();
     private final Map<Integer, Sent> sent = new TreeMap<>();
+    /** The requests that have timed out, by connection. As in the driver, they count as in flight until a response. */
+    private final Map<Integer, Sent> orphans = new TreeMap<>();
+
     private final Map<Long, Active> backingOff = new TreeMap<>();
     private int connections;
 
@@ -99,6 +114,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         this.workload = setup.shared().workload();
         this.table = setup.shared().table();
         this.schedule = setup.schedule();
+        this.session = new ClientSession(setup.shared(), isFinal(), setup.random());
         this.clock = Clock.of(context.getSystem());
         this.timers = timers;
         this.openMax = Math.max(1, Math.min(OPEN_MAX, OPEN_BYTES_MAX / workload.valueBytes()) / workload.clients());
@@ -115,6 +131,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
                 .onMessageEquals(Arrived.INSTANCE, this::startDue)
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(TimedOut.class, this::onTimedOut)
+                .onMessage(Disconnected.class, closed -> onDisconnected(closed.node()))
                 .onMessage(Retry.class, this::onRetry)
                 .onMessageEquals(Finish.INSTANCE, this::onFinish)
                 .build();
@@ -132,7 +149,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private Behavior<Command> startDue() {
         var now = now();
         while (schedule.isDue(now.minus(workload.timeout()))) {
-            take(Duration.ZERO)
+            take(key -> Duration.ZERO)
                     .ifPresent(late -> complete(
                             late,
                             Optional.empty(),
@@ -140,8 +157,12 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
                             MeasuredRequest.CLIENT_TIMEOUT));
         }
         while (schedule.isDue(now) && sent.size() + backingOff.size() < openMax) {
-            var contact = pickCoordinator();
-            take(contact.map(Contact::clockAhead).orElse(Duration.ZERO)).ifPresent(active -> attempt(active, contact));
+            var router = session.router();
+            IntFunction<Duration> clockAhead =
+                    key -> router.apply(Optional.of(table.keys().get(key)))
+                            .map(route -> route.coordinator().clockAhead())
+                            .orElse(Duration.ZERO);
+            take(clockAhead).ifPresent(active -> attempt(active, router.apply(table.routingKey(active.request()))));
         }
         if (!schedule.isDue(now) && !timers.isTimerActive(Arrived.INSTANCE)) {
             schedule.next().ifPresent(next -> timers.startSingleTimer(Arrived.INSTANCE, next.minus(now)));
@@ -149,29 +170,22 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         return schedule.isOver() && sent.isEmpty() && backingOff.isEmpty() ? Behaviors.stopped() : this;
     }
 
-    private Optional<Active> take(Duration clockAhead) {
+    private Optional<Active> take(IntFunction<Duration> clockAhead) {
         var arrival = schedule.take();
         var request = setup.requests().next(clockAhead);
         if (request.isEmpty()) {
             schedule.endAt(arrival);
         }
-        return request.map(next -> new Active(next, arrival, 0));
+        return request.map(next -> new Active(next, arrival, 0, 0));
     }
 
-    private Optional<Contact> pickCoordinator() {
-        var contacts =
-                isFinal() ? setup.shared().contacts().get() : setup.shared().homeContacts();
-        return contacts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(setup.random().pick(contacts));
-    }
-
-    private void attempt(Active active, Optional<Contact> coordinator) {
-        if (coordinator.isEmpty()) {
-            retryOrComplete(active, coordinator, MeasuredRequest.NO_COORDINATOR);
+    private void attempt(Active active, Optional<Route> chosen) {
+        if (chosen.isEmpty()) {
+            retryOrComplete(active, Optional.empty(), MeasuredRequest.NO_COORDINATOR);
             return;
         }
-        var contact = coordinator.get();
+        var route = chosen.get();
+        var contact = route.coordinator();
         var attempts = new ArrayList<>(List.of(began(setup.number(), active.request(), contact)));
         if (active.request() instanceof WorkloadRequest.Write write) {
             for (var other : write.together()) {
@@ -181,7 +195,8 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         }
         var connection = idle.isEmpty() ? connect() : idle.pop();
         long seconds = clock.instant().plus(contact.clockAhead()).getEpochSecond();
-        send(active, attempts, contact, connection, table.command(active.request(), connection.replyTo(), seconds));
+        session.addInFlight(route, 1);
+        send(active, attempts, route, connection, table.command(active.request(), connection.replyTo(), seconds));
     }
 
     private Attempt began(int client, WorkloadRequest request, Contact contact) {
@@ -208,10 +223,10 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         })));
     }
 
-    private void send(
-            Active active, List<Attempt> attempts, Contact contact, Connection connection, Node.Command command) {
+    private void send(Active active, List<Attempt> attempts, Route route, Connection connection, Node.Command command) {
+        var contact = route.coordinator();
         var pending = setup.shared().observer().onRequest(contact.node(), command, isFinal());
-        sent.put(connection.number(), new Sent(active, attempts, contact, connection, pending));
+        sent.put(connection.number(), new Sent(active, attempts, route, connection, pending));
         contact.actor().tell(command);
         timers.startSingleTimer(new TimedOut(connection.number()), workload.timeout());
     }
@@ -219,6 +234,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private Behavior<Command> onAnswered(Answered answered) {
         var open = sent.remove(answered.connection());
         if (open == null) {
+            Optional.ofNullable(orphans.remove(answered.connection())).ifPresent(this::close);
             return this;
         }
         var outcome = answered.outcome();
@@ -228,44 +244,79 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         if (nextPage.isPresent()) {
             // each page is read from the replicas in the coordinator's ring view at that time
             var coordinator = setup.shared().contacts().get().stream()
-                    .filter(now -> now.actor().equals(open.coordinator().actor()))
+                    .filter(now -> now.actor().equals(open.route().coordinator().actor()))
                     .findFirst()
-                    .orElse(open.coordinator());
-            send(open.active(), open.attempts(), coordinator, open.connection(), nextPage.get());
+                    .orElse(open.route().coordinator());
+            var route = new Route(coordinator, open.route().plan());
+            send(open.active(), open.attempts(), route, open.connection(), nextPage.get());
             return this;
         }
         timers.cancel(new TimedOut(answered.connection()));
         idle.push(open.connection());
-        return ended(
-                open,
-                table.result(request, outcome, clock.instant().getEpochSecond()),
-                MeasuredRequest.errorOf(Optional.of(outcome)));
+        session.addInFlight(open.route(), -1);
+        ended(open, outcome);
+        return startDue();
     }
 
     private Behavior<Command> onTimedOut(TimedOut late) {
         var open = Objects.requireNonNull(sent.remove(late.connection()));
         open.pending().onEnd(Optional.empty());
-        getContext().stop(open.connection().replyTo());
-        return ended(open, Attempt.ClientTimeout.INSTANCE, MeasuredRequest.CLIENT_TIMEOUT);
-    }
-
-    private Behavior<Command> ended(Sent open, Attempt.Result result, String error) {
-        for (var attempt : open.attempts()) {
-            setup.clients()
-                    .tell(new Clients.Ended(
-                            attempt.ended(now(), result), open.coordinator().view()));
-        }
-        retryOrComplete(open.active(), Optional.of(open.coordinator()), error);
+        orphans.put(late.connection(), open);
+        report(open, Attempt.ClientTimeout.INSTANCE);
+        retryOrComplete(open.active(), Optional.of(open.route().coordinator()), MeasuredRequest.CLIENT_TIMEOUT);
         return startDue();
     }
 
+    private Behavior<Command> onDisconnected(NodeId node) {
+        removeAll(orphans, node).forEach(this::close);
+        for (var open : removeAll(sent, node)) {
+            timers.cancel(new TimedOut(open.connection().number()));
+            open.pending().onEnd(Optional.empty());
+            close(open);
+            ended(open, TransportFailure.CLOSED);
+        }
+        return startDue();
+    }
+
+    private static List<Sent> removeAll(Map<Integer, Sent> requests, NodeId coordinator) {
+        var removed = requests.values().stream()
+                .filter(open -> open.route().coordinator().node().equals(coordinator))
+                .toList();
+        removed.forEach(open -> requests.remove(open.connection().number()));
+        return removed;
+    }
+
+    private void close(Sent open) {
+        session.addInFlight(open.route(), -1);
+        getContext().stop(open.connection().replyTo());
+    }
+
+    private void ended(Sent open, RequestListener.Outcome outcome) {
+        var active = open.active();
+        var request = active.request();
+        report(open, table.result(request, outcome, clock.instant().getEpochSecond()));
+        var retry = session.retry(open.route(), outcome, RequestType.of(request));
+        if (retry.isPresent()) {
+            attempt(new Active(request, active.arrival(), active.retries() + 1, active.failures()), retry);
+        } else {
+            retryOrComplete(active, Optional.of(open.route().coordinator()), MeasuredRequest.errorOf(outcome));
+        }
+    }
+
+    private void report(Sent open, Attempt.Result result) {
+        var view = open.route().coordinator().view();
+        open.attempts().forEach(attempt -> setup.clients().tell(new Clients.Ended(attempt.ended(now(), result), view)));
+    }
+
+    /** Completes a request that the driver has finished, unless it has failed and the application sends it again. */
     private void retryOrComplete(Active active, Optional<Contact> coordinator, String error) {
-        int attempts = active.retries() + 1;
+        int failures = active.failures() + 1;
         var retry = error.isEmpty()
                 ? Optional.<WorkloadRequest>empty()
-                : setup.requests().retry(active.request(), attempts);
+                : setup.requests().retry(active.request(), failures);
         if (retry.isPresent()) {
-            backingOff.put(retry.get().number(), new Active(retry.get(), active.arrival(), attempts));
+            backingOff.put(
+                    retry.get().number(), new Active(retry.get(), active.arrival(), active.retries() + 1, failures));
             timers.startSingleTimer(new Retry(retry.get().number()), ArrivalSchedule.BACKOFF);
         } else {
             complete(active, coordinator, now(), error);
@@ -273,7 +324,8 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     }
 
     private Behavior<Command> onRetry(Retry retry) {
-        attempt(Objects.requireNonNull(backingOff.remove(retry.request())), pickCoordinator());
+        var active = Objects.requireNonNull(backingOff.remove(retry.request()));
+        attempt(active, session.router().apply(table.routingKey(active.request())));
         return startDue();
     }
 

@@ -185,7 +185,8 @@ public final class ScenarioReader {
                                     + keyspace.rowTables().size())
                             .sum());
         }
-        List<Workload> workloads = new WorkloadReader(known, keyspaces, membership).readAll(keys);
+        var workloadReader = new WorkloadReader(known, keyspaces, membership);
+        List<Workload> workloads = workloadReader.readAll(keys);
         if (keys.has("workload") || keys.has("workloads")) {
             known.clients(workloads);
         }
@@ -205,6 +206,7 @@ public final class ScenarioReader {
         }
         keys.finish();
         modelReader.checkNodes(known);
+        workloadReader.checkCoordinators(known);
         checkCapacity(keys, keyspaces, model);
         modelKeys.ifPresent(
                 map -> ModelReader.checkAllocator(map, model, known.ring().partitioner()));

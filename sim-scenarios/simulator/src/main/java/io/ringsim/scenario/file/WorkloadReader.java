@@ -8,11 +8,14 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.plugin.ConfiguredPlugin;
 import io.ringsim.plugin.PluginKind;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.PluginSyntax;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.sim.MembershipKind;
+import io.ringsim.workload.ClientPolicy;
+import io.ringsim.workload.ClientPolicy.Routing;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.KeyChoice.Spread;
 import io.ringsim.workload.RequestGenerator;
@@ -23,8 +26,10 @@ import io.ringsim.yaml.YamlText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,6 +43,7 @@ final class WorkloadReader {
     private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*/\\s*s");
     private static final String NO_PAUSE = "unlimited";
     private static final int MAX_CLIENTS = 10_000;
+    private static final int MAX_RETRIES = 100;
     private static final int MAX_KEYS = 1_000_000;
     private static final int MAX_VALUE = 256 << 10;
 
@@ -46,6 +52,8 @@ final class WorkloadReader {
     private final Partitioner partitioner;
     private final List<String> datacenters;
     private final List<TableId> tables = new ArrayList<>();
+    /** The nodes that the workloads name, each with the home datacenter of its workload. */
+    private final Map<Yaml, Optional<String>> coordinators = new LinkedHashMap<>();
 
     WorkloadReader(ScenarioSymbols known, List<KeyspaceSpec> keyspaces, MembershipKind membership) {
         this.membership = membership;
@@ -98,6 +106,7 @@ final class WorkloadReader {
         var keyChoice = keys.map("keys").map(map -> keyChoice(map, base.keys())).orElse(base.keys());
         var mix = keys.map("mix").flatMap(this::mix).orElse(base.mix());
         var levels = levels(keys, base);
+        var home = keys.read("datacenter", text -> constant(text, "datacenter", datacenters, name -> name));
         var read = new Workload(
                 base.table(),
                 keys.read("clients", text -> number(text, 1, MAX_CLIENTS)).orElse(base.clients()),
@@ -107,7 +116,7 @@ final class WorkloadReader {
                 levels.get(0),
                 levels.get(1),
                 keys.read("timeout", WorkloadReader::time).orElse(base.timeout()),
-                keys.read("retries", text -> number(text, 0, 100)).orElse(base.retries()),
+                policy(keys, base.policy(), home),
                 keys.read("equal_timestamps", Units::fraction).orElse(base.equalTimestamps()),
                 keys.read("value", WorkloadReader::valueBytes).orElse(base.valueBytes()),
                 keys.read("for", Units::time).orElse(base.duration()),
@@ -115,7 +124,7 @@ final class WorkloadReader {
                         .orElse(base.requests()),
                 generator(keys),
                 base.name(),
-                keys.read("datacenter", text -> constant(text, "datacenter", datacenters, name -> name)),
+                home,
                 keys.read(
                                 "arrivals",
                                 text -> constant(
@@ -131,6 +140,49 @@ final class WorkloadReader {
         var carried = withTransport(read, keys);
         keys.finish();
         return table.map(any -> carried);
+    }
+
+    private ClientPolicy policy(Keys keys, ClientPolicy base, Optional<String> home) {
+        var nodes = keys.value("coordinators").map(list -> nodes(list, home)).orElse(List.of());
+        return new ClientPolicy(
+                keys.read("routing", text -> constant(text, "routing", List.of(Routing.values()), WorkloadReader::word))
+                        .orElse(nodes.isEmpty() ? base.routing() : Routing.RANDOM),
+                nodes,
+                keys.read("retries", text -> number(text, 0, MAX_RETRIES)).orElse(base.retries()),
+                keys.read("application_retries", text -> number(text, 0, MAX_RETRIES))
+                        .orElse(base.applicationRetries()));
+    }
+
+    private List<NodeId> nodes(Yaml value, Optional<String> home) {
+        if (value instanceof Yaml.Sequence list && list.items().isEmpty()) {
+            problems.error(value.place(), "the node list is empty", "use coordinators: [n1, n2], or remove the key");
+        }
+        var nodes = new ArrayList<NodeId>();
+        for (var item : Keys.items(value, "coordinators", problems)) {
+            Keys.read(item, "coordinators", NodeId::new, problems).ifPresent(node -> {
+                if (nodes.contains(node)) {
+                    problems.error(item.place(), node + " is listed twice", "list each node once");
+                }
+                nodes.add(node);
+                coordinators.put(item, home);
+            });
+        }
+        return nodes;
+    }
+
+    /** Reports the coordinators that no client can use. Call this after the timeline has declared its nodes. */
+    void checkCoordinators(ScenarioSymbols known) {
+        coordinators.forEach((name, home) -> {
+            var location = known.node(name, "coordinators").map(known.locations()::get);
+            if (home.isPresent()
+                    && location.isPresent()
+                    && !location.get().datacenter().equals(home.get())) {
+                problems.error(
+                        name.place(),
+                        "this node is not in the workload's datacenter " + home.get(),
+                        "remove it from the list");
+            }
+        });
     }
 
     private Workload withTransport(Workload workload, Keys keys) {
@@ -363,7 +415,14 @@ final class WorkloadReader {
         yaml.line(
                 depth, "consistency", "{ write: " + workload.writeLevels() + ", read: " + workload.readLevels() + " }");
         yaml.line(depth, "timeout", Units.formatDuration(workload.timeout()));
-        yaml.line(depth, "retries", Integer.toString(workload.retries()));
+        var policy = workload.policy();
+        yaml.line(depth, "routing", word(policy.routing()));
+        if (!policy.coordinators().isEmpty()) {
+            var names = policy.coordinators().stream().map(node -> YamlText.quoted(node.value()));
+            yaml.line(depth, "coordinators", names.toList().toString());
+        }
+        yaml.line(depth, "retries", Integer.toString(policy.retries()));
+        yaml.line(depth, "application_retries", Integer.toString(policy.applicationRetries()));
         if (workload.generator().isEmpty()) {
             yaml.line(depth, "equal_timestamps", Units.formatFraction(workload.equalTimestamps()));
         }

@@ -56,6 +56,7 @@ import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.sim.TableTraffic;
+import io.ringsim.workload.ClientPolicy;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.Workload;
 import java.time.Duration;
@@ -259,7 +260,7 @@ final class AnyScenario {
                 List.of(ConsistencyLevel.ANY, ConsistencyLevel.QUORUM),
                 List.of(random.pick(List.of(ConsistencyLevel.ONE, ConsistencyLevel.LOCAL_QUORUM))),
                 time(),
-                random.nextInt(4),
+                policy(ring),
                 random.nextInt(8) / 16.0,
                 8 + random.nextInt(9999),
                 time(),
@@ -269,6 +270,21 @@ final class AnyScenario {
                 Optional.of(ring.datacenters().get(0).name()),
                 Workload.Arrivals.CLOSED,
                 Workload.Transport.DIRECT));
+    }
+
+    private ClientPolicy policy(RingSpec ring) {
+        int retries = random.nextInt(4);
+        var home = ring.datacenters().get(0).name();
+        var coordinators = ring.nodes().stream()
+                .filter(node -> node.location().datacenter().equals(home))
+                .map(RingSpec.Node::node)
+                .limit(retries / 2 * 2L)
+                .toList();
+        return new ClientPolicy(
+                retries % 2 == 0 ? ClientPolicy.Routing.TOKEN : ClientPolicy.Routing.RANDOM,
+                coordinators,
+                retries,
+                3 - retries);
     }
 
     private List<Step> timeline(RingSpec ring) {

@@ -1,0 +1,86 @@
+package io.ringsim.workload;
+
+import io.ringsim.client.RequestListener;
+import io.ringsim.data.Key;
+import io.ringsim.ring.NodeId;
+import io.ringsim.runtime.Randomness;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A client's view of its connections, which routes its requests by their {@link QueryPlan}s. Not thread-safe. */
+final class ClientSession {
+    /** The final reads may use every node, and {@link FinalReads} retries them. */
+    private static final ClientPolicy FINAL_READS = new ClientPolicy(ClientPolicy.Routing.RANDOM, List.of(), 0, 0);
+
+    /** The coordinator of an attempt, which is the first node of the plan. */
+    record Route(Contact coordinator, QueryPlan plan) {}
+
+    private final Clients.Setup setup;
+    private final ClientPolicy policy;
+    private final Optional<String> home;
+    private final Randomness firstNode;
+    private final Randomness otherNodes;
+    private final Map<NodeId, Integer> inFlight = new HashMap<>();
+
+    ClientSession(Clients.Setup setup, boolean isForFinalReads, Randomness random) {
+        this.setup = setup;
+        this.policy = isForFinalReads ? FINAL_READS : setup.workload().policy();
+        this.home = setup.workload().datacenter().filter(any -> !isForFinalReads);
+        this.firstNode = random;
+        this.otherNodes = random.fork("query plans");
+    }
+
+    private Map<NodeId, Contact> connected() {
+        var connected = new LinkedHashMap<NodeId, Contact>();
+        for (var contact : setup.contacts().get()) {
+            if (contact.isConnected()
+                    && home.map(contact.datacenter()::equals).orElse(true)
+                    && (policy.coordinators().isEmpty() || policy.coordinators().contains(contact.node()))) {
+                connected.put(contact.node(), contact);
+            }
+        }
+        return connected;
+    }
+
+    /**
+     * Returns the function from the routing key of a new request to its first route, which is empty if no node is
+     * connected. Equal keys give equal routes, so a write can take its timestamp from the clock of its coordinator.
+     */
+    Function<Optional<Key>, Optional<Route>> router() {
+        var connected = connected();
+        if (connected.isEmpty()) {
+            return key -> Optional.empty();
+        }
+        var shuffled = new ArrayList<>(connected.keySet());
+        // The caller's random numbers advance by one, whatever the size of the ring.
+        Collections.swap(shuffled, 0, firstNode.nextInt(shuffled.size()));
+        otherNodes.shuffle(shuffled.subList(1, shuffled.size()));
+        var ring = connected.values().iterator().next().view().ring();
+        return key -> {
+            var replicas = key.map(Key::token).map(token -> setup.replication().replicas(ring, token));
+            return route(QueryPlan.of(policy, shuffled, replicas.orElse(List.of()), inFlight), connected);
+        };
+    }
+
+    /** Returns the route of the attempt after a response, or empty if the request is not retried. */
+    Optional<Route> retry(Route last, RequestListener.Outcome outcome, RequestType type) {
+        boolean isIdempotent = type != RequestType.COUNTER && type != RequestType.CONDITIONAL;
+        return last.plan().after(outcome, isIdempotent).flatMap(next -> route(next, connected()));
+    }
+
+    private static Optional<Route> route(QueryPlan plan, Map<NodeId, Contact> connected) {
+        var left = plan.skipping(node -> !connected.containsKey(node));
+        return left.nodes().stream().findFirst().map(connected::get).map(first -> new Route(first, left));
+    }
+
+    /** Changes the number of requests that a coordinator has not answered. */
+    void addInFlight(Route route, int requests) {
+        inFlight.merge(route.coordinator().node(), requests, Integer::sum);
+    }
+}

@@ -1,0 +1,78 @@
+package io.ringsim.workload;
+
+import io.ringsim.client.ReadOutcome;
+import io.ringsim.client.RequestListener;
+import io.ringsim.client.Unavailable;
+import io.ringsim.client.WriteOutcome;
+import io.ringsim.client.WriteType;
+import io.ringsim.ring.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The coordinators that a request has left to try, and the rules of the Java driver 4.x for their order and for
+ * retries. Immutable.
+ *
+ * @param nodes the current coordinator, followed by those that have not been tried
+ * @param retries the number of retries that the retry policy has granted
+ */
+record QueryPlan(ClientPolicy policy, List<NodeId> nodes, int retries) {
+    /**
+     * Creates the plan of a new request. With token routing the replicas come first and, if there are more than two, the
+     * less busy of the first two leads. [DefaultLoadBalancingPolicy.newQueryPlan]
+     *
+     * @param shuffled the connected nodes, in random order
+     * @param replicas the replicas of the request's key; empty if it has no single key
+     * @param inFlight the number of requests that each node has not answered
+     */
+    static QueryPlan of(
+            ClientPolicy policy, List<NodeId> shuffled, List<NodeId> replicas, Map<NodeId, Integer> inFlight) {
+        if (policy.routing() == ClientPolicy.Routing.RANDOM) {
+            return new QueryPlan(policy, shuffled, 0);
+        }
+        var nodes = shuffled.stream().filter(replicas::contains).collect(Collectors.toCollection(ArrayList::new));
+        if (nodes.size() > 2 && inFlight.getOrDefault(nodes.get(0), 0) > inFlight.getOrDefault(nodes.get(1), 0)) {
+            Collections.swap(nodes, 0, 1);
+        }
+        shuffled.stream().filter(node -> !replicas.contains(node)).forEach(nodes::add);
+        return new QueryPlan(policy, List.copyOf(nodes), 0);
+    }
+
+    /**
+     * Returns the plan for the attempt after a response, or empty if the request is not retried.
+     * [CqlRequestHandler.processErrorResponse and onFailure; DefaultRetryPolicy]
+     */
+    Optional<QueryPlan> after(RequestListener.Outcome outcome, boolean isIdempotent) {
+        var others = nodes.subList(1, nodes.size());
+        boolean mayRetry = retries < policy.retries();
+        if (outcome instanceof Unavailable) {
+            return retryIf(mayRetry, others);
+        } else if (outcome instanceof ReadOutcome.ReadTimedOut timeout) {
+            // The policy also requires that no data was retrieved, which RingSim's CQL server always reports.
+            return retryIf(mayRetry && timeout.received() >= timeout.required(), nodes);
+        } else if (outcome instanceof WriteOutcome.WriteTimedOut timeout) {
+            return retryIf(mayRetry && isIdempotent && timeout.type() == WriteType.BATCH_LOG, nodes);
+        } else if (outcome instanceof TransportFailure failure) {
+            return switch (failure.error()) {
+                case MeasuredRequest.NO_COORDINATOR -> Optional.of(new QueryPlan(policy, others, retries));
+                case "timeout" -> Optional.empty();
+                default -> retryIf(policy.retries() > 0 && isIdempotent, others);
+            };
+        }
+        return Optional.empty();
+    }
+
+    private Optional<QueryPlan> retryIf(boolean isGranted, List<NodeId> next) {
+        return isGranted ? Optional.of(new QueryPlan(policy, next, retries + 1)) : Optional.empty();
+    }
+
+    /** Skips the nodes without a connection, which may leave none. [CqlRequestHandler.sendRequest] */
+    QueryPlan skipping(Predicate<NodeId> isClosed) {
+        return new QueryPlan(policy, nodes.stream().dropWhile(isClosed).toList(), retries);
+    }
+}
