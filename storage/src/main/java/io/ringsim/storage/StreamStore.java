@@ -129,9 +129,16 @@ public interface StreamStore {
      * Appends a chunk to an incoming file.
      *
      * @param content the bytes; empty if the store models only sizes
+     * @param isEntire whether the file is an entire SSTable, which is stored as it arrives; sections are rewritten
      */
     record Write(
-            ReceiveId id, int sequence, long offset, int length, Bytes content, ActorRef<? super WriteOutcome> replyTo)
+            ReceiveId id,
+            int sequence,
+            long offset,
+            int length,
+            Bytes content,
+            boolean isEntire,
+            ActorRef<? super WriteOutcome> replyTo)
             implements Incoming {}
 
     sealed interface WriteOutcome permits ChunkWritten, Corrupt, IoFailed {}

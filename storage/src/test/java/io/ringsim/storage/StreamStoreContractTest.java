@@ -89,7 +89,7 @@ class StreamStoreContractTest {
 
     private Object write(ActorRef<LocalStore.Command> store, int sequence, long offset, int length, Bytes content) {
         return world.ask(
-                store, replyTo -> new StreamStore.Write(RECEIVING, sequence, offset, length, content, replyTo));
+                store, replyTo -> new StreamStore.Write(RECEIVING, sequence, offset, length, content, false, replyTo));
     }
 
     /** Copies a file chunk by chunk. */
@@ -236,7 +236,7 @@ class StreamStoreContractTest {
         world.ask(
                 receiver,
                 replyTo -> new StreamStore.Write(
-                        new ReceiveId("other", PEER, 0, TABLE), 0, 0, 3, Bytes.utf8("abc"), replyTo));
+                        new ReceiveId("other", PEER, 0, TABLE), 0, 0, 3, Bytes.utf8("abc"), false, replyTo));
 
         var after = disk.crash(Randomness.of(1));
         world.stop(receiver);

@@ -197,6 +197,11 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
         public FileHeader {
             sections = List.copyOf(sections);
         }
+
+        /** Returns true if the entire SSTable is sent, component by component. */
+        boolean isEntire() {
+            return components > 1;
+        }
     }
 
     /**

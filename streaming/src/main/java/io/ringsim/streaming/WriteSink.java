@@ -100,6 +100,7 @@ final class WriteSink extends GraphStage<SinkShape<ReceivedChunk>> {
                     chunk.offset(),
                     chunk.length(),
                     chunk.content(),
+                    file.header().isEntire(),
                     Adapter.toTyped(stageActor().ref())));
         }
 

@@ -56,7 +56,14 @@ final class InFlight {
                 write.replyTo().tell(outcome);
                 return Behaviors.stopped();
             }));
-            return new Write(write.id(), write.sequence(), write.offset(), write.length(), write.content(), done);
+            return new Write(
+                    write.id(),
+                    write.sequence(),
+                    write.offset(),
+                    write.length(),
+                    write.content(),
+                    write.isEntire(),
+                    done);
         }
     }
 }

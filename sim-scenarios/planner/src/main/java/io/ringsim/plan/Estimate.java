@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /**
  * The estimated duration of an operation. All peers stream concurrently, so the bottleneck determines the duration. The
- * bottleneck is a sender's stream throttle, network or disk, or a receiver's network or disk.
+ * bottleneck is a sender's stream throttle, network or disk, or a receiver's network, disk or CPU.
  *
  * @param low the duration if the operation has the bottleneck to itself
  * @param likely the duration if a tenth of the bottleneck's capacity is lost to per-file overhead, compaction and other
@@ -44,7 +44,9 @@ public record Estimate(
         NETWORK_OUT("network", ""),
         NETWORK_IN("network", ""),
         DISK_READ("disk read", ""),
-        DISK_WRITE("disk write", "");
+        DISK_WRITE("disk write", ""),
+        CPU("CPU, rewriting rows at", ""),
+        CORE("CPU, rewriting the rows of one session at", "");
 
         private final String text;
         private final String setting;
@@ -125,6 +127,14 @@ public record Estimate(
             add(work, new Limit(peer.from(), Resource.DISK_READ, disk.readBytesPerSecond()), peer.bytes());
             add(work, new Limit(peer.to(), Resource.NETWORK_IN, speeds.bandwidth()), peer.bytes());
             add(work, new Limit(peer.to(), Resource.DISK_WRITE, disk.writeBytesPerSecond()), peer.bytes());
+            long sections = peer.bytes() - peer.entireBytes();
+            add(work, new Limit(peer.to(), Resource.CPU, speeds.rewriting() * speeds.cores()), sections);
+            if (speeds.rewriting() > 0 && sections > 0) {
+                work.merge(
+                        new Limit(peer.to(), Resource.CORE, speeds.rewriting()),
+                        (double) sections / speeds.rewriting(),
+                        Math::max);
+            }
         }
         // A session sends one file at a time, so its two kinds of files add up although their limits are separate.
         for (var peer : speeds.entire().isPresent() ? peers : List.<Plan.PeerPlan>of()) {

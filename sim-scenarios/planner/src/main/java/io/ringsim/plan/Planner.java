@@ -207,8 +207,10 @@ public record Planner(OperationSettings operations, StorageSettings storage, Spe
         Predicate<Plan.PeerPlan> isRemote =
                 peer -> !datacenter.apply(peer.from()).equals(datacenter.apply(peer.to()));
         var work = Estimate.work(peers, speeds, storage, isRemote);
+        // Competing sessions share every resource, except that each has a core of its own.
         Estimate.work(competing, speeds, storage, isRemote)
-                .forEach((limit, seconds) -> work.computeIfPresent(limit, (any, own) -> own + seconds));
+                .forEach((limit, seconds) -> work.computeIfPresent(
+                        limit, (any, own) -> limit.resource() == Estimate.Resource.CORE ? own : own + seconds));
         return Estimate.of(request.fixedDelay(operations), work);
     }
 

@@ -192,7 +192,7 @@ public record Scenario(
                 .flatMap(keyspace -> keyspace.tables().stream())
                 .anyMatch(table -> !table.traffic().isIdle());
         return hasTraffic || model.costs().perMebibyte().compareTo(ServiceCosts.DEFAULTS.perMebibyte()) > 0
-                ? Optional.of("a plan leaves out background traffic and CPU time, so a run can take longer")
+                ? Optional.of("a plan leaves out background traffic and per_streamed_mib, so a run can take longer")
                 : Optional.empty();
     }
 

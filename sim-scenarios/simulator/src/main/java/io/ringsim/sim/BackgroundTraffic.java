@@ -286,7 +286,7 @@ final class BackgroundTraffic implements NetworkObserver {
         var cpu = node.cpu().queue();
         double perRead = 1 / orUnlimited(settings.storage().readBytesPerSecond());
         double perWritten = 1 / orUnlimited(settings.storage().writeBytesPerSecond());
-        double cpuPerByte = (double) settings.costs().cpuNanos(MEBIBYTE) / MEBIBYTE / SECOND;
+        double cpuPerByte = (double) settings.costs().rewriteNanos(MEBIBYTE) / MEBIBYTE / SECOND;
         double sequential = work.bytesRead * perRead
                 + work.bytesWritten * perWritten
                 + work.writes * NodeDisks.NANOS_PER_OPERATION / SECOND;

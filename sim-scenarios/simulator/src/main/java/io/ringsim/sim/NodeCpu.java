@@ -89,9 +89,11 @@ final class NodeCpu {
 
         private long readyAt(Command command, long now) {
             if (command instanceof StreamStore.Read read) {
-                return chunk(read.selection(), read.length(), now);
+                return chunk(read.selection(), costs.cpuNanos(read.length()), now);
             } else if (command instanceof StreamStore.Write write) {
-                return chunk(write.id(), write.length(), now);
+                // One thread per session deserializes and writes the rows of sections (CassandraStreamReader#read).
+                int bytes = write.length();
+                return chunk(write.id(), write.isEntire() ? costs.cpuNanos(bytes) : costs.rewriteNanos(bytes), now);
             } else if (command instanceof LocalStore.RowAccess access && !isLocal(access.keyspace())) {
                 boolean awaitsSync = command instanceof LocalStore.Apply && random.withProbability(syncProbability);
                 return queue.requestOrShed(now, requestTime.sample(random.nextLong()))
@@ -101,8 +103,7 @@ final class NodeCpu {
         }
 
         /** A stream's CPU work overlaps its I/O, so a chunk waits only for the chunk before it. */
-        private long chunk(Object stream, int bytes, long now) {
-            long cost = costs.cpuNanos(bytes);
+        private long chunk(Object stream, long cost, long now) {
             long begin = Math.max(now, streams.getOrDefault(stream, now));
             streams.put(stream, Math.max(begin + cost, queue.bulk(now, cost)));
             return begin;

@@ -11,14 +11,21 @@ import java.time.Duration;
  *
  * @param cores the number of cores
  * @param request the CPU time of a read or write on each replica, including its share of the coordinator's work
- * @param perMebibyte the CPU time to send, receive or compact one MiB
+ * @param perMebibyte the CPU time to send one MiB, or to receive one MiB of an entire SSTable
+ * @param perRewrittenMebibyte the CPU time to rewrite one MiB row by row: to receive sections of an SSTable, or to compact
  * @param iops the random reads per second that the disk can start; the transfer of each takes additional time
  * @param readBytes the minimum bytes that a partition read fetches from disk, or 0 if all reads hit the page cache
  */
-public record ServiceCosts(int cores, Latency request, Duration perMebibyte, long iops, long readBytes) {
-    /** The defaults: 8 cores, 200 us per request, 500 us per MiB, 50,000 IOPS, and 16 KiB per read. */
+public record ServiceCosts(
+        int cores, Latency request, Duration perMebibyte, Duration perRewrittenMebibyte, long iops, long readBytes) {
+    /** The defaults: 8 cores, 200 us per request, 500 us per streamed MiB, 25 ms per rewritten MiB, 50,000 IOPS, and 16 KiB per read. */
     public static final ServiceCosts DEFAULTS = new ServiceCosts(
-            8, new Latency.Constant(Duration.ofNanos(200_000)), Duration.ofNanos(500_000), 50_000, 16 << 10);
+            8,
+            new Latency.Constant(Duration.ofNanos(200_000)),
+            Duration.ofNanos(500_000),
+            Duration.ofMillis(25),
+            50_000,
+            16 << 10);
 
     /**
      * Validates the components.
@@ -26,14 +33,19 @@ public record ServiceCosts(int cores, Latency request, Duration perMebibyte, lon
      * @throws IllegalArgumentException if {@code cores} or {@code iops} is not positive, or another value is negative
      */
     public ServiceCosts {
-        if (cores < 1 || iops < 1 || perMebibyte.isNegative() || readBytes < 0) {
+        if (cores < 1 || iops < 1 || perMebibyte.isNegative() || perRewrittenMebibyte.isNegative() || readBytes < 0) {
             throw new IllegalArgumentException("cores and iops must be positive, and no cost may be negative");
         }
     }
 
-    /** Returns the CPU time in nanoseconds to stream or compact the bytes. */
+    /** Returns the CPU time in nanoseconds to stream the bytes unchanged. */
     long cpuNanos(long bytes) {
         return (long) ((double) perMebibyte.toNanos() * bytes / (1 << 20));
+    }
+
+    /** Returns the CPU time in nanoseconds to rewrite the bytes row by row. */
+    long rewriteNanos(long bytes) {
+        return (long) ((double) perRewrittenMebibyte.toNanos() * bytes / (1 << 20));
     }
 
     /** Returns the disk time in nanoseconds of a partition read that returns the bytes. */

@@ -69,7 +69,7 @@ class BackgroundTrafficTest {
 
     @Test
     void theOtherReplicasTakeTheReadsOfAStoppedNodeAndDeliverItsHintsLater() {
-        try (var ring = RequestLatencyTest.start(RING)) {
+        try (var ring = RequestLatencyTest.start(RING + "model: { cpu: { per_rewritten_mib: 0s } }")) {
             ring.node("n3").crash();
             assertThat(utilization(ring, NodeResource.CPU)).isCloseTo(7000 * 200e-6 / 8, withinPercentage(3));
 

@@ -86,7 +86,7 @@ class SizedStorageTest {
     }
 
     private static StreamStore.Write write(int sequence, int length, ActorRef<Object> replyTo) {
-        return new StreamStore.Write(RECEIVING, sequence, 0, length, Bytes.EMPTY, replyTo);
+        return new StreamStore.Write(RECEIVING, sequence, 0, length, Bytes.EMPTY, false, replyTo);
     }
 
     @Test

@@ -92,6 +92,7 @@ final class ModelReader {
                             .optionalKey("cores", integer(1, CORES_MAX))
                             .optionalKey("per_request", "latency")
                             .optionalKey("per_streamed_mib", "time")
+                            .optionalKey("per_rewritten_mib", "time")
                             .json())
             .optionalKey("storage", "{ \"anyOf\": [ { \"const\": \"drawn\" }, " + STORAGE.json() + " ] }");
 
@@ -260,6 +261,7 @@ final class ModelReader {
                 cpu.map(keys -> latencies.read(keys, "per_request", costs.request()))
                         .orElse(costs.request()),
                 cpu.flatMap(keys -> keys.read("per_streamed_mib", Units::time)).orElse(costs.perMebibyte()),
+                cpu.flatMap(keys -> keys.read("per_rewritten_mib", Units::time)).orElse(costs.perRewrittenMebibyte()),
                 disk.flatMap(keys -> keys.read("iops", text -> (long) Units.count(text, 1, 1_000_000_000)))
                         .orElse(costs.iops()),
                 disk.flatMap(keys -> keys.read("read_size", text -> Units.size(text, 0, 1L << 30)))
@@ -333,6 +335,7 @@ final class ModelReader {
         yaml.line(2, "cores", Integer.toString(costs.cores()));
         yaml.line(2, "per_request", Latencies.write(costs.request()));
         yaml.line(2, "per_streamed_mib", Units.formatDuration(costs.perMebibyte()));
+        yaml.line(2, "per_rewritten_mib", Units.formatDuration(costs.perRewrittenMebibyte()));
         yaml.line(1, "storage", model.hasRandomStorage() ? "drawn" : "");
         if (!model.hasRandomStorage()) {
             STORAGE_SETTINGS.forEach((key, setting) -> yaml.line(2, key, setting.text(model.tuning())));

@@ -96,13 +96,17 @@ final class TimelinePlanner {
                 seed);
         order = new StepOrder(scenario.timeline());
         var limits = scenario.model().streaming().throughput();
+        var costs = scenario.model().costs();
+        long perMebibyte = costs.perRewrittenMebibyte().toNanos();
         planner = new Planner(
                 ring.settings().operations(),
                 ring.settings().storage(),
                 new Speeds(
                         new Speeds.Throttle(limits.outbound(), limits.interDc()),
                         limits.entire().map(entire -> new Speeds.Throttle(entire.outbound(), entire.interDc())),
-                        scenario.model().network().bandwidth().bytesPerSecond()));
+                        scenario.model().network().bandwidth().bytesPerSecond(),
+                        perMebibyte == 0 ? 0 : (long) Math.ceil(1e9 * (1 << 20) / perMebibyte),
+                        costs.cores()));
         cluster = ClusterState.of(
                 ring.design().ring(),
                 ring.design().keyspaces(),

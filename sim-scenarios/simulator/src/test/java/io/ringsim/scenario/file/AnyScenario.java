@@ -203,6 +203,7 @@ final class AnyScenario {
                         1 + random.nextInt(64),
                         new Latency.Exponential(Duration.ofNanos(1000L * random.nextInt(5000))),
                         Duration.ofMillis(random.nextInt(50)),
+                        Duration.ofMillis(random.nextInt(50)),
                         1 + random.nextInt(100_000),
                         random.nextInt(1 << 16)),
                 hasRandomStorage ? Model.defaults(profile).gcGrace() : time(),
