@@ -1,6 +1,7 @@
 package io.ringsim.resource;
 
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A Poisson stream of background requests to one resource.
@@ -10,8 +11,18 @@ import java.util.function.LongUnaryOperator;
  * @param serviceNanos maps 64 random bits to a service time
  */
 public record Arrivals(double perSecond, double meanNanos, LongUnaryOperator serviceNanos) {
+    /** Quantiles of the exponential distribution with mean 1. A lookup is much faster than {@code StrictMath.log}. */
+    private static final double[] GAPS = IntStream.range(0, 4096)
+            .mapToDouble(i -> -StrictMath.log((i + 0.5) / 4096))
+            .toArray();
+
     /** Returns a stream of requests with a constant service time. */
     public static Arrivals of(double perSecond, long nanos) {
         return new Arrivals(perSecond, (double) nanos, bits -> nanos);
+    }
+
+    /** Maps the lowest 12 random bits to the time between two arrivals, in units of its mean. */
+    static double gap(long bits) {
+        return GAPS[(int) bits & (GAPS.length - 1)];
     }
 }

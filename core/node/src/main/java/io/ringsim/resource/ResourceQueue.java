@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /**
  * The queue of a simulated resource with one or more servers. It computes completion times and schedules no events.
@@ -36,11 +35,6 @@ public final class ResourceQueue {
     private static final double NEGLIGIBLE = 1e-4;
     private static final double SECOND = 1e9;
 
-    /** Quantiles of the exponential distribution with mean 1. A lookup is much faster than {@code StrictMath.log}. */
-    private static final double[] GAPS = IntStream.range(0, 4096)
-            .mapToDouble(i -> -StrictMath.log((i + 0.5) / 4096))
-            .toArray();
-
     private final Randomness random;
     private final long slice;
     private final double smoothing;
@@ -53,7 +47,10 @@ public final class ResourceQueue {
     private long bulkUntil;
 
     private List<Arrivals> background = List.of();
+    private SharedArrivals shared = SharedArrivals.NONE;
+    /** The arrivals per nanosecond, without the shared ones. */
     private double backgroundRate;
+
     private double backgroundRequests;
     private double backgroundBulk;
 
@@ -136,11 +133,17 @@ public final class ResourceQueue {
      * @param bulk the service time that background bulk work needs, in seconds per second
      */
     public void setBackground(long now, List<Arrivals> requests, double bulk) {
+        setBackground(now, requests, SharedArrivals.NONE, bulk);
+    }
+
+    /** Replaces the background load, which includes requests that other queues get at the same times. */
+    public void setBackground(long now, List<Arrivals> requests, SharedArrivals together, double bulk) {
         average(now);
         skipBackground(now - memory(now));
         background = requests;
+        shared = together;
         backgroundRate = 0;
-        backgroundRequests = 0;
+        backgroundRequests = shared.own().perSecond() * shared.own().meanNanos() / SECOND / freeAt.length;
         for (var arrivals : requests) {
             backgroundRate += arrivals.perSecond() / SECOND;
             backgroundRequests += arrivals.perSecond() * arrivals.meanNanos() / SECOND / freeAt.length;
@@ -248,12 +251,12 @@ public final class ResourceQueue {
 
     /** Returns the time after which the queue's state no longer depends on single arrivals: several relaxation times. */
     private long memory(long now) {
-        double rate = backgroundRate + sliceRate();
+        double rate = backgroundRate + shared.own().perSecond() / SECOND + sliceRate();
         if (rate == 0) {
             return 0;
         }
         double idle = Math.max(0.01, 1 - backgroundRequests * slowdownAt(now));
-        double longest = 0;
+        double longest = shared.own().meanNanos();
         for (var arrivals : background) {
             longest = Math.max(longest, arrivals.meanNanos());
         }
@@ -278,20 +281,29 @@ public final class ResourceQueue {
     private void drawBackground(long now) {
         skipBackground(now - memory(now));
         double rate = backgroundRate + sliceRate();
-        if (rate == 0) {
-            drawnUntil = now;
-            return;
-        }
+        long nextShared = shared.first(drawnUntil, now);
         double offset = 0;
-        while (true) {
+        while (rate > 0) {
             long bits = random.nextLong();
-            offset += GAPS[(int) bits & (GAPS.length - 1)] / rate;
+            offset += Arrivals.gap(bits) / rate;
             if (offset >= (double) (now - drawnUntil)) {
                 break;
             }
-            arrive(drawnUntil + (long) offset, (double) (bits >>> 12) * 0x1p-52 * rate * SECOND);
+            long time = drawnUntil + (long) offset;
+            nextShared = serveShared(nextShared, time, now);
+            arrive(time, (double) (bits >>> 12) * 0x1p-52 * rate * SECOND);
         }
+        serveShared(nextShared, now, now);
         drawnUntil = now;
+    }
+
+    /** Serves the shared arrivals from {@code first} to {@code until}, and returns the time of the next one. */
+    private long serveShared(long first, long until, long now) {
+        long time = first;
+        for (; time <= until; time = shared.first(time, now)) {
+            serve(time, shared.own().serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+        }
+        return time;
     }
 
     /** Serves one background arrival. The position, a random part of the total rate, selects its kind. */

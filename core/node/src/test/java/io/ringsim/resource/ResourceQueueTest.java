@@ -58,6 +58,23 @@ class ResourceQueueTest {
         return queue;
     }
 
+    @Test
+    void sharedArrivalsDelayTwoQueuesAlikeAndByTheWaitOfMD1() {
+        var shared = new SharedArrivals(3, 0.7 * SECOND / SERVICE, Arrivals.of(0.7 * SECOND / SERVICE, SERVICE));
+        var queues = List.of(queue(1), new ResourceQueue(1, SLICE, Randomness.of(5)));
+        queues.forEach(queue -> queue.setBackground(0, List.of(), shared, 0));
+        int samples = 20_000;
+        double waited = 0;
+
+        for (long now = SECOND; now <= samples * SECOND; now += SECOND) {
+            long end = queues.get(0).request(now, 0);
+            assertThat(queues.get(1).request(now, 0)).isEqualTo(end);
+            waited += (double) (end - now);
+        }
+
+        assertThat(waited / samples).isCloseTo(0.7 / (2 * 0.3) * SERVICE, withinPercentage(5));
+    }
+
     static List<Double> loads() {
         return TestTier.choose(List.of(0.7), List.of(0.3, 0.4, 0.5, 0.6, 0.7, 0.8));
     }

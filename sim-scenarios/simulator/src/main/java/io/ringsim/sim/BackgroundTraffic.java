@@ -12,6 +12,7 @@ import io.ringsim.network.simulated.SimulatedNetwork.MessageRate;
 import io.ringsim.node.Node;
 import io.ringsim.resource.Arrivals;
 import io.ringsim.resource.ResourceQueue;
+import io.ringsim.resource.SharedArrivals;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.schema.Schema;
@@ -62,6 +63,9 @@ final class BackgroundTraffic implements NetworkObserver {
         private final List<MessageRate> sent = new ArrayList<>();
         private final List<MessageRate> received = new ArrayList<>();
         private double requests;
+        /** The part of the requests that other replicas get at the same times. */
+        private double sharedRequests;
+
         private double writes;
         private double bytesRead;
         private double bytesWritten;
@@ -72,6 +76,7 @@ final class BackgroundTraffic implements NetworkObserver {
     private final RingSettings settings;
     private final LatencySampler requestTime;
     private final double meanRequestTime;
+    private final long arrivalSeed;
     private final List<RingDesign.Table> tables;
     private final Map<NodeId, Node.State> states = new HashMap<>();
     private final Map<TableId, TrafficShares> shares = new HashMap<>();
@@ -79,6 +84,7 @@ final class BackgroundTraffic implements NetworkObserver {
     private final Map<NodeId, Double> pendingCompaction = new HashMap<>();
     private Optional<Topology> routed = Optional.empty();
     private Optional<String> failure = Optional.empty();
+    private double commonRate;
     private int partitions;
     private long seconds;
     private boolean isStopped;
@@ -88,6 +94,8 @@ final class BackgroundTraffic implements NetworkObserver {
         this.settings = ring.settings();
         this.requestTime = requestTime;
         this.meanRequestTime = requestTime.mean();
+        this.arrivalSeed =
+                ring.simulation().randomness().fork("shared arrivals").nextLong();
         this.tables = ring.design().tables().stream()
                 .filter(table -> !table.traffic().isIdle())
                 .toList();
@@ -196,6 +204,9 @@ final class BackgroundTraffic implements NetworkObserver {
                                     && !ring.network().isCut(from, to)
                                     && !ring.network().isCut(to, from)));
         }
+        commonRate = tables.stream()
+                .mapToDouble(table -> requireNonNull(shares.get(table.id())).commonRate())
+                .sum();
     }
 
     private void advance(RingDesign.Table table, Topology topology, Map<SimulatedNode, Work> all) {
@@ -223,6 +234,7 @@ final class BackgroundTraffic implements NetworkObserver {
             var work = entry.getValue();
             double writes = share.writes + replayed;
             work.requests += share.reads + writes;
+            work.sharedRequests += Math.min(ofTable.commonRate(), share.reads + share.writes);
             work.writes += writes;
             work.disk.add(Arrivals.of(share.reads, settings.costs().readNanos(rowBytes, settings.storage())));
             work.bytesWritten += writes * (entryBytes + rowBytes); // the commit log, and the flush
@@ -312,7 +324,11 @@ final class BackgroundTraffic implements NetworkObserver {
         disk.setBackground(now, work.disk, compacted * (perRead + perWritten));
         cpu.setBackground(
                 now,
-                List.of(new Arrivals(work.requests, meanRequestTime, requestTime::sample)),
+                List.of(new Arrivals(work.requests - work.sharedRequests, meanRequestTime, requestTime::sample)),
+                new SharedArrivals(
+                        arrivalSeed,
+                        commonRate,
+                        new Arrivals(work.sharedRequests, meanRequestTime, requestTime::sample)),
                 compacted * cpuPerByte);
         if (settings.engine().sync() instanceof SyncMode.Batch) {
             node.cpu().awaitSyncsOf(work.writes, settings.storage().syncTime());

@@ -36,12 +36,16 @@ final class TrafficShares {
 
         /** The ranges to which writes go. */
         Coverage ranges = Coverage.NONE;
+
+        /** For each replica with a higher ID, the requests that reach both this node and that replica. */
+        private final SortedMap<NodeId, Double> together = new TreeMap<>();
     }
 
     /** Coordinators that choose the same replicas, unless they are replicas themselves. */
     private record Group(Location location, List<NodeId> unreachable) {}
 
     private final SortedMap<NodeId, Share> shares = new TreeMap<>();
+    private final double commonRate;
 
     /**
      * Distributes the traffic.
@@ -107,10 +111,28 @@ final class TrafficShares {
                 of(node).rowsReceived += coordinating.rowsReceived / group.size();
             }
         }
+        commonRate = meanOfPairs();
     }
 
     Share of(NodeId node) {
         return shares.computeIfAbsent(node, any -> new Share());
+    }
+
+    /** Returns the requests per second that two replicas of the same request have in common, as a mean over requests. */
+    double commonRate() {
+        return commonRate;
+    }
+
+    private double meanOfPairs() {
+        double sum = 0;
+        double squares = 0;
+        for (var share : shares.values()) {
+            for (double rate : share.together.values()) {
+                sum += rate;
+                squares += rate * rate;
+            }
+        }
+        return sum == 0 ? 0 : squares / sum;
     }
 
     /** Returns the replicas in a group and one other node of it, each with the number of nodes that it stands for. */
@@ -139,7 +161,19 @@ final class TrafficShares {
                 coordinating.rowsSent += writes;
             }
         }
+        addPairs(targets.read(), reads);
+        addPairs(targets.written(), writes);
         targets.hinted().forEach(replica -> of(replica).missed += writes);
+    }
+
+    private void addPairs(List<NodeId> replicas, double rate) {
+        for (var one : replicas) {
+            for (var other : replicas) {
+                if (one.compareTo(other) < 0) {
+                    of(one).together.merge(other, rate, Double::sum);
+                }
+            }
+        }
     }
 
     /** Splits the ring into ranges whose keys all have the same current and pending replicas. */

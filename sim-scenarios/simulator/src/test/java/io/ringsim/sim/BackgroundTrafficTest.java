@@ -31,14 +31,18 @@ class BackgroundTrafficTest {
         """;
     private static final String JOIN = "timeline: [{ at: 5s, do: bootstrap, node: n4 }]\n";
 
-    private static RunResult run(String rest) {
+    private static RunResult run(String ring, String rest) {
         var scenario = ScenarioReader.read(
-                Source.of("load.yaml", "ringsim: 1\n" + RING + rest), Path.of("."), List.of(), new Problems());
+                Source.of("load.yaml", "ringsim: 1\n" + ring + rest), Path.of("."), List.of(), new Problems());
         return new RingRunner().run(scenario, 1, RunListener.SILENT);
     }
 
     private static RunResult passing(String rest) {
-        var run = run(rest);
+        return passing(RING, rest);
+    }
+
+    private static RunResult passing(String ring, String rest) {
+        var run = run(ring, rest);
         assertThat(run.outcome()).as(run.reason()).isEqualTo(RunResult.Verdict.PASSED);
         return run;
     }
@@ -65,6 +69,34 @@ class BackgroundTrafficTest {
 
             assertThat(ring.node("n2").disk().bytes() - before).isCloseTo(60 * 1000 * 1024L, withinPercentage(1));
         }
+    }
+
+    /** Returns the p99 of 700 writes per second, of which the given percentage are real requests. */
+    private static double p99OfWrites(int realPercent) {
+        int rate = 700;
+        int real = rate * realPercent / 100;
+        var run = passing(
+                """
+            profile: "4.1"
+            ring: { datacenters: { dc1: { nodes: 3, num_tokens: 16 } } }
+            keyspaces:
+              shop:
+                replication: { class: SimpleStrategy, replication_factor: 3 }
+                tables:
+                  orders: { data_per_node: 1MiB, %s row: 100B }
+                  probe: { rows: 200, row: 100B }
+            """.formatted(real == rate ? "" : "writes: " + (rate - real) + "/s, consistency: QUORUM,"),
+                """
+            model: { cpu: { cores: 1, per_request: 1ms }, network: { latency: 100us } }
+            workload: { consistency: QUORUM, rate: %d/s, for: %ds, arrivals: poisson, mix: { writes: 100%% }, keys: { count: 200 }, equal_timestamps: 0%% }
+            """.formatted(real, real == rate ? 45 : 300));
+        return (double) run.clients().orElseThrow().total().p99().toNanos();
+    }
+
+    @Tag("full")
+    @Test
+    void backgroundWritesReachTheirReplicasTogetherAsRealWritesDo() {
+        assertThat(p99OfWrites(5)).isCloseTo(p99OfWrites(100), withinPercentage(15));
     }
 
     @Test
@@ -153,7 +185,7 @@ class BackgroundTrafficTest {
 
     @Test
     void writesThatFillTheDiskFailTheRun() {
-        var run = run(JOIN + "model: { disk: { capacity: 1050MiB } }");
+        var run = run(RING, JOIN + "model: { disk: { capacity: 1050MiB } }");
 
         assertThat(run.outcome()).isEqualTo(RunResult.Verdict.FAILED);
         assertThat(run.reason()).containsIgnoringCase("no space left");
