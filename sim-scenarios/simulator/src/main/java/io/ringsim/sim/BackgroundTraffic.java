@@ -19,7 +19,6 @@ import io.ringsim.schema.Schema;
 import io.ringsim.storage.Coverage;
 import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.engine.SyncMode;
-import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.workload.NodeTimelines.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,25 +50,44 @@ final class BackgroundTraffic implements NetworkObserver {
 
     /** The state of one table on one node. */
     private static final class Replica {
+        private final CompactionBacklog backlog;
         private double hints;
         private int secondsDown;
         private double unflushed;
         private long rewritten;
+
+        Replica(CompactionBacklog backlog) {
+            this.backlog = backlog;
+        }
     }
 
     /** The work of one node in the coming second. */
     private static final class Work {
         private final List<Arrivals> disk = new ArrayList<>();
+        private final List<CompactionBacklog> backlogs = new ArrayList<>();
         private final List<MessageRate> sent = new ArrayList<>();
         private final List<MessageRate> received = new ArrayList<>();
-        private double requests;
+
         /** The part of the requests that other replicas get at the same times. */
         private double sharedRequests;
 
         private double writes;
         private double bytesRead;
         private double bytesWritten;
-        private double toCompact;
+
+        private double reads;
+        /** The SSTables that the reads visit. */
+        private double sstables;
+
+        /** Returns the mean over the background reads or, if there are none, the highest value of any table. */
+        double sstablesPerRead() {
+            return reads > 0
+                    ? sstables / reads
+                    : backlogs.stream()
+                            .mapToDouble(CompactionBacklog::sstablesPerRead)
+                            .max()
+                            .orElse(1);
+        }
     }
 
     private final SimulatedRing ring;
@@ -81,7 +99,6 @@ final class BackgroundTraffic implements NetworkObserver {
     private final Map<NodeId, Node.State> states = new HashMap<>();
     private final Map<TableId, TrafficShares> shares = new HashMap<>();
     private final Map<TableId, Map<NodeId, Replica>> replicas = new HashMap<>();
-    private final Map<NodeId, Double> pendingCompaction = new HashMap<>();
     private Optional<Topology> routed = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private double commonRate;
@@ -125,7 +142,6 @@ final class BackgroundTraffic implements NetworkObserver {
     void stop() {
         if (isActive()) {
             isStopped = true;
-            pendingCompaction.clear();
             ring.nodes().forEach(node -> apply(node, new Work()));
         }
     }
@@ -220,7 +236,8 @@ final class BackgroundTraffic implements NetworkObserver {
         for (var entry : all.entrySet()) {
             var node = entry.getKey();
             var share = ofTable.of(node.id());
-            var replica = known.computeIfAbsent(node.id(), any -> new Replica());
+            var replica = known.computeIfAbsent(
+                    node.id(), any -> new Replica(new CompactionBacklog(table.compaction(), settings.engine())));
             replica.secondsDown = share.missed > 0 ? replica.secondsDown + 1 : 0;
             double hinted = replica.secondsDown <= hints.window().toSeconds() ? share.missed : 0;
             // Cassandra divides the throttle among the senders (HintsDispatchExecutor), so it limits each receiver.
@@ -233,17 +250,25 @@ final class BackgroundTraffic implements NetworkObserver {
 
             var work = entry.getValue();
             double writes = share.writes + replayed;
-            work.requests += share.reads + writes;
+            double sstables = replica.backlog.sstablesPerRead();
+            work.backlogs.add(replica.backlog);
+            work.reads += share.reads;
+            work.sstables += share.reads * sstables;
             work.sharedRequests += Math.min(ofTable.commonRate(), share.reads + share.writes);
             work.writes += writes;
-            work.disk.add(Arrivals.of(share.reads, settings.costs().readNanos(rowBytes, settings.storage())));
+            work.disk.add(Arrivals.of(
+                    share.reads, (long) (settings.costs().readNanos(rowBytes, settings.storage()) * sstables)));
             work.bytesWritten += writes * (entryBytes + rowBytes); // the commit log, and the flush
             exchange(work.sent, work.received, share.rowsSent, entryBytes);
             exchange(work.received, work.sent, share.rowsReceived + replayed, entryBytes);
             replica.unflushed += writes * rowBytes;
-            work.toCompact += writes * rowBytes * tiers(node.sizedDisk(), table.id());
+            var store = node.sizedDisk().store();
+            replica.backlog.addFlushed(
+                    writes * rowBytes,
+                    store.table(table.id()).bytes()
+                            + store.table(newRowsOf(table.id())).bytes());
             if (seconds % SECONDS_PER_FLUSH == 0) {
-                work.toCompact += (double) flush(node, table.id(), share.ranges, replica);
+                replica.backlog.addStreamed(flush(node, table.id(), share.ranges, replica));
             }
         }
         for (int i = 0; stored + delivered > 0 && i < topology.serving().size(); i++) {
@@ -260,18 +285,6 @@ final class BackgroundTraffic implements NetworkObserver {
             rows.add(new MessageRate(perSecond, bytes));
             headers.add(new MessageRate(perSecond, HEADER_BYTES));
         }
-    }
-
-    /** Returns how often size-tiered compaction rewrites a flushed byte: once for each tier up to the table's size. */
-    private int tiers(SizedDisk disk, TableId table) {
-        long bytes = disk.store().table(table).bytes()
-                + disk.store().table(newRowsOf(table)).bytes();
-        int fanOut = settings.engine().compaction().strategy().minThreshold();
-        int tiers = 0;
-        for (long flushes = bytes / settings.engine().memtables().bytes(); flushes >= fanOut; flushes /= fanOut) {
-            tiers++;
-        }
-        return tiers;
     }
 
     /** Grows the table, and returns the bytes that streams and cleanups have written since the previous flush. */
@@ -303,17 +316,10 @@ final class BackgroundTraffic implements NetworkObserver {
                 + work.bytesWritten * perWritten
                 + work.writes * NodeDisks.NANOS_PER_OPERATION / SECOND;
 
-        double pending = pendingCompaction.getOrDefault(node.id(), 0.0) + work.toCompact;
         double possible = Math.min(
                 disk.availableToBackground(now) / (perRead + perWritten), cpu.availableToBackground(now) / cpuPerByte);
-        double compacted = roleOf(node) == Role.STOPPED
-                ? 0
-                : Math.min(
-                        pending,
-                        Math.min(
-                                possible,
-                                orUnlimited(settings.engine().compaction().throughput())));
-        pendingCompaction.put(node.id(), pending - compacted);
+        double throttle = orUnlimited(settings.engine().compaction().throughput());
+        double compacted = roleOf(node) == Role.STOPPED ? 0 : compact(work.backlogs, Math.min(possible, throttle));
 
         // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
         long slice =
@@ -322,18 +328,37 @@ final class BackgroundTraffic implements NetworkObserver {
             work.disk.add(Arrivals.of(sequential * SECOND / slice, slice));
         }
         disk.setBackground(now, work.disk, compacted * (perRead + perWritten));
+        double requests = work.reads + work.writes;
+        double sstables = work.sstablesPerRead();
+        double factor =
+                requests == 0 ? 1 : (work.reads * ServiceCosts.readCpuFactor(sstables) + work.writes) / requests;
         cpu.setBackground(
                 now,
-                List.of(new Arrivals(work.requests - work.sharedRequests, meanRequestTime, requestTime::sample)),
-                new SharedArrivals(
-                        arrivalSeed,
-                        commonRate,
-                        new Arrivals(work.sharedRequests, meanRequestTime, requestTime::sample)),
+                List.of(cpuArrivals(requests - work.sharedRequests, factor)),
+                new SharedArrivals(arrivalSeed, commonRate, cpuArrivals(work.sharedRequests, factor)),
                 compacted * cpuPerByte);
+        node.cpu().setSSTablesPerRead(sstables);
+        node.sizedDisk().queue().setSSTablesPerRead(sstables);
         if (settings.engine().sync() instanceof SyncMode.Batch) {
             node.cpu().awaitSyncsOf(work.writes, settings.storage().syncTime());
         }
         ring.network().setBackground(node.id(), StorageMessage.CHANNEL, work.sent, work.received);
+    }
+
+    private Arrivals cpuArrivals(double perSecond, double factor) {
+        return new Arrivals(perSecond, meanRequestTime * factor, bits -> (long) (requestTime.sample(bits) * factor));
+    }
+
+    /** Compacts up to {@code limit} bytes, flushed data before streamed data, and returns the bytes compacted. */
+    private static double compact(List<CompactionBacklog> backlogs, double limit) {
+        double flushed =
+                backlogs.stream().mapToDouble(CompactionBacklog::flushedBytes).sum();
+        double streamed =
+                backlogs.stream().mapToDouble(CompactionBacklog::streamedBytes).sum();
+        double left = Math.max(0, limit - flushed);
+        backlogs.forEach(backlog ->
+                backlog.compact(flushed <= limit ? 1 : limit / flushed, streamed <= left ? 1 : left / streamed));
+        return Math.min(limit, flushed + streamed);
     }
 
     private static double orUnlimited(long bytesPerSecond) {

@@ -28,6 +28,7 @@ final class NodeCpu {
     private BusyTime busy = new BusyTime();
     private double syncProbability;
     private long syncNanos;
+    private double readFactor = 1;
 
     NodeCpu(ServiceCosts costs, LatencySampler requestTime, Clock clock, Randomness random) {
         this.costs = costs;
@@ -52,6 +53,10 @@ final class NodeCpu {
         // The commit log is idle only after an fsync during which no write arrived.
         double perSync = writesPerSecond * syncNanos / 1e9;
         syncProbability = perSync / (perSync + StrictMath.exp(-perSync));
+    }
+
+    void setSSTablesPerRead(double sstables) {
+        readFactor = ServiceCosts.readCpuFactor(sstables);
     }
 
     /** Returns the store of a new process, behind this CPU. */
@@ -96,7 +101,8 @@ final class NodeCpu {
                 return chunk(write.id(), write.isEntire() ? costs.cpuNanos(bytes) : costs.rewriteNanos(bytes), now);
             } else if (command instanceof LocalStore.RowAccess access && !isLocal(access.keyspace())) {
                 boolean awaitsSync = command instanceof LocalStore.Apply && random.withProbability(syncProbability);
-                return queue.requestOrShed(now, requestTime.sample(random.nextLong()))
+                double factor = command instanceof LocalStore.Apply ? 1 : readFactor;
+                return queue.requestOrShed(now, (long) (requestTime.sample(random.nextLong()) * factor))
                         + (awaitsSync ? random.nextLong(syncNanos) : 0);
             }
             return now;

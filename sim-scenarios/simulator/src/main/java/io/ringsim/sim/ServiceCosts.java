@@ -27,6 +27,9 @@ public record ServiceCosts(
             50_000,
             16 << 10);
 
+    /** The part of a request's CPU time that a read needs again for each additional SSTable. */
+    private static final double CPU_PER_SSTABLE = 0.25;
+
     /**
      * Validates the components.
      *
@@ -46,6 +49,11 @@ public record ServiceCosts(
     /** Returns the CPU time in nanoseconds to rewrite the bytes row by row. */
     long rewriteNanos(long bytes) {
         return (long) ((double) perRewrittenMebibyte.toNanos() * bytes / (1 << 20));
+    }
+
+    /** Returns the factor by which the CPU time of a read grows if it visits so many SSTables. */
+    static double readCpuFactor(double sstables) {
+        return 1 + (sstables - 1) * CPU_PER_SSTABLE;
     }
 
     /** Returns the disk time in nanoseconds of a partition read that returns the bytes. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackgroundTrafficTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -28,6 +29,16 @@ class BackgroundTrafficTest {
             tables:
               orders: { data_per_node: 1GiB, reads: 6k/s, writes: 1k/s }
               probe: { rows: 50, row: 100B }
+        """;
+    private static final String BUSY = """
+        profile: "5.0"
+        ring: { datacenters: { dc1: { racks: [r1, r2, r3], nodes: 6, num_tokens: 16 } } }
+        keyspaces:
+          shop:
+            replication: { class: NetworkTopologyStrategy, dc1: 3 }
+            tables:
+              orders: { data_per_node: 300GiB, reads: 10k/s, writes: 10k/s, compaction: STCS }
+              probe: { rows: 200, row: 1KiB }
         """;
     private static final String JOIN = "timeline: [{ at: 5s, do: bootstrap, node: n4 }]\n";
 
@@ -83,9 +94,9 @@ class BackgroundTrafficTest {
               shop:
                 replication: { class: SimpleStrategy, replication_factor: 3 }
                 tables:
-                  orders: { data_per_node: 1MiB, %s row: 100B }
+                  orders: { data_per_node: 1MiB%s }
                   probe: { rows: 200, row: 100B }
-            """.formatted(real == rate ? "" : "writes: " + (rate - real) + "/s, consistency: QUORUM,"),
+            """.formatted(real == rate ? "" : ", writes: " + (rate - real) + "/s, row: 100B, consistency: QUORUM"),
                 """
             model: { cpu: { cores: 1, per_request: 1ms }, network: { latency: 100us } }
             workload: { consistency: QUORUM, rate: %d/s, for: %ds, arrivals: poisson, mix: { writes: 100%% }, keys: { count: 200 }, equal_timestamps: 0%% }
@@ -123,7 +134,7 @@ class BackgroundTrafficTest {
 
     @Test
     void compactionUsesTheDiskUpToItsThrottle() {
-        var large = RING.replace("1GiB", "500GiB");
+        var large = RING.replace("1GiB, reads: 6k/s", "500GiB");
         double throttled;
         try (var ring = RequestLatencyTest.start(large + "model: { compaction_throughput: 1MiB/s }")) {
             throttled = utilization(ring, NodeResource.DISK);
@@ -132,6 +143,35 @@ class BackgroundTrafficTest {
             assertThat(utilization(ring, NodeResource.DISK) - throttled)
                     .isCloseTo(3 / 400.0 + 3 / 300.0, withinPercentage(5));
         }
+    }
+
+    private static double diskUtilization(String yaml) {
+        try (var ring = RequestLatencyTest.start(yaml)) {
+            return utilization(ring, NodeResource.DISK);
+        }
+    }
+
+    @Test
+    void leveledCompactionUsesTheDiskMostAndTimeWindowsLeast() {
+        double sizeTiered = diskUtilization(BUSY);
+
+        assertThat(diskUtilization(BUSY.replace("STCS", "LCS"))).isGreaterThan(sizeTiered * 1.3);
+        assertThat(diskUtilization(BUSY.replace("STCS", "TWCS"))).isLessThan(sizeTiered * 0.9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"16KiB", "0B"})
+    void aThrottleThatCompactionCannotKeepUpWithSlowsReadsDown(String readSize) {
+        var rest = """
+            workload: { rate: 5/s, mix: { reads: 100%% }, for: 2m }
+            model: { compaction_throughput: %s, disk: { read_size: %s }, network: { latency: 100us } }
+            """;
+
+        var slow = passing(BUSY, rest.formatted("1MiB/s", readSize));
+        var fast = passing(BUSY, rest.formatted("128MiB/s", readSize));
+
+        assertThat(slow.clients().orElseThrow().total().mean())
+                .isGreaterThan(fast.clients().orElseThrow().total().mean());
     }
 
     @Tag("full")

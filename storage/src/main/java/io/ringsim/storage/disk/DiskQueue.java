@@ -11,6 +11,7 @@ public final class DiskQueue {
     private final ResourceQueue resource;
     private final long slice;
     private BusyTime busy = new BusyTime();
+    private double sstablesPerRead = 1;
 
     /** Creates the queue of a disk with the given read throughput in bytes per second, or 0 for no limit. */
     public DiskQueue(long bytesPerSecond, Randomness random) {
@@ -26,6 +27,11 @@ public final class DiskQueue {
     /** Returns the underlying queue, for faults, background load and utilization. */
     public ResourceQueue resource() {
         return resource;
+    }
+
+    /** Multiplies the cost of each partition read by the mean number of SSTables that it visits. */
+    public void setSSTablesPerRead(double sstables) {
+        sstablesPerRead = sstables;
     }
 
     /** Queues sequential I/O, and returns the time from now until it completes. */
@@ -81,7 +87,7 @@ public final class DiskQueue {
                 boolean isRead = readBytes >= 0;
                 long transfers = Math.max(1, disk.transfers());
                 long measured = disk.takeTransferCost();
-                long cost = isRead ? readCost.applyAsLong(readBytes) : measured;
+                long cost = isRead ? (long) (readCost.applyAsLong(readBytes) * sstablesPerRead) : measured;
 
                 long sync = disk.takeCost();
                 readBytes = -1;

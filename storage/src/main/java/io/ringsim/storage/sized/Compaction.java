@@ -22,7 +22,9 @@ public enum Compaction {
     /** The limit on the disjoint SSTables per table and node, which bounds the cost of simulating a large table. */
     private static final int SHARDS_MAX = 4096;
 
-    private static final long LEVELED_BYTES = 160L << 20;
+    /** The size of an SSTable of LCS, in bytes: the default of {@code sstable_size_in_mb}. */
+    public static final long LEVELED_BYTES = 160L << 20;
+
     private static final long UNIFIED_BYTES = 1L << 30;
     private static final int BASE_SHARDS = 4;
     private static final double SSTABLE_GROWTH = 0.333;
