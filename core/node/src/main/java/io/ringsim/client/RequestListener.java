@@ -74,6 +74,9 @@ public interface RequestListener {
     /** Called just before the response is sent to the client, with the latency of the request in nanoseconds. */
     void onCompleted(Kind kind, Result result, long nanos);
 
+    /** Called with the number of hints that a node stores, when the node starts and whenever that number changes. */
+    default void onPendingHints(NodeId node, int count) {}
+
     /** Called when hints or batchlog entries are discarded without being delivered. */
     default void onDiscarded(Discard reason, int count) {}
 

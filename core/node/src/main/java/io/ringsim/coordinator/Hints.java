@@ -125,6 +125,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
         this.schema = schema;
         this.discards = discards;
         this.coordinator = coordinator;
+        setup.requests().onPendingHints(setup.self(), 0);
         table.load(settings.maxHints(), context.messageAdapter(LocalStore.ReadOutcome.class, Loaded::new));
     }
 
@@ -236,7 +237,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     private void add(NodeId replica, long number, Mutation mutation) {
         hintsFor(replica).add(new Hint(number, mutation, 0, 0));
-        count++;
+        setup.requests().onPendingHints(setup.self(), ++count);
     }
 
     private void write(NodeId replica, long number, Mutation mutation) {
@@ -245,7 +246,7 @@ final class Hints extends AbstractBehavior<Hints.Command> {
 
     /** Deletes a hint that the caller takes out of its queue. */
     private void remove(NodeId replica, Hint hint) {
-        count--;
+        setup.requests().onPendingHints(setup.self(), --count);
         if (isOnDisk) {
             table.delete(
                     replica,

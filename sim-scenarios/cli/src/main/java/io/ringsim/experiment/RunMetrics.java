@@ -12,6 +12,7 @@ import io.ringsim.scenario.expectation.RequestSelector;
 import io.ringsim.scenario.log.RequestGroup;
 import io.ringsim.scenario.log.RequestGroup.Dimension;
 import io.ringsim.scenario.log.RunResult;
+import io.ringsim.sim.NodeBacklog;
 import io.ringsim.sim.NodeResource;
 import io.ringsim.workload.RequestStats;
 import java.time.Duration;
@@ -63,6 +64,7 @@ public final class RunMetrics {
                     .forEach(metrics::addGroup);
         });
         run.resources().forEach(use -> metrics.addResource(use.resource(), use.peak(), use.mean(), use.saturated()));
+        run.backlogs().forEach(size -> metrics.addBacklog(size.backlog(), size.peak(), size.end()));
         return metrics.values;
     }
 
@@ -87,6 +89,7 @@ public final class RunMetrics {
             }
         }
         Stream.of(NodeResource.values()).forEach(resource -> metrics.addResource(resource, 0, 0, Duration.ZERO));
+        Stream.of(NodeBacklog.values()).forEach(backlog -> metrics.addBacklog(backlog, 0, 0));
         return List.copyOf(metrics.values.keySet());
     }
 
@@ -155,6 +158,13 @@ public final class RunMetrics {
         add(prefix + ".peak", Unit.PERCENT, 100 * peak);
         add(prefix + ".mean", Unit.PERCENT, 100 * mean);
         add(prefix + ".saturated", Unit.SECONDS, seconds(saturated));
+    }
+
+    private void addBacklog(NodeBacklog backlog, long peak, long end) {
+        String prefix = backlog.name().toLowerCase(Locale.ROOT);
+        var unit = backlog == NodeBacklog.COMPACTION_BACKLOG ? Unit.BYTES : Unit.COUNT;
+        add(prefix + ".peak", unit, (double) peak);
+        add(prefix + ".end", unit, (double) end);
     }
 
     private void addTotals(RunResult run) {

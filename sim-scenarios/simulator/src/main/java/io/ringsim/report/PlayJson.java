@@ -137,7 +137,8 @@ final class PlayJson {
             List<List<?>> gossip,
             List<List<?>> steps,
             List<PlayedClients> clients,
-            UtilizationGrid utilization) {}
+            NodeGrid utilization,
+            NodeGrid backlogs) {}
 
     record Live(
             boolean live,
@@ -229,7 +230,8 @@ final class PlayJson {
                                 step.started().toMillis(),
                                 step.ended().toMillis())),
                 map(recording.clients(), PlayJson::played),
-                UtilizationGrid.of(recording.utilization(), end));
+                NodeGrid.ofUtilization(recording.utilization(), end),
+                NodeGrid.ofBacklogs(recording.backlogs(), end));
     }
 
     private static <T, R> List<R> map(Collection<T> items, Function<T, R> mapping) {

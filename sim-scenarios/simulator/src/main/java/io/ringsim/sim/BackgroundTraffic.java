@@ -102,6 +102,7 @@ final class BackgroundTraffic implements NetworkObserver {
     private Optional<Topology> routed = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private double commonRate;
+    private double pendingHints;
     private int partitions;
     private long seconds;
     private boolean isStopped;
@@ -130,6 +131,24 @@ final class BackgroundTraffic implements NetworkObserver {
 
     Optional<String> failure() {
         return failure;
+    }
+
+    /** Returns the bytes that the node's compaction has yet to rewrite. The value stays when the traffic stops. */
+    long compactionBacklog(NodeId node) {
+        return Math.round(tables.stream()
+                .flatMap(table -> Stream.ofNullable(
+                        replicas.getOrDefault(table.id(), Map.of()).get(node)))
+                .mapToDouble(replica -> replica.backlog.flushedBytes() + replica.backlog.streamedBytes())
+                .sum());
+    }
+
+    /** Returns the node's part of the hints, which all serving nodes store equally. */
+    long pendingHints(NodeId node) {
+        if (pendingHints == 0) {
+            return 0;
+        }
+        var serving = routed.map(Topology::serving).orElse(List.of());
+        return serving.contains(node) ? Math.round(pendingHints / serving.size()) : 0;
     }
 
     void start() {
@@ -170,6 +189,7 @@ final class BackgroundTraffic implements NetworkObserver {
             topology.ifPresent(this::route);
         }
         routed = topology;
+        pendingHints = 0;
         var work = new LinkedHashMap<SimulatedNode, Work>();
         ring.nodes().forEach(node -> work.put(node, new Work()));
         topology.ifPresent(current -> tables.forEach(table -> advance(table, current, work)));
@@ -244,7 +264,9 @@ final class BackgroundTraffic implements NetworkObserver {
             double replayed = share.missed == 0 && share.writes > 0
                     ? Math.min(replica.hints, orUnlimited(hints.bytesPerSecond()) / entryBytes / tables.size())
                     : 0;
-            replica.hints += hinted - replayed;
+            // The hints for a node that has left the ring are discarded.
+            replica.hints = share.ranges.isEmpty() ? 0 : replica.hints + hinted - replayed;
+            pendingHints += replica.hints;
             stored += hinted;
             delivered += replayed;
 

@@ -487,6 +487,19 @@ public final class SimulatedNode {
         };
     }
 
+    /** {@return the size of a backlog, or 0 while the node is not running} */
+    @API(status = API.Status.INTERNAL)
+    public long backlog(NodeBacklog backlog) {
+        if (!isRunning()) {
+            return 0;
+        }
+        return switch (backlog) {
+            case COMPACTION_BACKLOG -> ring.traffic().compactionBacklog(id);
+            case PENDING_HINTS ->
+                ring.traffic().pendingHints(id) + ring.requests().pendingHints(id);
+        };
+    }
+
     ActorRef<Node.Command> process() {
         var running = process;
         if (running == null) {

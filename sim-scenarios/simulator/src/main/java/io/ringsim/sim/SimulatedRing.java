@@ -7,7 +7,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConsistencyLevel;
-import io.ringsim.client.RequestListener;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
@@ -108,6 +107,7 @@ public final class SimulatedRing implements AutoCloseable {
     private final SortedMap<NodeId, SimulatedNode> nodes = new TreeMap<>();
     private final SortedMap<NodeId, Integer> indexes = new TreeMap<>();
     private final List<RingListener> listeners = new ArrayList<>();
+    private final CoordinatorReports requests = new CoordinatorReports(listeners);
 
     /** The node of each process, by the name of its actor. */
     private final SortedMap<String, NodeId> processes = new TreeMap<>();
@@ -470,6 +470,10 @@ public final class SimulatedRing implements AutoCloseable {
     @API(status = API.Status.INTERNAL)
     public Optional<String> backgroundFailure() {
         return traffic.failure();
+    }
+
+    BackgroundTraffic traffic() {
+        return traffic;
     }
 
     /** Pauses the node's process and holds back its messages; returns the action that resumes it. */
@@ -979,17 +983,8 @@ public final class SimulatedRing implements AutoCloseable {
         listeners.add(listener);
     }
 
-    /** Returns the listener for the coordinators of all nodes. */
-    RequestListener requests() {
-        return new RequestListener() {
-            @Override
-            public void onCompleted(Kind kind, Result result, long nanos) {}
-
-            @Override
-            public void onReadExpired(NodeId coordinator, NodeId replica, long nanos) {
-                listeners.forEach(listener -> listener.onReadExpired(coordinator, replica, Duration.ofNanos(nanos)));
-            }
-        };
+    CoordinatorReports requests() {
+        return requests;
     }
 
     /** {@return the virtual time since all initial members were up} */

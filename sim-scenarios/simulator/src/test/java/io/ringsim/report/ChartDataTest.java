@@ -64,7 +64,7 @@ class ChartDataTest {
 
     @Test
     void utilizationHoldsUntilTheNextSample() {
-        var grid = UtilizationGrid.of(List.of(cpu(3, 140), cpu(6, 10)), 86_400_000);
+        var grid = NodeGrid.ofUtilization(List.of(cpu(3, 140), cpu(6, 10)), 86_400_000);
 
         assertThat(grid.edges()).containsExactly(0L, 2_000L, 5_000L, 86_400_000L);
         assertThat(grid.nodes()).containsEntry("n1", List.of(List.of(0L, 140L, 10L), List.of(), List.of(), List.of()));
@@ -76,7 +76,7 @@ class ChartDataTest {
                 .mapToObj(second -> cpu(second, second % 2 * 100L))
                 .toList();
 
-        var means = UtilizationGrid.of(samples, 10_000_000)
+        var means = NodeGrid.ofUtilization(samples, 10_000_000)
                 .nodes()
                 .values()
                 .iterator()

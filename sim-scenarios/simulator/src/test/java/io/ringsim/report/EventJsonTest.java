@@ -147,6 +147,10 @@ class EventJsonTest {
                         "'kind':'utilization','node':'n1','disk':'40','millis':'1000'",
                         "n1 utilization (disk 40, millis 1000)"),
                 new Example(
+                        new RunEvent.Backlog(AT, N1, 4096, 7),
+                        "'kind':'backlog','node':'n1','compaction_bytes':'4096','hints':'7'",
+                        "n1 backlog (compaction bytes 4096, hints 7)"),
+                new Example(
                         new RunEvent.InvariantViolated(AT, "views agree", "n1 differs"),
                         "'kind':'violation','detail':'n1 differs','invariant':'views agree'",
                         "ring check failed: views agree: n1 differs"));

@@ -93,6 +93,7 @@ final class Samples {
                 after,
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 Optional.empty());
         var events = events(result);
         return new StoredRun(
@@ -176,6 +177,7 @@ final class Samples {
                 old.nodes(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 Optional.empty());
         return new StoredRun(result, run.before(), run.recording(), run.events(), run.eventCount(), run.folder());
     }
@@ -235,6 +237,7 @@ final class Samples {
                 List.of(),
                 List.of(there),
                 Optional.empty(),
+                List.of(),
                 List.of(),
                 Optional.empty());
         var at = Duration.ofSeconds(1);

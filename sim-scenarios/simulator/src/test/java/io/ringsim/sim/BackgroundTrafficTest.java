@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.scenario.file.ScenarioReader;
+import io.ringsim.scenario.log.BacklogSize;
 import io.ringsim.scenario.log.RunListener;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.run.RingRunner;
@@ -172,6 +173,37 @@ class BackgroundTrafficTest {
 
         assertThat(slow.clients().orElseThrow().total().mean())
                 .isGreaterThan(fast.clients().orElseThrow().total().mean());
+    }
+
+    private static BacklogSize backlog(RunResult run, NodeBacklog kind) {
+        return run.backlogs().stream()
+                .filter(size -> size.backlog() == kind)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void theCompactionBacklogIsWhatTheThrottleLeavesUndone() {
+        var run = passing("model: { compaction_throughput: 1MiB/s }\ntimeline: [{ at: 100s, do: wait }]");
+
+        // A table of 1 GiB has two tiers.
+        assertThat(backlog(run, NodeBacklog.COMPACTION_BACKLOG).end())
+                .isCloseTo(100 * (2 * 1000 * 1024L - (1 << 20)), withinPercentage(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"1k/s | 0% | 30000", "0.001/s | 100% | 150"})
+    void theHintsOfBackgroundAndRealWritesArePendingUntilTheReplicaReturns(String background, String real, long peak) {
+        var run = passing(RING.replace("1k/s", background), """
+            workload: { rate: 5/s, mix: { writes: %s }, for: 3m }
+            timeline: [{ at: 10s, fault: crash, node: n3, restart_after: 1m }]
+            """.formatted(real));
+
+        var hints = backlog(run, NodeBacklog.PENDING_HINTS);
+        assertThat(hints.peak()).isCloseTo(peak, withinPercentage(35));
+        assertThat(hints.end()).isZero();
     }
 
     @Tag("full")

@@ -45,6 +45,7 @@ class TrialExecutorTest {
                 List.of(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 Optional.empty());
     }
 

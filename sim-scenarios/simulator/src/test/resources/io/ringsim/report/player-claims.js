@@ -63,6 +63,8 @@
     [[null, 9, 9, null], [0, 2, 2, 0], [0, 1, 1, 0]]);
   const large = { ...run, many: true, nodes: Array.from({ length: 1000 }, (_, i) => node(`n${i + 1}`, 0, 0)), utilization: { edges: [0, 1], nodes: { n1000: [[90]] } } };
   check('one busy node in a thousand is on the heat map', $series.heatMap(large, 0, paint).rows.at(-1).names[0], 'n1000');
+  const hinted = { ...run, backlogs: { edges: [0, 5000, 9000], nodes: { a: [[], [0, 70]] } } };
+  check('only a backlog that a node had has a chart', $series.backlogCharts(hinted, '', paint).map(chart => [chart.title, chart.series[0].values]), [['Pending hints', [0, 70, 70]]]);
 
   const axis = $axis.axisOf(run, milestones);
   check('a long idle period is collapsed', axis.spans.filter(span => span.folded).map(span => span.to), [10000000]);

@@ -90,6 +90,7 @@ class ExperimentTest {
                 List.of(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 Optional.empty());
     }
 

@@ -53,6 +53,7 @@ class ReportCommandTest {
                 List.of(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 Optional.empty());
         try (var folder = RunFolder.open(directory.resolve("out"), "quiet", 7, "")) {
             folder.finish(result);

@@ -67,6 +67,7 @@ class RunCommandTest {
                     List.of(),
                     Optional.empty(),
                     List.of(),
+                    List.of(),
                     Optional.empty());
         }
     }

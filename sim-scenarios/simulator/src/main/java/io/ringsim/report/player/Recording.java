@@ -35,7 +35,8 @@ public record Recording(
         List<RunEvent.LivenessChanged> livenessChanges,
         List<RunEvent.GossipSpread> gossip,
         List<RequestSeries> clients,
-        List<RunEvent.Utilization> utilization) {
+        List<RunEvent.Utilization> utilization,
+        List<RunEvent.Backlog> backlogs) {
     public Recording {
         states = List.copyOf(states);
         operations = List.copyOf(operations);
@@ -47,6 +48,7 @@ public record Recording(
         gossip = List.copyOf(gossip);
         clients = List.copyOf(clients);
         utilization = List.copyOf(utilization);
+        backlogs = List.copyOf(backlogs);
     }
 
     /**

@@ -25,6 +25,7 @@ public final class RunRecorder {
     private final List<RunEvent.LivenessChanged> livenessChanges = new ArrayList<>();
     private final List<RunEvent.GossipSpread> gossip = new ArrayList<>();
     private final List<RunEvent.Utilization> utilization = new ArrayList<>();
+    private final List<RunEvent.Backlog> backlogs = new ArrayList<>();
     private final RequestIntervals clients = new RequestIntervals();
     private final Map<Link, SessionMessageLog> messageLogs = new LinkedHashMap<>();
     private String description = "";
@@ -47,6 +48,8 @@ public final class RunRecorder {
             gossip.add(spread);
         } else if (event instanceof RunEvent.Utilization sample) {
             utilization.add(sample);
+        } else if (event instanceof RunEvent.Backlog sample) {
+            backlogs.add(sample);
         } else if (event instanceof RunEvent.InvariantViolated violation) {
             violations.add(violation);
         }
@@ -113,6 +116,7 @@ public final class RunRecorder {
                 livenessChanges,
                 gossip,
                 clients.series(),
-                utilization);
+                utilization,
+                backlogs);
     }
 }

@@ -3,19 +3,22 @@ package io.ringsim.scenario.log;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.BusyTime;
 import io.ringsim.runtime.VirtualClock;
+import io.ringsim.sim.NodeBacklog;
 import io.ringsim.sim.NodeResource;
 import io.ringsim.sim.SimulatedNode;
 import io.ringsim.sim.SimulatedRing;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Samples the utilization of each node's CPU, disk and network interface. */
+/** Samples the utilization of each node's CPU, disk and network interface, and its backlogs. */
 final class LoadLog {
     private static final long FIRST_PERIOD = TimeUnit.SECONDS.toNanos(1);
 
@@ -58,12 +61,42 @@ final class LoadLog {
         }
     }
 
+    /** The samples of one kind of backlog. */
+    private static final class Gauge {
+        private final NodeBacklog backlog;
+        private final Map<NodeId, Long> latest = new TreeMap<>();
+        private long peak;
+        private @Nullable NodeId highest;
+
+        Gauge(NodeBacklog backlog) {
+            this.backlog = backlog;
+        }
+
+        /** Returns whether the node's value has changed. */
+        boolean sample(SimulatedNode node) {
+            long size = node.backlog(backlog);
+            if (highest == null || size > peak) {
+                peak = size;
+                highest = node.id();
+            }
+            long previous = of(node.id());
+            latest.put(node.id(), size);
+            return size != previous;
+        }
+
+        long of(NodeId node) {
+            return latest.getOrDefault(node, 0L);
+        }
+    }
+
     private final Consumer<RunEvent> events;
     private final SimulatedRing ring;
     private final VirtualClock clock;
     private final List<Meter> meters =
             Stream.of(NodeResource.values()).map(Meter::new).toList();
     private final Map<NodeId, List<Long>> reported = new HashMap<>();
+    private final Gauge compaction = new Gauge(NodeBacklog.COMPACTION_BACKLOG);
+    private final Gauge hints = new Gauge(NodeBacklog.PENDING_HINTS);
     private long period = FIRST_PERIOD;
     private int samples;
     private long sampledAt;
@@ -96,6 +129,19 @@ final class LoadLog {
             events.accept(new RunEvent.Utilization(
                     ring.now(), node.id(), millis, shares.get(0), shares.get(1), shares.get(2), shares.get(3)));
         }
+        boolean hasCompactionChanged = compaction.sample(node);
+        if (hints.sample(node) || hasCompactionChanged) {
+            events.accept(new RunEvent.Backlog(ring.now(), node.id(), compaction.of(node.id()), hints.of(node.id())));
+        }
+    }
+
+    /** Returns one entry for each kind of backlog, or none if the run was too short for a sample. */
+    List<BacklogSize> backlogs() {
+        return Stream.of(compaction, hints)
+                .flatMap(gauge -> Stream.ofNullable(gauge.highest)
+                        .map(node -> new BacklogSize(
+                                gauge.backlog, gauge.peak, node, Collections.max(gauge.latest.values()))))
+                .toList();
     }
 
     /** Returns one entry for each kind of resource, or none if the run was too short for a sample. */

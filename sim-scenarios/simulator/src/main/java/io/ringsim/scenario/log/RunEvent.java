@@ -451,6 +451,15 @@ public sealed interface RunEvent {
             implements OfNode {}
 
     /**
+     * The postponed work of a node changed. The values hold until the node's next such event, and are 0 before its first.
+     *
+     * @param compactionBytes the bytes that compaction has yet to rewrite
+     * @param hints the hints that the node stores
+     */
+    @JsonTypeName("backlog")
+    record Backlog(Duration at, NodeId node, long compactionBytes, long hints) implements OfNode {}
+
+    /**
      * The process of a host ended by itself.
      *
      * @param change what happened: {@code had to restart}

@@ -287,6 +287,10 @@ public final class RunLog implements RingListener {
         return load.summary();
     }
 
+    public List<BacklogSize> backlogs() {
+        return load.backlogs();
+    }
+
     /** Returns the faults that have ended, in that order, followed by the active faults as if they ended now. */
     public List<RunResult.FaultRun> faults() {
         return activity.faults(ring.now());

@@ -82,6 +82,7 @@ public record RunResult(
 
         Optional<ClientsRun> clients,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<ResourceUse> resources,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<BacklogSize> backlogs,
         Optional<EarlyEnd> earlyEnd) {
 
     public RunResult {
@@ -93,6 +94,7 @@ public record RunResult(
         steps = steps == null ? List.of() : List.copyOf(steps); // absent in the files of earlier versions
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
+        backlogs = List.copyOf(backlogs);
     }
 
     /**
@@ -121,6 +123,7 @@ public record RunResult(
                 List.of(),
                 nodes,
                 Optional.empty(),
+                List.of(),
                 List.of(),
                 Optional.of(EarlyEnd.INTERRUPTED));
     }
@@ -156,6 +159,7 @@ public record RunResult(
                 nodes,
                 clients,
                 resources,
+                backlogs,
                 earlyEnd);
     }
 

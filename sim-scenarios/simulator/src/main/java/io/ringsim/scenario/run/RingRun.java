@@ -890,6 +890,7 @@ final class RingRun implements AutoCloseable {
                 nodes,
                 clients,
                 log.resources(),
+                log.backlogs(),
                 earlyEnd);
     }
 

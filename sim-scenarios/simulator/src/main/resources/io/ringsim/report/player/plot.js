@@ -65,7 +65,7 @@ export class Plot {
       return { grid: { show: false }, font: FONT.replace('12.5', '11'), splits: () => [...rows.keys()].filter(k => k % every === 0).map(k => k + .5), values: (_, at) => at.map(k => rows[k - .5].label) };
     }
     const values = (_, ticks) => ticks.map(format);
-    if (!log) return { values, ...binary && { incrs: POWERS_OF_TWO }, ...least && { incrs: [1, 2, 5, 10, 25, 50, 100, 250, 500, 1e3, 5e3, 1e4, 1e5, 1e6] } };
+    if (!log) return { values, ...binary && { incrs: POWERS_OF_TWO }, ...least && { incrs: [1, 2, 5, 10, 25, 50, 100, 250, 500, 1e3, 5e3, 1e4, 5e4, 1e5, 5e5, 1e6, 5e6, 1e7, 1e8, 1e9] } };
     const splits = (_, i, low, high) => Array.from({ length: 12 }, (_, k) => (high / low < 150 ? [1, 2, 5] : [1]).map(m => m * 10 ** k / 1000)).flat().filter(tick => tick >= low && tick <= high);
     return { values, splits, filter: (_, ticks) => ticks };
   }

@@ -38,9 +38,9 @@ export function clientCharts(run, { millis, intervals }, paint) {
   ].filter(chart => chart.series.length);
 }
 
-/** Returns a node's utilization of one resource at each edge of the grid. */
-function usageOf({ utilization: { edges, nodes } }, id, resource) {
-  return edges.map((_, k) => nodes[id]?.[resource][Math.min(k, edges.length - 2)] ?? 0);
+/** Returns one metric of a node at each edge of a grid. */
+function valuesOf({ edges, nodes }, id, metric) {
+  return edges.map((_, k) => nodes[id]?.[metric][Math.min(k, edges.length - 2)] ?? 0);
 }
 
 /** Returns the highest value of some series at each time, with the label of the series that has it. */
@@ -49,26 +49,37 @@ function busiest(all) {
   return { values: top.map((one, k) => one.values[k]), names: top.map(one => one.label) };
 }
 
-const nodeSeries = (run, resource, paint) => run.nodes.map((node, i) => ({ label: node.id, colour: paint.hue(run, i), values: usageOf(run, node.id, resource), width: 1.5 }));
+const nodeSeries = (run, grid, metric, paint) => run.nodes.map((node, i) => ({ label: node.id, colour: paint.hue(run, i), values: valuesOf(grid, node.id, metric), width: 1.5 }));
 
 /** Returns the highest utilization of a resource on any node. */
 export const peakOf = (run, resource) => Object.values(run.utilization.nodes).reduce((peak, node) => Math.max(peak, ...node[resource]), 0);
 
-/** Returns the chart of a resource: a line for each node or, in a large ring, the busiest, the median and one selected node. */
-export function resourceChart(run, resource, selected, paint) {
-  const x = run.utilization.edges;
-  const all = nodeSeries(run, resource, paint);
+/** Returns a line for each node or, in a large ring, for the busiest, the median and one selected node. */
+function nodeLines(run, grid, metric, selected, paint) {
+  const x = grid.edges;
+  const all = nodeSeries(run, grid, metric, paint);
   const series = all.length <= LINES_MAX ? all : [
     { label: 'busiest', colour: paint.hues[1], ...busiest(all) },
     { label: 'median', colour: paint.hues[0], filled: true, values: x.map((_, k) => all.map(one => one.values[k]).sort((a, b) => a - b)[all.length >> 1]) },
     ...all.filter(one => one.label === selected).map(one => ({ ...one, colour: paint.ink })),
   ];
-  return { title: RESOURCES[resource], x, format: percent, least: 10, series };
+  return { x, series };
+}
+
+export const resourceChart = (run, resource, selected, paint) => ({ title: RESOURCES[resource], format: percent, least: 10, ...nodeLines(run, run.utilization, resource, selected, paint) });
+
+/** Returns a chart for each kind of backlog that any node had. */
+export function backlogCharts(run, selected, paint) {
+  const kinds = [
+    { title: 'Compaction backlog', note: 'bytes to rewrite', format: size, binary: true },
+    { title: 'Pending hints', note: 'by the node that stores them', format: count => count.toLocaleString('en', { notation: 'compact', maximumSignificantDigits: 3 }), least: 4 },
+  ];
+  return kinds.flatMap((chart, k) => Object.values(run.backlogs.nodes).some(node => node[k].length) ? [{ ...chart, ...nodeLines(run, run.backlogs, k, selected, paint) }] : []);
 }
 
 /** Returns a heat map of all nodes. Nodes that have to share a row are represented by the busiest of them. */
 export function heatMap(run, resource, paint) {
-  const all = nodeSeries(run, resource, paint);
+  const all = nodeSeries(run, run.utilization, resource, paint);
   const each = Math.ceil(all.length / HEAT_ROWS);
   const rows = Array.from({ length: Math.ceil(all.length / each) }, (_, k) => ({ label: all[k * each].label, ...busiest(all.slice(k * each, (k + 1) * each)) }));
   const top = busiest(all);

@@ -1,0 +1,37 @@
+package io.ringsim.sim;
+
+import io.ringsim.client.RequestListener;
+import io.ringsim.ring.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Receives what the coordinators of a ring report besides the outcomes of requests. */
+final class CoordinatorReports implements RequestListener {
+    private final List<RingListener> listeners;
+    private final Map<NodeId, Integer> hints = new HashMap<>();
+
+    /** Creates the listener of all coordinators. The list may change later. */
+    CoordinatorReports(List<RingListener> listeners) {
+        this.listeners = listeners;
+    }
+
+    /** Returns the number of hints of real requests that a node has last reported. */
+    int pendingHints(NodeId node) {
+        return hints.getOrDefault(node, 0);
+    }
+
+    @Override
+    public void onCompleted(Kind kind, Result result, long nanos) {}
+
+    @Override
+    public void onPendingHints(NodeId node, int count) {
+        hints.put(node, count);
+    }
+
+    @Override
+    public void onReadExpired(NodeId coordinator, NodeId replica, long nanos) {
+        listeners.forEach(listener -> listener.onReadExpired(coordinator, replica, Duration.ofNanos(nanos)));
+    }
+}
