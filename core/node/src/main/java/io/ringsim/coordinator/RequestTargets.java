@@ -24,8 +24,9 @@ public record RequestTargets(List<NodeId> read, List<NodeId> written, List<NodeI
             Token token,
             ConsistencyLevel level,
             NodeId coordinator,
+            Proximity proximity,
             Predicate<NodeId> isAlive) {
-        var read = ReadPlan.of(view, keyspace, token, level, coordinator, Proximity.BY_LOCATION, isAlive);
+        var read = ReadPlan.of(view, keyspace, token, level, coordinator, proximity, isAlive);
         var write = WritePlan.of(view, keyspace, token, level, view.location(coordinator), isAlive);
         var contacts = read.unavailable().isEmpty() ? read.contacts() : List.<NodeId>of();
         return write.unavailable().isEmpty()

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -44,9 +45,17 @@ final class BackgroundTraffic implements NetworkObserver {
 
     private static final int SECONDS_PER_FLUSH = 10;
 
+    /** The ratio of read times from which the dynamic snitch reorders replicas, with the badness threshold of 4.1. */
+    private static final int SLOW_RATIO = 2;
+
     /** The inputs of the routing. */
     private record Topology(
-            RingView view, Schema schema, List<NodeId> serving, SortedSet<NodeId> responding, int partitions) {}
+            RingView view,
+            Schema schema,
+            List<NodeId> serving,
+            SortedSet<NodeId> responding,
+            List<NodeId> slow,
+            int partitions) {}
 
     /** The state of one table on one node. */
     private static final class Replica {
@@ -218,7 +227,20 @@ final class BackgroundTraffic implements NetworkObserver {
                 .flatMap(node -> Stream.ofNullable(states.get(node)))
                 .filter(state -> state.knowledge().view().ring().isMember(state.node()))
                 .max(Comparator.comparingInt(state -> state.knowledge().up().size()))
-                .map(state -> new Topology(state.knowledge().view(), state.schema(), serving, responding, partitions));
+                .map(state -> new Topology(
+                        state.knowledge().view(), state.schema(), serving, responding, slow(serving), partitions));
+    }
+
+    /** Returns the nodes that the dynamic snitch would avoid, because a read takes their disk much longer than the median. */
+    private List<NodeId> slow(List<NodeId> serving) {
+        long now = ring.simulation().clock().nanos();
+        long cost = settings.costs().readNanos(0, settings.storage());
+        ToLongFunction<NodeId> readTime =
+                node -> ring.node(node).sizedDisk().queue().readNanos(now, cost);
+        long median = serving.stream().mapToLong(readTime).sorted().toArray()[(serving.size() - 1) / 2];
+        return serving.stream()
+                .filter(node -> readTime.applyAsLong(node) > SLOW_RATIO * median)
+                .toList();
     }
 
     private void route(Topology topology) {
@@ -236,6 +258,7 @@ final class BackgroundTraffic implements NetworkObserver {
                             keyspace,
                             topology.serving(),
                             nodes,
+                            topology.slow(),
                             (from, to) -> topology.responding().contains(to)
                                     && !ring.network().isCut(from, to)
                                     && !ring.network().isCut(to, from)));

@@ -5,10 +5,12 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NaiveReplicas;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Proximity;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.Coverage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,7 @@ final class TrafficShares {
      *
      * @param serving the nodes that accept clients
      * @param nodes all nodes
+     * @param slow the replicas that get reads only if no other replica of their datacenter can serve them
      * @param reaches whether a coordinator gets responses from a replica
      */
     TrafficShares(
@@ -60,7 +63,19 @@ final class TrafficShares {
             Keyspace keyspace,
             List<NodeId> serving,
             List<NodeId> nodes,
+            List<NodeId> slow,
             BiPredicate<NodeId, NodeId> reaches) {
+        Proximity proximity = slow.isEmpty()
+                ? Proximity.BY_LOCATION
+                : (from, peers, locations) -> {
+                    var sorted = new ArrayList<>(Proximity.BY_LOCATION.sorted(from, peers, locations));
+                    sorted.sort(Comparator.comparing((NodeId peer) -> !locations
+                                    .apply(peer)
+                                    .datacenter()
+                                    .equals(locations.apply(from).datacenter()))
+                            .thenComparing(slow::contains));
+                    return sorted;
+                };
         var ranges = ranges(view);
         var owned = new TreeMap<NodeId, List<TokenRange>>();
         for (var range : ranges) {
@@ -97,6 +112,7 @@ final class TrafficShares {
                                     range.right(),
                                     traffic.level(),
                                     node,
+                                    proximity,
                                     peer -> reaches.test(node, peer));
                             add(
                                     targets,

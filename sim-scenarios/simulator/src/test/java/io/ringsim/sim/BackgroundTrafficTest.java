@@ -125,6 +125,22 @@ class BackgroundTrafficTest {
     }
 
     @Test
+    void theOtherReplicasTakeTheReadsOfASlowDiskUntilItRecovers() {
+        try (var ring = RequestLatencyTest.start(RING + "model: { cpu: { per_rewritten_mib: 0s } }")) {
+            double usual = utilization(ring, NodeResource.CPU);
+
+            ring.node("n3")
+                    .sizedDisk()
+                    .queue()
+                    .resource()
+                    .slowDown(10, ring.simulation().clock().nanos() + MINUTE.toNanos());
+
+            assertThat(utilization(ring, NodeResource.CPU)).isCloseTo(7000 * 200e-6 / 8, withinPercentage(3));
+            assertThat(utilization(ring, NodeResource.CPU)).isCloseTo(usual, withinPercentage(3));
+        }
+    }
+
+    @Test
     void aNodeWithoutAQuorumServesNothing() {
         try (var ring = RequestLatencyTest.start(RING)) {
             ring.isolate("n1");

@@ -34,6 +34,11 @@ public final class DiskQueue {
         sstablesPerRead = sstables;
     }
 
+    /** Returns the service time of a read that costs so much for one SSTable on a healthy disk. */
+    public long readNanos(long now, long cost) {
+        return resource.endOf(now, (long) (cost * sstablesPerRead)) - now;
+    }
+
     /** Queues sequential I/O, and returns the time from now until it completes. */
     public long transfer(long now, long cost) {
         return pendingUntil(now, resource.bulk(now, cost));
