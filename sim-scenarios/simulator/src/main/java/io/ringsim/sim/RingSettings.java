@@ -71,7 +71,8 @@ public record RingSettings(
                 disks.with(disks.model().withEntireSSTables(profile.streamsEntireSSTables()))
                         .withStreamSpaceCheck(profile.isAtLeast(Profile.V5_0)),
                 NetworkSettings.defaults(),
-                ServiceCosts.DEFAULTS);
+                // The receiver of 0.6 stores the files that the sender has split (IncomingStreamReader#read).
+                profile == Profile.V0_6 ? ServiceCosts.DEFAULTS.withoutRewriting() : ServiceCosts.DEFAULTS);
     }
 
     /** {@return the settings of topology operations, such as the ring delay} */

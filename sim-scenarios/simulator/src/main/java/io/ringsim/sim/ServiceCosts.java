@@ -51,6 +51,11 @@ public record ServiceCosts(
         return (long) ((double) perRewrittenMebibyte.toNanos() * bytes / (1 << 20));
     }
 
+    /** Returns a copy in which sections cost as little as entire SSTables. */
+    ServiceCosts withoutRewriting() {
+        return new ServiceCosts(cores, request, perMebibyte, perMebibyte, iops, readBytes);
+    }
+
     /** Returns the factor by which the CPU time of a read grows if it visits so many SSTables. */
     static double readCpuFactor(double sstables) {
         return 1 + (sstables - 1) * CPU_PER_SSTABLE;
