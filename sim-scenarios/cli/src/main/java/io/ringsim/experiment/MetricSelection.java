@@ -44,6 +44,7 @@ public record MetricSelection(List<String> patterns) {
         if (durations.stream().anyMatch(duration -> !duration.name().contains("restart"))) {
             main.addAll(named("streamed", metrics));
         }
+        main.addAll(named("compaction_backlog\\.peak", metrics));
         return main.isEmpty() ? named("run_time", metrics) : main;
     }
 

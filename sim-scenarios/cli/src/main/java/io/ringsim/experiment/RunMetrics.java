@@ -89,7 +89,10 @@ public final class RunMetrics {
             }
         }
         Stream.of(NodeResource.values()).forEach(resource -> metrics.addResource(resource, 0, 0, Duration.ZERO));
-        Stream.of(NodeBacklog.values()).forEach(backlog -> metrics.addBacklog(backlog, 0, 0));
+        if (scenario.hasBackgroundTraffic()) {
+            metrics.addBacklog(NodeBacklog.COMPACTION_BACKLOG, 0, 0);
+        }
+        metrics.addBacklog(NodeBacklog.PENDING_HINTS, 0, 0);
         return List.copyOf(metrics.values.keySet());
     }
 

@@ -186,12 +186,16 @@ public record Scenario(
         return this;
     }
 
-    /** Returns a warning for plans if the scenario has load that only a run takes into account. */
-    public Optional<String> unplannedLoad() {
-        boolean hasTraffic = keyspaces.stream()
+    /** Returns whether any size-only table has background traffic. */
+    public boolean hasBackgroundTraffic() {
+        return keyspaces.stream()
                 .flatMap(keyspace -> keyspace.tables().stream())
                 .anyMatch(table -> !table.traffic().isIdle());
-        return hasTraffic || model.costs().perMebibyte().compareTo(ServiceCosts.DEFAULTS.perMebibyte()) > 0
+    }
+
+    /** Returns a warning for plans if the scenario has load that only a run takes into account. */
+    public Optional<String> unplannedLoad() {
+        return hasBackgroundTraffic() || model.costs().perMebibyte().compareTo(ServiceCosts.DEFAULTS.perMebibyte()) > 0
                 ? Optional.of("a plan leaves out background traffic and per_streamed_mib, so a run can take longer")
                 : Optional.empty();
     }

@@ -135,9 +135,11 @@ final class LoadLog {
         }
     }
 
-    /** Returns one entry for each kind of backlog, or none if the run was too short for a sample. */
+    /** Returns one entry for each backlog that was sampled. Compaction is measured only under background traffic. */
     List<BacklogSize> backlogs() {
-        return Stream.of(compaction, hints)
+        boolean hasTraffic = ring.design().tables().stream()
+                .anyMatch(table -> !table.traffic().isIdle());
+        return (hasTraffic ? Stream.of(compaction, hints) : Stream.of(hints))
                 .flatMap(gauge -> Stream.ofNullable(gauge.highest)
                         .map(node -> new BacklogSize(
                                 gauge.backlog, gauge.peak, node, Collections.max(gauge.latest.values()))))
