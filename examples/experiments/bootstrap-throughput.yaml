@@ -14,6 +14,7 @@ keyspaces:
       probe: { rows: 500, row: 1KiB } # the workload's requests measure the latency
 model:
   token_allocator: random
+  cpu: { per_rewritten_mib: 500us } # leaves out the receiver's CPU, which by default limits each sender to 40MiB/s
   disk: { read: 250MiB/s, write: 250MiB/s, iops: 16k } # a cloud volume
   network: { latency: "lognormal(p50=150us, p99=500us)" }
 workload: { rate: 2/s }

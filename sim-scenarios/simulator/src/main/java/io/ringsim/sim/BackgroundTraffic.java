@@ -233,6 +233,9 @@ final class BackgroundTraffic implements NetworkObserver {
 
     /** Returns the nodes that the dynamic snitch would avoid, because a read takes their disk much longer than the median. */
     private List<NodeId> slow(List<NodeId> serving) {
+        if (!settings.requests().routing().dynamicSnitch()) {
+            return List.of();
+        }
         long now = ring.simulation().clock().nanos();
         long cost = settings.costs().readNanos(0, settings.storage());
         ToLongFunction<NodeId> readTime =
