@@ -53,7 +53,7 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
 
     @Override
     public List<String> notes() {
-        return List.of(RemoveNode.REPAIR_AFTERWARDS);
+        return List.of("each range comes from one replica, which may have missed writes: run repair afterwards");
     }
 
     @Override

@@ -101,9 +101,11 @@ public final class ImportedCluster {
         if (reported.described().isPresent()) {
             return reported.described().get().strategyOn(reported.view().ring());
         }
-        var shown = ReportedOwnership.replication(reported);
-        var strategy =
-                shown.isPresent() || reported.hasTokens() ? shown : Optional.of(ReportedOwnership.usual(reported));
+        boolean isDoubtful = ReportedOwnership.mayBeOfSystemKeyspace(reported);
+        var shown = ReportedOwnership.replication(reported).filter(any -> !isDoubtful);
+        var strategy = shown.isPresent() || (reported.hasTokens() && !isDoubtful)
+                ? shown
+                : Optional.of(ReportedOwnership.usual(reported));
         strategy.ifPresent(chosen -> assumptions.add(ReportedOwnership.describe(chosen)
                 + (chosen instanceof SimpleStrategy ? " with SimpleStrategy" : "")
                 + (shown.isPresent()
@@ -181,7 +183,11 @@ public final class ImportedCluster {
         var shown = ReportedOwnership.replication(reported);
         boolean isExplained =
                 keyspaces.stream().anyMatch(keyspace -> ReportedOwnership.explains(keyspace.replication(), reported));
-        if (shown.isPresent() && !isExplained && !keyspaces.isEmpty()) {
+        if (!isExplained && ReportedOwnership.mayBeOfSystemKeyspace(reported)) {
+            warnings.add("The cluster is empty and the command names no keyspace, so Owns may describe a system"
+                    + " keyspace. Provide the output of nodetool " + (reported.hasTokens() ? "ring" : "status")
+                    + " KEYSPACE.");
+        } else if (shown.isPresent() && !isExplained && !keyspaces.isEmpty()) {
             Keyspace first = keyspaces.get(0);
             warnings.add("The replication of " + first.name() + " (" + spelled(first.replication())
                     + ") contradicts Owns, which shows " + spelled(shown.get())

@@ -35,10 +35,14 @@ public record ImportedRing(
      *
      * @param saysEffective whether the header calls the ownership effective
      * @param hasOldUnits whether loads are in KB, MB, GB or TB rather than KiB, MiB, GiB or TiB
+     * @param lacksKeyspace whether the paste shows the command, and the command names no keyspace
      */
-    public record Style(boolean saysEffective, boolean hasOldUnits) {
+    public record Style(boolean saysEffective, boolean hasOldUnits, boolean lacksKeyspace) {
         Style or(Style other) {
-            return new Style(saysEffective || other.saysEffective, hasOldUnits || other.hasOldUnits);
+            return new Style(
+                    saysEffective || other.saysEffective,
+                    hasOldUnits || other.hasOldUnits,
+                    lacksKeyspace || other.lacksKeyspace);
         }
     }
 

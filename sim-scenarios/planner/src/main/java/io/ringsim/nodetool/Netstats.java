@@ -47,15 +47,45 @@ record Netstats(
         }
     }
 
-    /** One direction of a session. */
-    record Transfer(String plan, String peer, String direction, int files, long bytes, int doneFiles, long doneBytes) {
+    /**
+     * One direction of a session.
+     *
+     * @param inWholeFiles the bytes of the files that are listed as complete
+     */
+    record Transfer(
+            String plan,
+            String peer,
+            String direction,
+            int files,
+            long bytes,
+            int doneFiles,
+            long doneBytes,
+            long inWholeFiles) {
         /** Identifies the transfer across outputs. The size distinguishes peers whose addresses are masked. */
         Transfer key() {
             return withDone(0, 0);
         }
 
         Transfer withDone(int newFiles, long newBytes) {
-            return new Transfer(plan, peer, direction, files, bytes, newFiles, newBytes);
+            return new Transfer(plan, peer, direction, files, bytes, newFiles, newBytes, 0);
+        }
+
+        /**
+         * Adds a listed file.
+         *
+         * @param addsToTotals whether the session's own line shows no progress
+         */
+        Transfer withFile(long done, long size, boolean addsToTotals) {
+            boolean isWhole = done == size;
+            return new Transfer(
+                    plan,
+                    peer,
+                    direction,
+                    files,
+                    bytes,
+                    doneFiles + (addsToTotals && isWhole ? 1 : 0),
+                    doneBytes + (addsToTotals ? done : 0),
+                    inWholeFiles + (isWhole ? done : 0));
         }
     }
 
@@ -95,12 +125,11 @@ record Netstats(
             } else if (BEGINNING.matcher(line).find()) {
                 transfer(number);
             } else if (file.find()) {
-                if (sumsFiles) {
-                    List<Transfer> transfers = outputs.get(outputs.size() - 1).transfers;
+                List<Transfer> transfers = outputs.isEmpty() ? List.of() : outputs.get(outputs.size() - 1).transfers;
+                if (!transfers.isEmpty()) {
                     Transfer last = transfers.remove(transfers.size() - 1);
-                    transfers.add(last.withDone(
-                            last.doneFiles + (file.group(1).equals(file.group(2)) ? 1 : 0),
-                            last.doneBytes + Long.parseLong(file.group(1))));
+                    transfers.add(
+                            last.withFile(Long.parseLong(file.group(1)), Long.parseLong(file.group(2)), sumsFiles));
                 }
             } else if (planLine.find()) {
                 List<String> plans = current(number).plans;
@@ -151,7 +180,8 @@ record Netstats(
                     Integer.parseInt(totals.group(2)),
                     bytes(totals.group(3), number),
                     sumsFiles ? 0 : Integer.parseInt(totals.group(4)),
-                    sumsFiles ? 0 : bytes(totals.group(5), number)));
+                    sumsFiles ? 0 : bytes(totals.group(5), number),
+                    0));
         }
 
         private long bytes(String text, int number) {

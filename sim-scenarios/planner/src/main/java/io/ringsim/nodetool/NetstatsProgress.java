@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * The progress of a node's streams, from one or more outputs of {@code nodetool netstats}.
@@ -18,6 +19,8 @@ import java.util.OptionalDouble;
  * @param interval the time between the compared outputs, or empty if no rate could be measured
  */
 public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration> interval) {
+    private static final String SENDING = "sending";
+
     public NetstatsProgress {
         peers = List.copyOf(peers);
     }
@@ -27,6 +30,8 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
      *
      * @param direction {@code receiving} or {@code sending}
      * @param bytesPerSecond the rate between the compared outputs
+     * @param waiting whether the session waits for its turn: a node sends at most one file per processor at a time
+     *     ({@code StreamingMultiplexedChannel#fileTransferSemaphore})
      */
     public record Peer(
             String operation,
@@ -36,19 +41,25 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
             int files,
             long doneBytes,
             long bytes,
-            OptionalDouble bytesPerSecond) {
+            OptionalDouble bytesPerSecond,
+            boolean waiting) {
+        /** Returns true if the output shows no total, as that of ScyllaDB does. */
+        public boolean hasUnknownSize() {
+            return bytes == 0 && (files > 0 || doneBytes > 0);
+        }
+
         public long remainingBytes() {
             return Math.max(0, bytes - doneBytes);
         }
 
-        /** Returns true if the session is unfinished and transferred nothing between the outputs. */
+        /** Returns true if the session is unfinished, and transferred nothing between the outputs although it could. */
         public boolean isStalled() {
-            return remainingBytes() > 0 && bytesPerSecond.orElse(1) == 0;
+            return remainingBytes() > 0 && bytesPerSecond.orElse(1) == 0 && !waiting;
         }
 
         /** Returns the time to completion at the measured rate, or empty if the rate is unknown or zero. */
         public Optional<Duration> remaining() {
-            return timeFor(remainingBytes(), bytesPerSecond.orElse(0));
+            return hasUnknownSize() ? Optional.empty() : timeFor(remainingBytes(), bytesPerSecond.orElse(0));
         }
     }
 
@@ -88,7 +99,8 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
                 .filter(key -> last.plans().contains(key.plan())
                         && last.transfers().stream()
                                 .noneMatch(transfer -> transfer.key().equals(key)))
-                .forEach(key -> now.add(key.withDone(key.files(), key.bytes())));
+                .forEach(key ->
+                        now.add(key.withDone(key.files(), Math.max(key.bytes(), before.getOrDefault(key, 0L)))));
         Optional<Duration> elapsed = interval.or(() ->
                 first.flatMap(Netstats::time).flatMap(start -> last.time().map(end -> end.since(start))));
         if (elapsed.filter(time -> time.toMillis() <= 0).isPresent()) {
@@ -97,6 +109,10 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
                     "this output is not later than the first",
                     "put the older output first, or use a positive --interval");
         }
+        boolean isSending = now.stream()
+                .anyMatch(transfer -> transfer.direction().equals(SENDING)
+                        && transfer.doneBytes() < transfer.bytes()
+                        && transfer.doneBytes() > before.getOrDefault(transfer.key(), 0L));
         var peers = new ArrayList<Peer>();
         for (Netstats.Transfer transfer : now) {
             long moved = transfer.doneBytes() - before.getOrDefault(transfer.key(), 0L);
@@ -116,7 +132,12 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
                     transfer.bytes(),
                     elapsed.stream()
                             .mapToDouble(time -> moved * 1e3 / time.toMillis())
-                            .findFirst()));
+                            .findFirst(),
+                    isSending
+                            && moved == 0
+                            && transfer.direction().equals(SENDING)
+                            && transfer.doneBytes() < transfer.bytes()
+                            && transfer.doneBytes() == transfer.inWholeFiles()));
         }
         return new NetstatsProgress(last.mode(), peers, elapsed);
     }
@@ -130,22 +151,40 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
     }
 
     public long doneBytes() {
-        return bytes() - peers.stream().mapToLong(Peer::remainingBytes).sum();
+        return peers.stream()
+                .mapToLong(peer -> peer.hasUnknownSize() ? peer.doneBytes : peer.bytes - peer.remainingBytes())
+                .sum();
+    }
+
+    public boolean hasUnknownSize() {
+        return peers.stream().anyMatch(Peer::hasUnknownSize);
     }
 
     /** Returns the time until the slowest session completes, or empty if a rate is unknown or zero. */
     public Optional<Duration> remaining() {
-        return peers.stream().anyMatch(peer -> peer.remaining().isEmpty())
+        var times = new ArrayList<Optional<Duration>>();
+        peers.stream().filter(peer -> !peer.waiting).forEach(peer -> times.add(peer.remaining()));
+        if (peers.stream().anyMatch(Peer::waiting)) {
+            // The waiting sessions inherit the rate of those that finish.
+            times.add(timeFor(
+                    sending().mapToLong(Peer::remainingBytes).sum(),
+                    sending().mapToDouble(peer -> peer.bytesPerSecond.orElse(0)).sum()));
+        }
+        return times.contains(Optional.<Duration>empty())
                 ? Optional.empty()
-                : peers.stream().flatMap(peer -> peer.remaining().stream()).max(Comparator.naturalOrder());
+                : times.stream().flatMap(Optional::stream).max(Comparator.naturalOrder());
+    }
+
+    private Stream<Peer> sending() {
+        return peers.stream().filter(peer -> peer.direction.equals(SENDING));
     }
 
     /** Returns the time to completion if every sender streams at the given bytes per second, or empty if that is 0. */
     public Optional<Duration> remainingAt(long throughput) {
-        long sending = peers.stream()
-                .filter(peer -> peer.direction.equals("sending"))
-                .mapToLong(Peer::remainingBytes)
-                .sum();
+        if (hasUnknownSize()) {
+            return Optional.empty();
+        }
+        long sending = sending().mapToLong(Peer::remainingBytes).sum();
         return timeFor(peers.stream().mapToLong(Peer::remainingBytes).reduce(sending, Math::max), (double) throughput);
     }
 

@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
  * @param isRing true for {@code nodetool ring}, false for {@code nodetool status}
  */
 record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
+    /** The end of a command that has at most flags after its name. */
+    private static final Pattern WITHOUT_KEYSPACE = Pattern.compile(" (status|ring)( +-[\\w-]+)*[ '\"]*$");
+
     private static final String DATACENTER = "Datacenter:";
     /** Cassandra's default datacenter name. */
     private static final String DEFAULT_DATACENTER = "datacenter1";
@@ -71,7 +74,12 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
                 rows.stream()
                         .filter(row -> row.load().orElse(0) >= 1024)
                         .limit(1)
-                        .anyMatch(row -> source.line(row.place().line()).matches(".*\\d ?[KMGT]B\\b.*")));
+                        .anyMatch(row -> source.line(row.place().line()).matches(".*\\d ?[KMGT]B\\b.*")),
+                // Cassandra 1.1, which prints this header, has no replicated system keyspace.
+                source.lines().stream().noneMatch(line -> line.contains("Effective-Own"))
+                        && source.lines().stream()
+                                .anyMatch(line -> line.contains("nodetool")
+                                        && WITHOUT_KEYSPACE.matcher(line).find()));
     }
 
     private static final class Reader {

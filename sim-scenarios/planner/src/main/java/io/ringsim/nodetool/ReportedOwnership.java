@@ -18,6 +18,9 @@ public final class ReportedOwnership {
 
     private static final int USUAL_FACTOR = 3;
 
+    /** The system keyspaces alone stay below this load. */
+    private static final long EMPTY_BYTES = 1 << 20;
+
     private ReportedOwnership() {}
 
     /** Returns a phrase such as {@code RF 3} or {@code RF 3 in dc1, 2 in dc2}. */
@@ -46,6 +49,19 @@ public final class ReportedOwnership {
                 && ring.style().hasOldUnits()
                 && !ring.style().saysEffective()
                 && addsUpTo(ring.members(), 1);
+    }
+
+    /**
+     * Returns true if the column may describe a system keyspace. {@code StorageService#effectiveOwnership} falls back to
+     * one if the command names no keyspace and the cluster has none.
+     */
+    static boolean mayBeOfSystemKeyspace(ImportedRing ring) {
+        var loads = ring.loads().values();
+        return ring.style().lacksKeyspace()
+                && ring.members().size() > 1
+                && replication(ring).isPresent()
+                && !loads.isEmpty()
+                && loads.stream().allMatch(load -> load < EMPTY_BYTES);
     }
 
     /** Returns the replication that explains the column, or empty if the column is missing, primary or incomplete. */

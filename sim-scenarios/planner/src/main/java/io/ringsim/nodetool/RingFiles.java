@@ -205,7 +205,7 @@ public final class RingFiles {
                 partitioner,
                 imported,
                 Optional.of(new DescribedReplicas(replicas)),
-                new ImportedRing.Style(false, false),
+                new ImportedRing.Style(false, false, false),
                 problems.warnings());
     }
 

@@ -59,7 +59,7 @@ public final class LoadCheck {
                 warnings.add("Datacenter " + name + " has replicas but holds only " + Amounts.bytes(bytes)
                         + ". If it is new, run nodetool rebuild on each of its nodes before clients read from it.");
             } else {
-                compare(local, uncertainty, warnings);
+                compare(local, keyspaces.size(), uncertainty, warnings);
             }
         });
         return warnings;
@@ -75,7 +75,7 @@ public final class LoadCheck {
         }
     }
 
-    private static void compare(List<Load> loads, double uncertainty, List<String> warnings) {
+    private static void compare(List<Load> loads, int keyspaces, double uncertainty, List<String> warnings) {
         double median = median(loads);
         var empty = loads.stream()
                 .filter(load -> load.isBelow(median, NEARLY_EMPTY))
@@ -93,16 +93,23 @@ public final class LoadCheck {
                             median * empty.stream().mapToDouble(Load::share).sum()))
                     + ". The load is stale, or data is missing: check nodetool info there.");
         }
-        if (!low.isEmpty()) {
-            int others = loads.size() - low.size() - empty.size();
-            boolean ownAll = loads.stream().allMatch(load -> Math.abs(load.share - Math.rint(load.share)) < 1e-9);
-            warnings.add(
-                    Amounts.count(others, "node") + (others == 1 ? " holds " : " hold ") + excess(median, median(low))
-                            + " more data per share than " + namesOf(low)
-                            + (ownAll
-                                    ? ". Check for pending compactions and missed repairs."
-                                    : ". Run nodetool cleanup on the fuller nodes once no node is joining."));
-        }
+        int others = loads.size() - low.size() - empty.size();
+        boolean ownAll = loads.stream().allMatch(load -> Math.abs(load.share - Math.rint(load.share)) < 1e-9);
+        // Old data cannot make a node hold more than the whole of each keyspace.
+        double typical =
+                median * loads.stream().mapToDouble(Load::share).average().orElse(0);
+        low.stream()
+                .collect(Collectors.groupingBy(
+                        load -> ownAll
+                                ? "Check for pending compactions and missed repairs."
+                                : load.bytes / load.share * keyspaces < typical
+                                        ? "Old data cannot explain that much. The emptier nodes may lack data, and need a repair or rebuild."
+                                        : "Run nodetool cleanup on the fuller nodes once no node is joining.",
+                        TreeMap::new,
+                        Collectors.toList()))
+                .forEach((remedy, nodes) -> warnings.add(Amounts.count(others, "node")
+                        + (others == 1 ? " holds " : " hold ") + excess(median, median(nodes))
+                        + " more data per share than " + namesOf(nodes) + ". " + remedy));
         if (!high.isEmpty()) {
             warnings.add(namesOf(high) + (high.size() == 1 ? " holds " : " hold ") + excess(median(high), median)
                     + " more data per share than the median node. Check for a missed cleanup, pending compactions and"

@@ -143,24 +143,35 @@ public final class ProgressCommand implements Callable<Integer> {
                     peer.direction(),
                     peer.doneFiles() + "/" + peer.files(),
                     Amounts.bytes(peer.doneBytes()),
-                    Amounts.bytes(peer.bytes()),
-                    percentage(peer.doneBytes(), peer.bytes()),
-                    peer.remainingBytes() > 0 && peer.bytesPerSecond().isPresent()
+                    peer.hasUnknownSize() ? "unknown" : Amounts.bytes(peer.bytes()),
+                    peer.hasUnknownSize() ? "-" : percentage(peer.doneBytes(), peer.bytes()),
+                    (peer.remainingBytes() > 0 || peer.hasUnknownSize())
+                                    && peer.bytesPerSecond().isPresent()
                             ? Amounts.bytes(Math.round(peer.bytesPerSecond().getAsDouble())) + "/s"
                             : "-",
-                    peer.isStalled()
-                            ? "stalled"
-                            : peer.remainingBytes() == 0
-                                    ? "done"
-                                    : peer.remaining().map(Amounts::duration).orElse("-"));
+                    state(peer));
         }
         return progress.peers().stream()
                         .map(NetstatsProgress.Peer::operation)
                         .distinct()
                         .collect(Collectors.joining(", "))
-                + ": " + percentage(progress.doneBytes(), progress.bytes()) + " done, "
-                + Amounts.bytes(progress.doneBytes()) + " of "
-                + Amounts.bytes(progress.bytes()) + ". " + outlook(progress, remaining, limit) + "\n\n" + table;
+                + ": "
+                + (progress.hasUnknownSize()
+                        ? "running, " + Amounts.bytes(progress.doneBytes())
+                                + " done. The size and the time remaining are unknown: the output shows a total of 0, as that of ScyllaDB does."
+                        : percentage(progress.doneBytes(), progress.bytes()) + " done, "
+                                + Amounts.bytes(progress.doneBytes()) + " of "
+                                + Amounts.bytes(progress.bytes()) + ". " + outlook(progress, remaining, limit))
+                + "\n\n" + table;
+    }
+
+    private static String state(NetstatsProgress.Peer peer) {
+        if (peer.waiting() || peer.isStalled()) {
+            return peer.waiting() ? "waiting" : "stalled";
+        }
+        return peer.remaining()
+                .map(time -> time.isZero() ? "done" : Amounts.duration(time))
+                .orElse("-");
     }
 
     private static String outlook(NetstatsProgress progress, Optional<Duration> remaining, long limit) {

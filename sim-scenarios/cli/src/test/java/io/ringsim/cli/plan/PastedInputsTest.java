@@ -64,6 +64,10 @@ class PastedInputsTest {
             import status | 39-restored-node-owns-0 | 0 | AwsPune: 0 & capacity: unknown
             progress | 12-netstats-joining-4.0 | 0 | 12.4% done, 929 GiB of 7.31 TiB. At least 8h42m
             progress | 48-netstats-twice-leaving-5.0 | 0 | About 27s remaining & 49.5%
+            progress | 49-netstats-two-waiting-5.0 | 0 | About 17s remaining & 0 B/s waiting
+            progress | 50-scylla-netstats-totals-unknown | 0 | running, 8.45 GiB done & time remaining are unknown
+            ring | 51-status-one-node-emptier | 0 | than 10.8.0.1. Old data cannot explain & repair or rebuild
+            ring | 52-status-without-keyspace | 0 | RF 3 (a guess & may describe a system keyspace & nodetool status KEYSPACE
             progress | 35-effective-rf2-1.1 | 2 | is the output of nodetool ring
             """)
     void answersTheOperatorsQuestion(String command, String name, int exitCode, String phrases) {
@@ -227,5 +231,22 @@ class PastedInputsTest {
                         "progress",
                         "-")))
                 .contains(phrase);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100/100, waiting", "100/300, stalled"})
+    void aSessionThatSendsNothingWaitsForItsTurnOnlyBetweenFiles(String file, String state) {
+        String output = """
+            %s
+            Mode: LEAVING
+             /10.0.0.1
+              Sending 2 files, 400 bytes total. Already sent 0 files, 100 bytes total
+               a-Data.db %s bytes(33%%) sent to idx:0/10.0.0.1
+             /10.0.0.2
+              Sending 1 files, 400 bytes total. Already sent 0 files, %d bytes total
+            """;
+        String paste = output.formatted("10:00:00", file, 100) + output.formatted("10:01:00", file, 200);
+
+        assertThat(text(CommandResult.piped(paste, "progress", "-"))).contains("0 B/s " + state);
     }
 }
