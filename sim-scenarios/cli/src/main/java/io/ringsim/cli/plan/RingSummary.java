@@ -1,6 +1,7 @@
 package io.ringsim.cli.plan;
 
 import io.ringsim.data.Amounts;
+import io.ringsim.host.Profile;
 import io.ringsim.nodetool.ImportedCluster;
 import io.ringsim.nodetool.ReportedOwnership;
 import io.ringsim.operation.Bootstrap;
@@ -157,7 +158,11 @@ record RingSummary(
                     node,
                     0,
                     List.of(node + " is down. "
-                            + (joins ? "Restart it to continue." : "Check nodetool removenode status.")));
+                            + (!joins
+                                    ? "Check nodetool removenode status."
+                                    : loaded.profile() == Profile.V5_0
+                                            ? "Restart it with an empty data directory, or with -Dcassandra.reset_bootstrap_progress=true."
+                                            : "Restart it to continue.")));
         }
         List<Plan> plans = samples.stream()
                 .map(sample -> PlanOptions.planWithDefaults(

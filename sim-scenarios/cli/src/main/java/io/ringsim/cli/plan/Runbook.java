@@ -29,11 +29,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The instructions that carry out a change on a Cassandra cluster of the profile's version. */
 final class Runbook {
     private static final String RETURNS = "the command returns";
+
     private static final Optional<String> SYSTEM_AUTH = Optional.of("system_auth");
     private static final long MIB = 1 << 20;
 
@@ -43,12 +45,20 @@ final class Runbook {
     private final Forecast forecast;
     private final LoadedRing ring;
     private final Profile profile;
+    private final boolean isV06;
+    /** The start of a command. Cassandra 0.6 requires the host. */
+    private final String nodetool;
+
+    private final String status;
     private final List<Instruction> instructions = new ArrayList<>();
 
     private Runbook(Forecast forecast, LoadedRing ring) {
         this.forecast = forecast;
         this.ring = ring;
         this.profile = forecast.change().scenario().profile();
+        this.isV06 = profile == Profile.V0_6;
+        this.nodetool = isV06 ? "nodetool -h localhost " : "nodetool ";
+        this.status = nodetool + (isV06 ? "ring" : "status");
     }
 
     /** Returns the instructions in order, or none if the change does not work. */
@@ -82,15 +92,20 @@ final class Runbook {
                         after.nodesIn(datacenter).get(0),
                         "the loads in " + datacenter + " fit their ownership; only then send clients there",
                         List.of(
-                                "# add this node to every node's seeds, and remove auto_bootstrap: false in "
+                                "# add this node to every node's seeds, and "
+                                        + (isV06 ? "enable AutoBootstrap" : "remove auto_bootstrap: false") + " in "
                                         + datacenter,
-                                "nodetool status"));
+                                status));
             }
         }
-        if (forecast.before().down().stream()
-                .anyMatch(node -> forecast.before().ring().isMember(node)
-                        && after.nodesIn(forecast.before().ring().location(node).datacenter())
-                                .isEmpty())) {
+        if (!isV06
+                && forecast.before().down().stream()
+                        .anyMatch(node -> forecast.before().ring().isMember(node)
+                                && after.nodesIn(forecast.before()
+                                                .ring()
+                                                .location(node)
+                                                .datacenter())
+                                        .isEmpty())) {
             add(
                     liveNode(after),
                     "every role can log in",
@@ -102,7 +117,7 @@ final class Runbook {
                     forecast.cleanup().stream()
                             .map(plan -> plan.operation().node())
                             .toList(),
-                    List.of("nodetool cleanup"),
+                    List.of(nodetool + "cleanup"),
                     RETURNS));
         }
         return instructions;
@@ -115,8 +130,7 @@ final class Runbook {
     private void prepare() {
         Topology before = forecast.before();
         var remaining = forecast.after().ring().datacenters();
-        var checks = new ArrayList<>(
-                List.of(profile == Profile.V0_6 ? "nodetool ring" : "nodetool status; nodetool describecluster"));
+        var checks = new ArrayList<>(List.of(isV06 ? status : "nodetool status; nodetool describecluster"));
         if (!before.ring().datacenters().equals(remaining)) {
             checks.add("# clients must use LOCAL_* levels, and a local datacenter that is neither added nor removed");
         }
@@ -138,6 +152,7 @@ final class Runbook {
                         RETURNS));
             }
             if (!remaining.contains(datacenter)
+                    && !isV06
                     && forecast.plans().stream().noneMatch(plan -> alters(plan, SYSTEM_AUTH))) {
                 add(
                         liveNode(forecast.after()),
@@ -151,9 +166,9 @@ final class Runbook {
     private void step(Plan plan, Step.Action action) {
         Request request = plan.operation();
         NodeId node = request.node();
-        String status = profile == Profile.V0_6 ? "nodetool ring" : "nodetool status";
+
         String time = " (about " + Amounts.duration(plan.estimate().likely()) + ")";
-        String normal = status + " shows " + node + " as " + (profile == Profile.V0_6 ? "Up" : "UN") + " on every node"
+        String normal = status + " shows " + node + " as " + (isV06 ? "Up" : "UN") + " on every node"
                 + (request instanceof Join ? "" : time);
         String gone = status + " no longer lists " + node + time;
         boolean isRunning = request instanceof Bootstrap
@@ -166,27 +181,33 @@ final class Runbook {
             add(
                     node,
                     request instanceof Bootstrap ? normal : gone,
-                    List.of("# the " + request.name() + " is already running", "nodetool netstats"));
+                    List.of(
+                            "# the " + request.name() + " is already running",
+                            nodetool + (isV06 ? "streams" : "netstats")));
         } else if (request instanceof Decommission leaving) {
             add(
                     node,
                     gone + "; then stop Cassandra there, and take it out of all seed lists",
-                    List.of("nodetool decommission"
+                    List.of(nodetool + "decommission"
                             + (leaving.force() && profile.isAtLeast(Profile.V4_0) ? " --force" : "")));
         } else if (action instanceof OperatorAction.DrainAndRestart) {
             add(
                     node,
                     status + " shows " + node + " as up on every node",
-                    List.of("nodetool drain", "sudo systemctl restart cassandra"));
-        } else if (action instanceof OperatorAction.Resume) {
-            add(
-                    node,
-                    normal,
                     List.of(
-                            profile.isAtLeast(Profile.V3_11)
-                                    ? "nodetool bootstrap resume"
-                                    : "# empty the data directory, and restart Cassandra"));
+                            nodetool + "drain",
+                            isV06 ? "# stop the process, and run bin/cassandra" : "sudo systemctl restart cassandra"));
+
         } else if (request.kind().has(Effect.JOINS)) {
+            // This also repeats a failed join on every version; 5.0 disables nodetool bootstrap resume
+            // (CASSANDRA-17679).
+            if (isV06 && request.dead().isPresent()) {
+                // Cassandra 0.6 has no replacement, and does not bootstrap to a token that is taken.
+                add(
+                        liveNode(plan.before()),
+                        status + " no longer lists " + request.dead().get(),
+                        List.of(removal(plan, action)));
+            }
             add(node, normal + unseed, start(plan));
         } else if (request.isRunByAnotherNode()) {
             add(liveNode(plan.after()), gone + unseed, List.of(removal(plan, action)));
@@ -224,7 +245,7 @@ final class Runbook {
         Location location = plan.after().ring().location(request.node());
         boolean streams = request.kind().has(Effect.STREAMS_GAINED_RANGES);
         var lines = new ArrayList<String>();
-        if (profile == Profile.V0_6) {
+        if (isV06) {
             return List.of(
                     "# storage-conf.xml: the node must not be one of its own seeds",
                     "<AutoBootstrap>" + streams + "</AutoBootstrap>",
@@ -272,7 +293,7 @@ final class Runbook {
                     + plan.tokens().stream().map(Token::toString).collect(Collectors.joining(","));
         }
         var plugins = scenario.model().plugins();
-        if (plugins.hasRandomTokens(profile)) {
+        if (plugins.hasRandomTokens(profile) || !profile.isAtLeast(Profile.V3_11)) {
             return "# no initial_token or allocate_tokens_* key: the tokens are random";
         }
         return plugins.allocateForKeyspace().isPresent() || !profile.isAtLeast(Profile.V4_0)
@@ -285,8 +306,8 @@ final class Runbook {
 
     private String removal(Plan plan, Step.Action action) {
         NodeId dead = plan.operation().node();
-        if (profile == Profile.V0_6) {
-            return "nodetool removetoken "
+        if (isV06) {
+            return nodetool + "removetoken "
                     + plan.tokens().stream().map(Token::toString).collect(Collectors.joining());
         }
         if (action instanceof OperatorAction.ForceRemoval) {
@@ -306,6 +327,14 @@ final class Runbook {
     }
 
     private void alter(Plan plan, Alter alter) {
+        if (isV06) {
+            instructions.add(new Instruction(
+                    plan.after().ring().nodes(),
+                    List.of("# storage-conf.xml: change the replication of "
+                            + alter.keyspace().orElse("all keyspaces") + ", and restart Cassandra"),
+                    status + " shows the node as Up"));
+            return;
+        }
         var statements = new ArrayList<String>();
         for (var keyspace : plan.after().keyspaces()) {
             if (alter.keyspace().orElse(keyspace.name()).equals(keyspace.name())) {
@@ -339,11 +368,12 @@ final class Runbook {
 
     private String command(Request request, Step.Action action) {
         return switch (request.kind()) {
-            case REBUILD -> rebuild((Rebuild) request);
-            case MOVE -> "nodetool move " + (profile == Profile.V0_6 ? "" : "-- ") + ((Move) request).token();
+            case REBUILD -> isV06 ? fullRepair() : rebuild((Rebuild) request);
+            case MOVE -> nodetool + "move " + (isV06 ? "" : "-- ") + ((Move) request).token();
             case REPAIR -> repair((OperatorAction.Requested) action);
             case UNSAFE_RECOVER -> "ringsim admin unsafe-recover --force --live HOST:PORT --node " + request.node();
-            case CLEANUP, FLUSH, DRAIN -> "nodetool " + request.nodetoolName();
+            case FLUSH -> forAllKeyspaces("flush");
+            case CLEANUP, DRAIN -> nodetool + request.nodetoolName();
             case BOOTSTRAP, JOIN, REPLACE, DECOMMISSION, REMOVE, ASSASSINATE, ALTER ->
                 throw new IllegalArgumentException(request.name() + " has its own instructions");
         };
@@ -359,9 +389,21 @@ final class Runbook {
     }
 
     private String repair(OperatorAction.Requested requested) {
+        var values = new TreeMap<>(requested.values());
+        values.values().removeIf("false"::equals);
+        if (values.containsKey("preview") && !profile.isAtLeast(Profile.V4_0)) {
+            return "# Cassandra " + profile + " cannot preview a repair";
+        }
+        if (isV06) {
+            var keyspace = values.remove("keyspace");
+            return (keyspace == null ? fullRepair() : nodetool + "repair " + keyspace)
+                    + (values.isEmpty() ? "" : "    # Cassandra 0.6 has no repair options");
+        }
+        if (profile == Profile.V2_1) {
+            values.remove("sequential"); // the default, which has no option
+        }
         return fullRepair()
-                + requested.values().entrySet().stream()
-                        .filter(value -> !value.getValue().equals("false"))
+                + values.entrySet().stream()
                         .sorted(Comparator.comparing(value -> value.getKey().equals("keyspace")))
                         .map(value -> " " + repairOption(value.getKey(), value.getValue()))
                         .collect(Collectors.joining());
@@ -371,14 +413,24 @@ final class Runbook {
         return switch (field) {
             case "keyspace" -> value;
             case "primary_range" -> "-pr";
-            case "dc", "hosts" -> "-" + field + " " + value;
+            case "dc" -> "-dc " + value;
+            case "hosts" -> "-hosts " + value.replace(",", " -hosts "); // 2.1 does not split a list
             default -> "--" + field.replace('_', '-') + (value.equals("true") ? "" : " " + value);
         };
     }
 
     /** Repairs are incremental by default since 2.2. */
     private String fullRepair() {
-        return profile.isAtLeast(Profile.V3_11) ? "nodetool repair -full" : "nodetool repair";
+        return profile.isAtLeast(Profile.V3_11) ? "nodetool repair -full" : forAllKeyspaces("repair");
+    }
+
+    /** Cassandra 0.6 requires a keyspace ({@code NodeCmd#main}). */
+    private String forAllKeyspaces(String command) {
+        return isV06
+                ? forecast.after().keyspaces().stream()
+                        .map(keyspace -> nodetool + command + " " + keyspace.name())
+                        .collect(Collectors.joining("; "))
+                : nodetool + command;
     }
 
     private static NodeId liveNode(Topology topology) {

@@ -237,4 +237,40 @@ class OperatorPlansTest {
                         .sum())
                 .isCloseTo(plan.get("totalBytes").asLong(), withinPercentage(3));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2.1 | repair, node: n1, sequential: true | nodetool repair | --sequential
+            3.11 | repair, node: n1, preview: true | cannot preview | nodetool repair
+            0.6 | flush, node: n1 | nodetool -h localhost flush shop | nodetool status
+            0.6 | rebuild, node: n1 | nodetool -h localhost repair shop | localhost rebuild
+            0.6 | alter, node: n1, replication_factor: 3 | change the replication | cqlsh
+            """)
+    void aRunbookHasOnlyTheCommandsOfItsVersion(String profile, String step, String present, String absent) {
+
+        String scenario = """
+            ringsim: 1
+            profile: "%s"
+            ring: { datacenters: { dc1: { nodes: 4, num_tokens: 1 } } }
+            keyspaces:
+              shop: { replication: { class: SimpleStrategy, replication_factor: 2 }, tables: { t: { data_per_node: 9GiB } } }
+            timeline: [{ at: 1s, do: %s }]
+            """.formatted(profile, step);
+
+        var ran = CommandResult.piped(scenario, "plan", "-", "-F", "json");
+
+        assertThat(ran.json().get("runbook").toString())
+                .as(ran.json().path("reason").asText())
+                .contains(present)
+                .doesNotContain(absent);
+    }
+
+    @Test
+    void aRebuildMentionsNoLostReplica() {
+        assertThat(plan("rebuild" + SIX + " --node "
+                                + json("add" + SIX).at("/peers/0/from").asText())
+                        .out())
+                .contains("one replica")
+                .doesNotContain("lost replica");
+    }
 }
