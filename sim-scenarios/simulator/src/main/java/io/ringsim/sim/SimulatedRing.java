@@ -717,7 +717,7 @@ public final class SimulatedRing implements AutoCloseable {
         if (event instanceof Node.ModeChanged changed) {
             node(changed.node()).become(changed.mode());
         } else if (event instanceof Node.Streamed streamed) {
-            streams.add(streamed);
+            streams.add(now(), streamed);
         } else if (event instanceof Node.OperationProgressed moved) {
             trackIfAutomatic(moved);
             workloads.onProgress(moved);

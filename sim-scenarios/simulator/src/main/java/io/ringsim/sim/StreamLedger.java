@@ -8,9 +8,11 @@ import io.ringsim.ring.movement.Transfer;
 import io.ringsim.spi.RangeStreamer;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
 import io.ringsim.spi.RangeStreamer.SessionResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,7 +35,13 @@ public final class StreamLedger {
     /** The sessions that one end never reported, because its process stopped first. */
     private final SortedSet<String> interrupted = new TreeSet<>();
 
+    /** The last plan that brings data to a node, no matter which node began it. */
+    private record Incoming(String plan, long bytes, StreamProgress progress) {}
+
+    private final SortedMap<NodeId, Incoming> incoming = new TreeMap<>();
+
     void processEnded(NodeId node) {
+        incoming.remove(node);
         interrupted.addAll(openAt(node));
         open.remove(node);
     }
@@ -46,14 +54,32 @@ public final class StreamLedger {
         return plan + " between " + (node.compareTo(peer) < 0 ? node + " and " + peer : peer + " and " + node);
     }
 
-    void add(Node.Streamed streamed) {
+    void add(Duration now, Node.Streamed streamed) {
         var node = streamed.node();
+        trackIncoming(now, node, streamed.event());
         if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
             openAt(node).add(session(prepared.plan(), node, prepared.peer()));
         } else if (streamed.event() instanceof SessionEnded ended) {
             openAt(node).remove(session(ended.plan(), node, ended.result().peer()));
             entries.add(new Entry(ended.plan(), streamed.node(), ended.result()));
         }
+    }
+
+    private void trackIncoming(Duration now, NodeId node, RangeStreamer.Event event) {
+        var known = Optional.ofNullable(incoming.get(node))
+                .filter(last -> last.plan().equals(event.plan()));
+        if (event instanceof RangeStreamer.Prepared prepared && prepared.bytesToReceive() > 0) {
+            var last = known.orElseGet(() -> new Incoming(event.plan(), 0, new StreamProgress()));
+            known = Optional.of(new Incoming(last.plan(), last.bytes() + prepared.bytesToReceive(), last.progress()));
+            incoming.put(node, known.get());
+        }
+        known.ifPresent(plan -> plan.progress().add(now, event));
+    }
+
+    /** Returns whether a node has received a fraction of the bytes that its last incoming plan sends to it. */
+    public boolean hasReceived(NodeId node, double fraction) {
+        var plan = incoming.get(node);
+        return plan != null && plan.progress().received() >= fraction * plan.bytes();
     }
 
     public List<Entry> entries() {

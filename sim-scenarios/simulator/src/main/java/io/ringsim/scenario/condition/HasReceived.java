@@ -4,12 +4,14 @@ import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Observations;
+import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * True once the node has received the given fraction of the bytes of its stream plan.
+ * True once the node has received the given fraction of the bytes of its stream plan. If the node runs no
+ * operation, the plan may be that of another node's operation, such as a decommission.
  *
  * @param fraction from 0 to 1
  */
@@ -36,12 +38,11 @@ public record HasReceived(NodeId node, double fraction) implements Condition {
 
     @Override
     public boolean holds(Observations run) {
-        return run.ring().nodes().stream()
-                .filter(any -> any.id().equals(node))
-                .findFirst()
-                .flatMap(SimulatedNode::operation)
-                .map(operation -> operation.progress())
-                .filter(progress -> progress.total() > 0 && progress.bytes() >= fraction * progress.total())
-                .isPresent();
+        var own = run.find(node).flatMap(SimulatedNode::operation);
+        boolean isIdle = own.filter(operation -> !operation.isDone()).isEmpty();
+        return (isIdle && run.ring().streams().hasReceived(node, fraction))
+                || own.map(RunningOperation::progress)
+                        .filter(progress -> progress.total() > 0 && progress.bytes() >= fraction * progress.total())
+                        .isPresent();
     }
 }
