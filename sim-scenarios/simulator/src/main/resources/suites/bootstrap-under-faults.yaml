@@ -1,4 +1,5 @@
-# A bootstrap survives a corrupt file and a partition, fails when a source crashes, and is resumed.
+# A bootstrap survives a corrupt file and a partition, fails when a source crashes, and is repeated.
+# Cassandra 2.1 retries a corrupt file, but saves no progress, so the second attempt streams all ranges again.
 ringsim: 1
 name: bootstrap-under-faults
 description: A file arrives corrupt, a partition stalls a stream for 25s, and a source crashes. The resumed bootstrap completes.

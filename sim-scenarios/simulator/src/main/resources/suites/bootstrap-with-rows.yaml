@@ -18,6 +18,7 @@ model:
 timeline:
   - { at: 10s, do: bootstrap, node: n7, dc: dc1, rack: r1 }
   - { when: "n7 has received 30%", fault: crash, node: n7, restart_after: 40s }
+  # In a Cassandra profile, the restarted node has joined by itself, and this step has the outcome of that attempt.
   - { at: 5m, do: resume, node: n7 }
 expect:
   - { operation: bootstrap n7, outcome: failed }

@@ -3,7 +3,7 @@
 ringsim: 1
 name: story-full-disk
 description: The disk of a joining node fills up. The bootstrap fails, and is resumed when there is free space.
-profile: "2.1"
+profile: "3.11"
 ring:
   datacenters:
     dc1: { racks: [r1], nodes: 4, num_tokens: 4, tokens: even }

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * </ol>
  *
  * <p>If a stream session fails, the node stays JOINING with its tokens announced. Another bootstrap then streams only
- * the missing ranges.
+ * the missing ranges, if the {@link OperationSettings} allow that.
  */
 final class BootstrapSteps {
     private final OperationContext operation;
@@ -44,7 +44,7 @@ final class BootstrapSteps {
         return Steps.begin(operation, steps -> {
             var bootstrap = new BootstrapSteps(operation, steps, request);
             return operation.isJoining()
-                    ? bootstrap.stream(now)
+                    ? steps.resumeJoin(() -> bootstrap.stream(now))
                     : steps.discoverRing(now, bootstrap::checkForCollision);
         });
     }

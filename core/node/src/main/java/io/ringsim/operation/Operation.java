@@ -179,6 +179,8 @@ public interface Operation {
         NAME_TAKEN,
         /** The node's CQL server cannot bind its address. */
         CANNOT_BIND,
+        /** Cassandra 5.0 does not resume a failed join unless {@code cassandra.reset_bootstrap_progress} is set. */
+        RESUME_DISABLED,
         /** Any other cause, or none. */
         OTHER
     }

@@ -45,7 +45,9 @@ public record OperationContext(
      * resumable.
      */
     List<Transfer> missing(List<Transfer> all) {
-        return settings.resumable()
+        boolean isReset = record.stage() == NodeRecord.Stage.IN_PROGRESS
+                && settings.resetBootstrapProgress().orElse(false);
+        return settings.resumable() && !isReset
                 ? all.stream()
                         .filter(transfer -> !record.done().contains(transfer))
                         .toList()

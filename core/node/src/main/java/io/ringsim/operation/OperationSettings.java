@@ -25,6 +25,8 @@ import org.apiguardian.api.API;
  * @param sources the policy that chooses among several stream sources (default: the nearest, as in Cassandra)
  * @param resumable whether a retry skips the ranges that were received before a failure, as in Cassandra 2.2 and later
  *     (default true)
+ * @param resetBootstrapProgress whether a join discards the progress of earlier attempts
+ *     ({@code cassandra.reset_bootstrap_progress}); empty if the property is not set (the default)
  * @param legacyDelays the delays specific to Cassandra 0.6; empty for later versions (the default)
  * @param removalByMajority whether joins, removals, replacements, decommissions and cleanups require a majority of the metadata
  *     log's voters, and departures are recorded in that log; otherwise only gossip spreads them, as in Cassandra 5.0 and
@@ -41,6 +43,7 @@ public record OperationSettings(
         boolean consistentRangeMovement,
         StreamSourcePolicy sources,
         boolean resumable,
+        Optional<Boolean> resetBootstrapProgress,
         Optional<LegacyDelays> legacyDelays,
         boolean removalByMajority,
         boolean quorumSources,
@@ -79,6 +82,7 @@ public record OperationSettings(
                 consistentRangeMovement,
                 balancedSources ? SourcePolicies.BALANCED : SourcePolicies.NEAREST,
                 resumable,
+                Optional.empty(),
                 Optional.empty(),
                 true,
                 true,
@@ -123,10 +127,22 @@ public record OperationSettings(
      * member, and streaming is not resumable.
      */
     public OperationSettings with(LegacyDelays delays) {
-        return changed(copy -> {
-            copy.resumable = false;
-            copy.legacyDelays = Optional.of(delays);
-        });
+        return withoutResumption().changed(copy -> copy.legacyDelays = Optional.of(delays));
+    }
+
+    /** {@return a copy in which the retry of a failed operation streams all ranges again} */
+    public OperationSettings withoutResumption() {
+        return changed(copy -> copy.resumable = false);
+    }
+
+    /** {@return a copy in which {@code cassandra.reset_bootstrap_progress} has the given value} */
+    public OperationSettings withResetBootstrapProgress(boolean reset) {
+        return changed(copy -> copy.resetBootstrapProgress = Optional.of(reset));
+    }
+
+    /** Returns whether a failed join waits for the operator to decide about its progress (CASSANDRA-17679). */
+    boolean isResumeDisabled() {
+        return rules == TopologyRules.V5_0 && resetBootstrapProgress.isEmpty();
     }
 
     /** {@return a copy in which only gossip spreads the departure of a node, and no operation requires a majority} */
@@ -169,6 +185,7 @@ public record OperationSettings(
                 copy.consistentRangeMovement,
                 copy.sources,
                 copy.resumable,
+                copy.resetBootstrapProgress,
                 copy.legacyDelays,
                 copy.removalByMajority,
                 copy.quorumSources,
@@ -183,6 +200,7 @@ public record OperationSettings(
         boolean consistentRangeMovement = consistentRangeMovement();
         StreamSourcePolicy sources = sources();
         boolean resumable = resumable();
+        Optional<Boolean> resetBootstrapProgress = resetBootstrapProgress();
         Optional<LegacyDelays> legacyDelays = legacyDelays();
         boolean removalByMajority = removalByMajority();
         boolean quorumSources = quorumSources();

@@ -31,7 +31,8 @@ import java.util.function.Predicate;
  *   <li>Announce NORMAL, upon which all nodes forget the dead node.
  * </ol>
  *
- * <p>If a stream session fails, the node stays JOINING. Another replace then streams only the missing ranges.
+ * <p>If a stream session fails, the node stays JOINING. Another replace then streams only the missing ranges, if
+ * the {@link OperationSettings} allow that.
  */
 final class ReplaceSteps {
     private final OperationContext operation;
@@ -51,7 +52,7 @@ final class ReplaceSteps {
         return Steps.begin(operation, steps -> {
             var replace = new ReplaceSteps(operation, steps, request);
             if (operation.isJoining()) {
-                return replace.resume(now);
+                return steps.resumeJoin(() -> replace.resume(now));
             }
             return steps.discoverRing(now, replace.isSameName() ? replace::hibernate : replace::checkForCollision);
         });

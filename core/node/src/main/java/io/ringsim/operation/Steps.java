@@ -62,6 +62,9 @@ final class Steps {
     /** The common ending of the messages that explain how to resume a failed operation. */
     static final String RESUME_HINT = " again to stream what is missing.";
 
+    private static final String RESET_REMEDY =
+            "Restart the node with an empty data directory, or with cassandra.reset_bootstrap_progress=true.";
+
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final OperationContext operation;
@@ -365,6 +368,14 @@ final class Steps {
         timers.startSingleTimer(DelayElapsed.INSTANCE, delay);
     }
 
+    /** Continues the failed join of a node that is still running, like {@code BootstrapResume#execute}. */
+    Behavior<Command> resumeJoin(Supplier<Behavior<Command>> next) {
+        return operation.settings().isResumeDisabled()
+                ? ended(new Refused(
+                        Operation.Cause.RESUME_DISABLED, "'nodetool bootstrap resume' is disabled. " + RESET_REMEDY))
+                : next.get();
+    }
+
     /**
      * Streams the ranges of a joining node that earlier attempts did not receive, then announces NORMAL.
      *
@@ -384,6 +395,15 @@ final class Steps {
         if (plan instanceof Refusal refusal) {
             return failed(refusal.reason());
         }
+        // RangeStreamer#fetchAsync
+        if (operation.settings().isResumeDisabled()
+                && !operation.record().done().isEmpty()) {
+            return ended(new Failed(
+                    Operation.Cause.RESUME_DISABLED,
+                    "Discovered existing bootstrap data and cassandra.reset_bootstrap_progress is not configured;"
+                            + " aborting bootstrap. " + RESET_REMEDY,
+                    List.of()));
+        }
         var movement = (RangeMovement) plan;
         movement.warnings().forEach(this::report);
         if (operation.missing(movement.transfers()).size()
@@ -397,7 +417,9 @@ final class Steps {
                 new PlannedChange(request, movement, now),
                 Stage.IN_PROGRESS,
                 tokens,
-                "The node stays JOINING; " + resumeAction + RESUME_HINT,
+                operation.settings().isResumeDisabled()
+                        ? "The node stays JOINING. " + RESET_REMEDY
+                        : "The node stays JOINING; " + resumeAction + RESUME_HINT,
                 outcome -> joined(
                         tokens,
                         later -> request.dead()

@@ -17,8 +17,10 @@ public enum TopologyRules {
     V2_1,
     /** Cassandra 3.11: also {@code system_distributed}. */
     V3_11,
-    /** Cassandra 4.0 to 5.0: the same keyspaces; a decommission must keep the replication factor. */
-    V4_0;
+    /** Cassandra 4.0 and 4.1: the same keyspaces; a decommission must keep the replication factor. */
+    V4_0,
+    /** Cassandra 5.0: as 4.0, but a failed bootstrap is not resumed by default. */
+    V5_0;
 
     private static final Keyspace AUTH = new Keyspace("system_auth", new SimpleStrategy(1));
     private static final Keyspace TRACES = new Keyspace("system_traces", new SimpleStrategy(2));
@@ -29,7 +31,7 @@ public enum TopologyRules {
         return switch (this) {
             case RINGSIM, V0_6 -> List.of();
             case V2_1 -> List.of(AUTH, TRACES);
-            case V3_11, V4_0 -> List.of(AUTH, DISTRIBUTED, TRACES);
+            case V3_11, V4_0, V5_0 -> List.of(AUTH, DISTRIBUTED, TRACES);
         };
     }
 
@@ -49,6 +51,11 @@ public enum TopologyRules {
      * since 4.0 ({@code StorageService#decommission}, CASSANDRA-12510).
      */
     public boolean checksReplicationFactor() {
-        return this == RINGSIM || this == V4_0;
+        return this == RINGSIM || compareTo(V4_0) >= 0;
+    }
+
+    /** {@return whether these are the rules of a Cassandra version} */
+    public boolean isCassandra() {
+        return this != RINGSIM;
     }
 }

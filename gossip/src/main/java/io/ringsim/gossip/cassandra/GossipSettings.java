@@ -4,9 +4,11 @@ import io.ringsim.data.Amounts;
 import io.ringsim.gossip.FailureDetector;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
 /**
@@ -32,13 +34,16 @@ public record GossipSettings(
     private static final Duration RING_DELAY = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /** The lower bound of a scaled timeout. With less, peers would evict nodes whose heartbeats are merely in transit. */
+    private static final Duration MIN_SCALED_TIMEOUT = Duration.ofSeconds(10);
+
     /**
-     * The timeouts of gossip. Immutable.
+     * The timeouts of gossip, at the default ring delay of 30 s; see {@link #scaledToRingDelay}. Immutable.
      *
      * @param quarantine how long gossip about a removed node is ignored; the ring delay (30 s) in 0.6, twice that later
      * @param fatClient the silence after which a non-member is removed from gossip; 15 s in 0.6.13, 30 s later
      * @param failedBootstrap the silence after which a bootstrapping node is removed from gossip; equal to
-     *     {@code fatClient}, except 60 s in 4.1
+     *     {@code fatClient} until 3.11, 60 s in 4.0 and 4.1, and 5 minutes in 5.0 (CASSANDRA-15439)
      * @param leftExpiry how long the state of a node that has left is kept; 3 days
      * @param shadowRetry the time between the Syns of a shadow round; 5 s
      * @param shadowGivesUp the timeout of a shadow round, doubled for a node that must get a reply; the ring delay
@@ -189,18 +194,20 @@ public record GossipSettings(
 
     /** {@return the settings of Cassandra 4.1} */
     public static GossipSettings profile41(List<NodeId> seeds) {
-        return ofRelease("4.1.0", WireFormat.V4_1, seeds);
+        return ofRelease("4.1.0", WireFormat.V4_1, 2, seeds);
     }
 
     /**
-     * {@return the settings of Cassandra 3.11 to 5.0, which differ only in their version and message format}
+     * {@return the settings of Cassandra 3.11 to 5.0, which differ only in these parameters}
      *
      * @param release the RELEASE_VERSION, such as {@code 5.0.0}
+     * @param failedBootstrapDelays the number of ring delays after which a silent joining node is evicted
      */
-    public static GossipSettings ofRelease(String release, WireFormat wire, List<NodeId> seeds) {
+    public static GossipSettings ofRelease(
+            String release, WireFormat wire, int failedBootstrapDelays, List<NodeId> seeds) {
         return of(
                 seeds,
-                timeouts(RING_DELAY.multipliedBy(2)),
+                timeouts(RING_DELAY.multipliedBy(failedBootstrapDelays)),
                 new Rules(ShadowRound.EVERY_START, true, true, true, true, true, wire, release),
                 modern());
     }
@@ -264,6 +271,29 @@ public record GossipSettings(
         double factor = (double) other.toMillis() / interval.toMillis();
         return new GossipSettings(
                 seeds, clusterName, partitioner, other, timeouts, rules, failureDetection.scaled(factor));
+    }
+
+    /**
+     * {@return a copy whose quarantine, eviction and shadow round timeouts are scaled from a ring delay of 30 s to the
+     * given one} Cassandra derives them from the ring delay ({@code Gossiper#QUARANTINE_DELAY}). Here, none falls below
+     * 10 s.
+     *
+     * @param ringDelay {@code cassandra.ring_delay_ms}
+     */
+    public GossipSettings scaledToRingDelay(Duration ringDelay) {
+        double factor = (double) ringDelay.toMillis() / RING_DELAY.toMillis();
+        UnaryOperator<Duration> scale =
+                timeout -> Collections.max(List.of(FailureDetection.times(timeout, factor), MIN_SCALED_TIMEOUT));
+        var scaled = new Timeouts(
+                scale.apply(timeouts.quarantine()),
+                scale.apply(timeouts.fatClient()),
+                scale.apply(timeouts.failedBootstrap()),
+                timeouts.leftExpiry(),
+                timeouts.shadowRetry(),
+                scale.apply(timeouts.shadowGivesUp()),
+                timeouts.shutdown(),
+                timeouts.generationAhead());
+        return new GossipSettings(seeds, clusterName, partitioner, interval, scaled, rules, failureDetection);
     }
 
     /**

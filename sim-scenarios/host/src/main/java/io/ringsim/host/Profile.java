@@ -127,9 +127,11 @@ public enum Profile {
                         .withConsistentRangeMovement(false)
                         .with(OperationSettings.LegacyDelays.DEFAULTS)
                         .with(TopologyRules.V0_6);
-            case V2_1 -> cassandra.with(TopologyRules.V2_1);
+            // Bootstraps are resumable since 2.2 (CASSANDRA-8838), rebuilds and decommissions since 3.x.
+            case V2_1 -> cassandra.with(TopologyRules.V2_1).withoutResumption();
             case V3_11 -> cassandra.with(TopologyRules.V3_11);
-            case V4_0, V4_1, V5_0 -> cassandra.with(TopologyRules.V4_0);
+            case V4_0, V4_1 -> cassandra.with(TopologyRules.V4_0);
+            case V5_0 -> cassandra.with(TopologyRules.V5_0);
         };
     }
 

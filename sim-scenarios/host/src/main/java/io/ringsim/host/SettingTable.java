@@ -115,7 +115,7 @@ public final class SettingTable {
     public static final Setting<Duration> RING_DELAY = add(
             "ring_delay",
             TIME,
-            "How long a node waits for its new state to reach the other nodes, before it streams. Unlike in Cassandra, the eviction and quarantine of a silent joining node do not scale with it.",
+            "How long a node waits for its new state to reach the other nodes, before it streams. With gossip, the eviction and quarantine of a silent joining node scale with it, down to 10s.",
             tuning -> tuning.operations().ringDelay(),
             (tuning, delay) -> tuning.with(tuning.operations().withRingDelay(delay)));
 

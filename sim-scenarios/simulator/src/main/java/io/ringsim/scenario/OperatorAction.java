@@ -215,14 +215,24 @@ public sealed interface OperatorAction extends Step.Action {
         }
     }
 
-    /** Resumes a failed bootstrap, replacement or decommission from where it stopped. */
-    record Resume(NodeId node) implements OperatorAction {
+    /**
+     * Resumes a failed bootstrap, replacement or decommission.
+     *
+     * @param resetProgress if present, the joining node is restarted with this value of
+     *     {@code cassandra.reset_bootstrap_progress}
+     */
+    record Resume(NodeId node, Optional<Boolean> resetProgress) implements OperatorAction {
         /** The operations that can be resumed after a failure. */
         public static final List<String> RESUMABLE = List.of("bootstrap", "replace", "decommission");
 
         @Override
         public String name() {
             return "resume";
+        }
+
+        @Override
+        public void write(InlineYaml step, RingSpec ring) {
+            resetProgress.ifPresent(reset -> step.put("reset_bootstrap_progress", reset.toString()));
         }
 
         @Override
@@ -237,6 +247,11 @@ public sealed interface OperatorAction extends Step.Action {
 
         @Override
         public Optional<String> problem(List<Step> timeline) {
+            if (resetProgress.isPresent()
+                    && timeline.stream()
+                            .noneMatch(step -> matches(step, "bootstrap", node) || matches(step, "replace", node))) {
+                return Optional.of("reset_bootstrap_progress applies to a join, but no step joins " + node);
+            }
             boolean hasResumable =
                     timeline.stream().anyMatch(step -> RESUMABLE.stream().anyMatch(name -> matches(step, name, node)));
             return hasResumable ? Optional.empty() : Optional.of("no step runs a resumable operation on " + node);

@@ -53,7 +53,7 @@ public interface RingListener {
     @API(status = API.Status.INTERNAL)
     default void onRestartStep(Duration now, RunningOperation restart) {}
 
-    /** Called when a host begins an attempt to join that no caller has requested. */
+    /** Called when a node begins an attempt to join that no caller has requested. */
     @API(status = API.Status.INTERNAL)
     default void onAutomaticOperation(Duration now, RunningOperation operation) {}
 

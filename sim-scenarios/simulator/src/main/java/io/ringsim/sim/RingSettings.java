@@ -24,7 +24,8 @@ import java.util.List;
  *     the commit log is fsynced before the acknowledgement
  * @param membership the membership protocol
  * @param cluster the settings of the Akka Cluster model; used only with {@link MembershipKind#CLUSTER}
- * @param gossip the gossip settings; used only with {@link MembershipKind#GOSSIP}
+ * @param gossip the gossip settings, whose timeouts the ring scales to its ring delay; used only with
+ *     {@link MembershipKind#GOSSIP}
  * @param storage the speed and capacity of the disks, and the size model of size-only tables
  * @param network the latency, loss and bandwidth of the network
  * @param costs the CPU of each node, and the cost of requests and streams
@@ -53,8 +54,9 @@ public record RingSettings(
         var gossip = switch (profile) {
             case V0_6 -> GossipSettings.profile06(List.of());
             case V2_1 -> GossipSettings.profile21(List.of());
-            case V3_11 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V2_1, List.of());
-            case V4_0, V5_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, List.of());
+            case V3_11 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V2_1, 1, List.of());
+            case V4_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, 2, List.of());
+            case V5_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, 10, List.of());
             case V4_1, RINGSIM -> GossipSettings.profile41(List.of());
         };
         var disks = StorageSettings.defaults();

@@ -55,7 +55,8 @@ public final class RunningOperation {
         return operation;
     }
 
-    /** {@return whether a host has begun the operation by itself} A host retries a join until it succeeds. */
+    /** {@return whether the node has begun the operation by itself} A host retries a join until it succeeds, and a
+     * Cassandra node repeats an unfinished join at each start. */
     public boolean isAutomatic() {
         return isAutomatic;
     }

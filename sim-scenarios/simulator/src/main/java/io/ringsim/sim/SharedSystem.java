@@ -72,7 +72,12 @@ final class SharedSystem implements Deployment, Subsystems {
                 isGossip ? settings.gossip().seeds() : settings.cluster().contactPoints();
         this.seeds = configured.isEmpty() ? ring.design().seeds() : configured;
         this.memberships = isGossip
-                ? Gossip.of(ring.simulation(), network, settings.gossip().withSeeds(seeds))
+                ? Gossip.of(
+                        ring.simulation(),
+                        network,
+                        settings.gossip()
+                                .withSeeds(seeds)
+                                .scaledToRingDelay(settings.operations().ringDelay()))
                 : SimulatedClusterLayer.of(
                         ring.simulation(), network, settings.cluster().withContactPoints(seeds));
         this.subsystems = decorator.apply(this);
@@ -133,8 +138,11 @@ final class SharedSystem implements Deployment, Subsystems {
 
     @Override
     public Behavior<Node.Command> start(SimulatedNode node, ActorRef<Node.Event> watcher) {
+        var operations = node.resetBootstrapProgress()
+                .map(settings.operations()::withResetBootstrapProgress)
+                .orElse(settings.operations());
         return MembershipObserver.intercept(
-                Node.create(settingsOf(node.id(), node.location()), subsystems, watcher),
+                Node.create(settingsOf(node.id(), node.location()).withOperations(operations), subsystems, watcher),
                 event -> ring.onMembershipEvent(node, event));
     }
 

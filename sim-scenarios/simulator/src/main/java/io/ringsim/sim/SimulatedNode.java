@@ -64,6 +64,8 @@ public final class SimulatedNode {
     private @Nullable ActorRef<Node.Command> process;
     private @Nullable RunningOperation operation;
     private @Nullable NodeId replaced;
+    private @Nullable Request unfinishedJoin;
+    private Optional<Boolean> resetBootstrapProgress = Optional.empty();
     private @Nullable Runnable pause;
     private @Nullable CqlClient cql;
     private boolean startsAgain;
@@ -151,7 +153,9 @@ public final class SimulatedNode {
     }
 
     /**
-     * Resumes the last bootstrap, replacement or decommission where it stopped.
+     * Resumes the last bootstrap, replacement or decommission where it stopped. Profiles 0.6 and 2.1 stream all ranges
+     * again, and profile 5.0 refuses to resume a join. If a restart has already repeated the join, this method returns
+     * that attempt.
      *
      * @throws IllegalStateException if the node is not running
      */
@@ -421,7 +425,7 @@ public final class SimulatedNode {
     }
 
     /**
-     * Starts the process again from the data on its disk.
+     * Starts the process again from the data on its disk. In a Cassandra profile, an unfinished join begins again.
      *
      * @throws IllegalStateException if the node is already running
      */
@@ -561,6 +565,7 @@ public final class SimulatedNode {
         }
         mode = next;
         hasJoined |= next == Mode.NORMAL;
+        unfinishedJoin = next == Mode.NORMAL ? null : unfinishedJoin;
         hasBeenNormal |= next == Mode.NORMAL;
         isMember = next == Mode.NORMAL || (isMember && !next.hasLeft());
         isEvicted &= next != Mode.JOINING;
@@ -666,6 +671,26 @@ public final class SimulatedNode {
 
     void operating(RunningOperation next) {
         operation = next;
+    }
+
+    void joining(Request request) {
+        unfinishedJoin = request;
+    }
+
+    /** {@return the bootstrap or replacement that the node has been started for, until the node has completed it} */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Request> unfinishedJoin() {
+        return Optional.ofNullable(unfinishedJoin);
+    }
+
+    /** Sets {@code cassandra.reset_bootstrap_progress} for all later starts of the node. */
+    @API(status = API.Status.INTERNAL)
+    public void setResetBootstrapProgress(boolean reset) {
+        resetBootstrapProgress = Optional.of(reset);
+    }
+
+    Optional<Boolean> resetBootstrapProgress() {
+        return resetBootstrapProgress;
     }
 
     /** {@return whether a cleanup is rewriting an SSTable of a size-only table} */

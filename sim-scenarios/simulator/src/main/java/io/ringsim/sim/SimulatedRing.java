@@ -458,6 +458,25 @@ public final class SimulatedRing implements AutoCloseable {
         if (traffic.isActive()) {
             system.tell(new Guardian.Subscribe(node.process(), traffic::onState));
         }
+        // StorageService#joinTokenRing runs at every start. A host has its own retries.
+        if (!hasHosts() && settings.operations().rules().isCassandra()) {
+            node.unfinishedJoin().ifPresent(request -> {
+                var operation = trackAutomatic(node, request);
+                send(node, request, outcome -> onStartupJoinEnded(node, operation, outcome));
+            });
+        }
+    }
+
+    private void onStartupJoinEnded(SimulatedNode node, RunningOperation operation, Outcome outcome) {
+        end(operation, outcome);
+        if (outcome.cause() == Operation.Cause.RESUME_DISABLED) {
+            var process = node.process();
+            simulation.events().schedule(0, () -> {
+                if (node.isRunning() && node.process().equals(process)) {
+                    endProcess(node, Shutdown.KILL, "exited");
+                }
+            });
+        }
     }
 
     /** Ends the background traffic of all tables, so that an overloaded ring can recover for the final checks. */
@@ -619,11 +638,16 @@ public final class SimulatedRing implements AutoCloseable {
         var automatic = node.operation()
                 .filter(last -> last.isAutomatic()
                         && request.kind().has(Effect.JOINS)
-                        && (!last.isDone() || last.hasCompleted()));
+                        && (!last.isDone() || (last.hasCompleted() && (hasHosts() || node.hasBeenNormal()))));
         if (automatic.isPresent()) {
             return automatic.get();
         }
 
+        if (request.kind().has(Effect.JOINS)
+                && request.kind().has(Effect.STREAMS_GAINED_RANGES)
+                && !node.hasBeenNormal()) {
+            node.joining(request);
+        }
         var operation = RunningOperation.of(this, request);
         send(node, request, outcome -> end(operation, outcome));
         track(node, operation);
@@ -642,10 +666,15 @@ public final class SimulatedRing implements AutoCloseable {
                 && progress.request().kind().has(Effect.JOINS)
                 && isAccepted
                 && !unfinished.containsValue(node)) {
-            var operation = RunningOperation.automatic(this, progress.request());
-            track(node, operation);
-            listeners.forEach(listener -> listener.onAutomaticOperation(now(), operation));
+            trackAutomatic(node, progress.request());
         }
+    }
+
+    private RunningOperation trackAutomatic(SimulatedNode node, Request request) {
+        var operation = RunningOperation.automatic(this, request);
+        track(node, operation);
+        listeners.forEach(listener -> listener.onAutomaticOperation(now(), operation));
+        return operation;
     }
 
     void onJoinAttempted(SimulatedNode node, Outcome outcome) {

@@ -106,7 +106,7 @@ record FetchPlanner(
 
     private Refusal strictSourceDown(TokenRange range, NodeId source) {
         // RangeStreamer#calculateRangesToFetchWithPreferredEndpoints; before 4.0, #getAllRangesWithStrictSourcesFor
-        var message = choice.rules() == TopologyRules.V4_0
+        var message = choice.rules().compareTo(TopologyRules.V4_0) >= 0
                 ? "Necessary replicas for strict consistency were removed by source filters: a required node is down ("
                 : "A node required to move the data consistently is down (";
         return Refusal.inconsistent(message + source

@@ -433,7 +433,18 @@ final class TimelineReader {
         boolean canResume = !name.get().equals("resume") && OperatorAction.Resume.RESUMABLE.contains(name.get());
         boolean resumes = canResume && step.bool("resume").orElse(false);
         var form = RequestForms.named(name.get()).filter(any -> !resumes);
-        return form.isPresent() ? readRequest(step, form.get()) : node(step).map(OperatorAction.Resume::new);
+        return form.isPresent() ? readRequest(step, form.get()) : resume(step);
+    }
+
+    private Optional<OperatorAction> resume(Keys step) {
+        var key = "reset_bootstrap_progress";
+        var reset = is(step, "do", "resume") ? step.bool(key) : Optional.<Boolean>empty();
+        if (reset.isPresent() && known.hasHosts()) {
+            step.error(key, "a host discards the progress of a join at every start", "remove " + key);
+        } else if (reset.isPresent() && !model.tuning().operations().resumable()) {
+            step.error(key, "this profile saves no progress of a join", "use profile 3.11 or later, or remove " + key);
+        }
+        return node(step).map(node -> new OperatorAction.Resume(node, reset));
     }
 
     /** Reads an operation and the fields that its form defines. */

@@ -46,6 +46,7 @@ public final class RunLog implements RingListener {
     private final SortedMap<NodeId, List<Observations.ModeSince>> modes = new TreeMap<>();
     private final TreeSet<NodeId> streaming = new TreeSet<>();
     private final List<RequestedOperation> requested = new ArrayList<>();
+    private final List<RequestedOperation> adopted = new ArrayList<>();
     private final Map<RunningOperation, Integer> ids = new HashMap<>();
     private final Set<RequestedOperation> open = new LinkedHashSet<>();
     private final SessionLog sessions;
@@ -182,10 +183,11 @@ public final class RunLog implements RingListener {
      * again.
      */
     public void requested(Duration now, String word, RunningOperation operation) {
+        var entry = new RequestedOperation(word, operation);
         if (ids.putIfAbsent(operation, ids.size() + 1) != null) {
+            adopted.add(entry);
             return;
         }
-        var entry = new RequestedOperation(word, operation);
         requested.add(entry);
         open.add(entry);
         var dead = operation.dead().filter(node -> !node.equals(operation.node()));
@@ -276,6 +278,11 @@ public final class RunLog implements RingListener {
 
     public List<RequestedOperation> requested() {
         return Collections.unmodifiableList(requested);
+    }
+
+    /** Returns the requests that found their operation running or completed, because the node had begun it by itself. */
+    public List<RequestedOperation> adopted() {
+        return Collections.unmodifiableList(adopted);
     }
 
     /** Returns a snapshot of the operations whose end has not been logged, oldest first. */

@@ -161,9 +161,10 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public List<RunningOperation> startedOperations(String operation, NodeId node) {
-        return log.requested().stream()
+        return Stream.concat(log.requested().stream(), log.adopted().stream())
                 .filter(requested -> requested.word().equals(operation))
                 .map(RunLog.RequestedOperation::operation)
+                .distinct()
                 .filter(running -> running.node().equals(node))
                 .toList();
     }

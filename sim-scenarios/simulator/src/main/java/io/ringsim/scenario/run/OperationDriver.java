@@ -7,6 +7,7 @@ import io.ringsim.check.CheckResult;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.ring.NodeId;
@@ -29,6 +30,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -37,7 +40,8 @@ import java.util.TreeSet;
  * <p>A node that failed to join or leave blocks the replacement of a dead member, and may itself need that member's
  * data. Its operation is therefore aborted as an operator would do it: the process is stopped, and the operation is
  * retried once the dead member has been replaced or removed. A node whose replacement of itself is rejected also exits,
- * as Cassandra does, and restarts on the next retry.
+ * as Cassandra does, and restarts on the next retry. If Cassandra 5.0 does not resume a join, the retry restarts the node
+ * with {@code cassandra.reset_bootstrap_progress=true}.
  */
 final class OperationDriver implements RingListener {
     private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
@@ -57,6 +61,9 @@ final class OperationDriver implements RingListener {
     /** The operations that are retried until they complete. */
     private final IdentityHashMap<RunningOperation, Step> retried = new IdentityHashMap<>();
 
+    /** The steps with retries, by operation name and node. An attempt that the node begins by itself belongs to them too. */
+    private final SortedMap<String, Step> retriedSteps = new TreeMap<>();
+
     /** The operations of a running test, which may still inspect their outcomes. */
     private final List<RunLog.RequestedOperation> deferred = new ArrayList<>();
 
@@ -65,6 +72,9 @@ final class OperationDriver implements RingListener {
 
     /** The progress of the latest attempt of each step. */
     private final IdentityHashMap<Step, StepProgress> attempts = new IdentityHashMap<>();
+
+    /** The joins that a node began at its start, and whose outcome is that of a later step. */
+    private final IdentityHashMap<RunningOperation, RunLog.RequestedOperation> awaited = new IdentityHashMap<>();
 
     private boolean hasStoppedNodes;
 
@@ -89,12 +99,17 @@ final class OperationDriver implements RingListener {
     }
 
     StepProgress start(Step step, OperatorAction operation) {
+        if (operation instanceof OperatorAction.Resume resume) {
+            resume.resetProgress().ifPresent(reset -> restartJoin(resume.node(), reset));
+        }
         var begun = operator.begin(operation);
-        if (!begun.isAutomatic()) {
-            log.requested(ring.now(), operation.name(), begun);
+        log.requested(ring.now(), operation.name(), begun);
+        if (begun.isAutomatic() && !ring.hasHosts()) {
+            awaited.put(begun, new RunLog.RequestedOperation(operation.name(), begun));
         }
         if (step.retry().isPresent()) {
             retried.put(begun, step);
+            retriedSteps.put(begun.toString(), step);
         }
         attempts.put(
                 step,
@@ -161,11 +176,34 @@ final class OperationDriver implements RingListener {
             new Start(operation.node()).inject(faults);
         }
         if (!operator.isDone(operation, checker.members())) {
+            if (isResumeDisabled(operation.node()) && !(operation instanceof OperatorAction.Requested)) {
+                restartJoin(operation.node(), true);
+            }
             start(step, operation);
         } else {
             var now = Optional.of(ring.now());
             attempts.put(step, () -> now);
         }
+    }
+
+    private boolean isResumeDisabled(NodeId id) {
+        return ring.find(id)
+                .flatMap(SimulatedNode::operation)
+                .flatMap(RunningOperation::outcome)
+                .filter(outcome -> outcome.cause() == Operation.Cause.RESUME_DISABLED)
+                .isPresent();
+    }
+
+    /** Restarts a node whose join is unfinished, with a value for {@code cassandra.reset_bootstrap_progress}. */
+    private void restartJoin(NodeId id, boolean resetProgress) {
+        ring.find(id).filter(node -> node.unfinishedJoin().isPresent()).ifPresent(node -> {
+            if (node.isRunning()) {
+                hasStoppedNodes = true;
+                new Crash(Crash.Kind.KILL, List.of(id), Optional.empty()).inject(faults);
+            }
+            node.setResetBootstrapProgress(resetProgress);
+            new Start(id).inject(faults);
+        });
     }
 
     private void retryLater(Step step, OperatorAction operation) {
@@ -198,6 +236,9 @@ final class OperationDriver implements RingListener {
 
     private void noteEnd(RunningOperation operation) {
         var step = retried.get(operation);
+        if (step == null && operation.isAutomatic() && !ring.hasHosts()) {
+            step = retriedSteps.get(operation.toString());
+        }
         if (step != null) {
             startSoon(followUps.ended(
                     operation, step, faults.isFaultFreeFor(ring.now().minus(operation.started()))));
@@ -263,7 +304,7 @@ final class OperationDriver implements RingListener {
                     abort((OperatorAction) step.action());
                     retryLater(step, (OperatorAction) step.action());
                 } else if (!deferred.contains(requested)) {
-                    check(requested, outcome, ring.now());
+                    check(awaited.getOrDefault(requested.operation(), requested), outcome, ring.now());
                 }
             });
         }
@@ -283,9 +324,9 @@ final class OperationDriver implements RingListener {
                         .outcome()
                         .filter(end -> isRetried(requested, end))
                         .isPresent()
-                || requested.operation().isAutomatic()
+                || (requested.operation().isAutomatic() && !awaited.containsKey(requested.operation()))
                 || handled.contains(requested)
-                || checker.isExpected(requested, outcome);
+                || checker.isExpected(awaited.getOrDefault(requested.operation(), requested), outcome);
     }
 
     private List<String> unexpected(RunLog.RequestedOperation requested, Outcome outcome) {

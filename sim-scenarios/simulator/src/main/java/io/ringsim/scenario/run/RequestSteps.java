@@ -34,7 +34,7 @@ final class RequestSteps {
         if (request.kind().has(Effect.JOINS)
                 && request.kind().has(Effect.STREAMS_GAINED_RANGES)
                 && scenario.step(request.name(), node).isPresent()) {
-            return new OperatorAction.Resume(node);
+            return new OperatorAction.Resume(node, Optional.empty());
         }
         if (request instanceof Bootstrap join) {
             return new OperatorAction.Bootstrap(

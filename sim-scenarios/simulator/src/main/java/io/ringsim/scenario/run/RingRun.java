@@ -41,6 +41,7 @@ import io.ringsim.scenario.log.RunLog;
 import io.ringsim.scenario.log.RunResult;
 import io.ringsim.scenario.statement.Statements;
 import io.ringsim.sim.Invariant;
+import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.RingClients;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
@@ -162,7 +163,12 @@ final class RingRun implements AutoCloseable {
         this.checker = new ExpectationChecker(
                 scenario, ring, log, this::ringClients, this::steps, settling, invariants, hangs, statements);
         this.membership = new MembershipChecks(ring, start.settings(), scenario.model(), invariants);
-        var quarantine = start.settings().gossip().timeouts().quarantine();
+        var gossip = start.settings().gossip();
+        var quarantine = (ring.membership() == MembershipKind.GOSSIP
+                        ? gossip.scaledToRingDelay(scenario.model().ringDelay())
+                        : gossip)
+                .timeouts()
+                .quarantine();
         this.quarantines =
                 new Quarantines(ring, log, quarantine.plus(scenario.model().ringDelay()));
 
