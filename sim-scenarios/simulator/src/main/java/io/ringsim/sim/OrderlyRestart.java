@@ -15,7 +15,7 @@ import java.util.Optional;
 final class OrderlyRestart {
     static final String NAME = "restart";
 
-    /** The time that the node's open client requests get to finish, and to store their hints. */
+    /** The time that open client requests get to finish, and to store their hints, in profile {@code ringsim}. */
     private static final Duration CLIENT_GRACE = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -43,7 +43,8 @@ final class OrderlyRestart {
     void begin() {
         node.openToClients(false);
         report("stops accepting clients");
-        after(CLIENT_GRACE, this::drain);
+        // On SIGTERM, StorageService#drain announces the shutdown as soon as it has closed the client servers.
+        after(ring.settings().operations().rules().isCassandra() ? Duration.ZERO : CLIENT_GRACE, this::drain);
     }
 
     private void drain() {
