@@ -107,13 +107,19 @@ final class StartupSteps {
         var resumed = record.stage() == NodeRecord.Stage.IN_PROGRESS ? "; an earlier attempt was interrupted" : "";
         if (request.kind().has(Effect.JOINS)) {
             decision = request.kind().has(Effect.SKIPS_STREAMING)
-                    ? "no bootstrap: AutoBootstrap is false"
+                    ? "no bootstrap: " + joinRule()
                     : "bootstrap: " + (request.dead().isPresent() ? "the node replaces a dead member" : bootstrapRule())
                             + resumed;
         }
         if (hasDiscoveredRing) {
             reportDecision();
         }
+    }
+
+    private String joinRule() {
+        return launch.autoBootstrap() && launch.isSeed()
+                ? "AutoBootstrap is true, but the node is a seed"
+                : "AutoBootstrap is false";
     }
 
     private String bootstrapRule() {

@@ -214,10 +214,9 @@ class StorageConfHostTest {
         }
     }
 
-    /** Unlike in Cassandra 0.6, a seed that joins an existing ring bootstraps too. */
     @ParameterizedTest
     @CsvSource({"false,127.8.9.1,false", "true,127.8.9.2,true", "true,127.8.9.1,true"})
-    void bootstrapsByTheRulesOfAutoBootstrap(String auto, String seed, boolean bootstraps) throws IOException {
+    void keepsAutoBootstrapWhetherOrNotTheHostIsASeed(String auto, String seed, boolean bootstraps) throws IOException {
         var text = FILE.replace("<AutoBootstrap>true", "<AutoBootstrap>" + auto)
                 .replace("<Seed>127.8.9.1", "<Seed>" + seed);
 

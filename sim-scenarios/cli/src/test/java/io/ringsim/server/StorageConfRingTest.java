@@ -160,4 +160,19 @@ class StorageConfRingTest {
             assertThat(writes.missing(2)).isEmpty();
         }
     }
+
+    @Test
+    void aSeedThatJoinsAnExistingRingStreamsNothing() {
+        var lateSeed = host(2, text -> text.replace("</Seeds>", "<Seed>10.0.0.2</Seed></Seeds>"));
+        try (var hosts =
+                DrivenHosts.of(SimulationSettings.defaults().seed(1).strict(true), List.of(host(1), lateSeed))) {
+            hosts.start(1);
+            assertThat(hosts.awaitServing(List.of(1), MINUTES)).isTrue();
+
+            hosts.start(2);
+
+            // A bootstrap would first wait 90 s for load information.
+            assertThat(hosts.awaitServing(List.of(2), Duration.ofMinutes(1))).isTrue();
+        }
+    }
 }

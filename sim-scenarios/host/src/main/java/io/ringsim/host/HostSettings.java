@@ -77,7 +77,8 @@ public record HostSettings(
      * application's cluster, the seeds are {@code akka.cluster.seed-nodes}. If there are none, or if they run no hosts,
      * set {@code initialHosts}. A host without a cluster founds its ring alone.
      *
-     * @param bootstrap whether the nodes stream their data from other nodes ({@code auto_bootstrap})
+     * @param bootstrap whether the nodes stream their data from other nodes ({@code auto_bootstrap}); with the rules of
+     *     Cassandra, as under {@code storage-conf.xml}, the nodes of a seed never do
      * @param seed whether this host is a seed, and so one of the founders of a new ring, even if no seed list names it
      * @param tokens the number of tokens of each node, at least 1 ({@code num_tokens})
      * @param allocateFor the number of replicas per datacenter for which tokens are allocated, or 0 for random tokens

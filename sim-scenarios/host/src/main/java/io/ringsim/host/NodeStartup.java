@@ -131,12 +131,17 @@ final class NodeStartup {
         if (replaced.isPresent()) {
             return new Replace(node, replaced.get(), locationOf(node));
         }
-        boolean isByLoad = settings.tuning().operations().legacyDelays().isPresent()
+        var operations = settings.tuning().operations();
+        boolean isByLoad = operations.legacyDelays().isPresent()
                 && settings.nodes().getOrDefault(node, List.of()).isEmpty();
-        if (joining.bootstrap() && isByLoad) {
+        // A seed of Cassandra never bootstraps (StorageService#shouldBootstrap; in 0.6, #initServer).
+        boolean isCassandra =
+                operations.rules().isCassandra() || operations.legacyDelays().isPresent();
+        boolean streams = joining.bootstrap() && !(joining.seed() && isCassandra);
+        if (streams && isByLoad) {
             return new Bootstrap(node, locationOf(node), List.of());
         }
-        return joining.bootstrap()
+        return streams
                 ? new Bootstrap(node, locationOf(node), tokens, allocation)
                 : new Join(node, locationOf(node), tokens, allocation);
     }
