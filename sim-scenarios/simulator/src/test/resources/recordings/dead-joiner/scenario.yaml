@@ -1,0 +1,15 @@
+ringsim: 1
+description: A joining node is killed, and another one tries to join.
+profile: "5.0"
+ring: { datacenters: { datacenter1: { nodes: { n1: {}, n3: {}, n4: {}, n5: {} } } } }
+keyspaces:
+  shop:
+    replication: { class: NetworkTopologyStrategy, datacenter1: 3 }
+    tables: { orders: { data_per_node: 60MiB, sstables: 1 } }
+model: { ring_delay: 10s, stream_throughput_outbound: 3Mbit/s }
+timeline:
+  - { at: 10s, do: bootstrap, node: n6 }
+  - { name: kill, when: "n6 has received 96%", fault: kill, node: n6 }
+  - { with: kill, wait: 66s, do: bootstrap, node: n7 }
+  - { with: kill, wait: 110s, do: flush, node: n1 } # keeps the run going
+expect: [{ operation: bootstrap n6, outcome: failed }, { operation: bootstrap n7, outcome: refused }]
