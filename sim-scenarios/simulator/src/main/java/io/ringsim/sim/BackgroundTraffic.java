@@ -21,6 +21,7 @@ import io.ringsim.storage.disk.DiskQueue;
 import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.workload.NodeTimelines.Role;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -145,8 +146,8 @@ final class BackgroundTraffic implements NetworkObserver {
     /** Returns the bytes that the node's compaction has yet to rewrite. The value stays when the traffic stops. */
     long compactionBacklog(NodeId node) {
         return Math.round(tables.stream()
-                .flatMap(table -> Stream.ofNullable(
-                        replicas.getOrDefault(table.id(), Map.of()).get(node)))
+                .flatMap(table -> Stream.ofNullable(replicas.getOrDefault(table.id(), Collections.emptyMap())
+                        .get(node)))
                 .mapToDouble(replica -> replica.backlog.flushedBytes() + replica.backlog.streamedBytes())
                 .sum());
     }
