@@ -241,10 +241,14 @@ public final class Rules {
      * Returns whether Akka iterates over a hash set of this class's instances when it shuts down: the streams of a shared
      * kill switch, the substreams of an actor, and the tasks of a shutdown phase. Their identity hash codes would decide
      * the order. With equal hash codes, the order of insertion does.
+     *
+     * <p>The hash code of a Protobuf message includes that of its descriptor. Akka Cluster writes its members in the order
+     * of such hash codes and compresses them, so the size of a gossip message would differ between JVMs.
      */
     static boolean needsFixedHash(String className) {
         return className.endsWith("/stream/TerminationSignal$Listener")
                 || className.endsWith("/stream/impl/fusing/GraphInterpreterShell")
+                || className.endsWith("/protobufv3/internal/Descriptors$Descriptor")
                 || className.contains("/actor/CoordinatedShutdown$tasks$TaskDefinition$$anon$");
     }
 }

@@ -2,6 +2,7 @@ package io.ringsim.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.cluster.protobuf.msg.ClusterMessages;
 import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.node.Mode;
 import io.ringsim.ring.NodeId;
@@ -67,6 +68,13 @@ class WholeHostsTest {
             assertThat(up(ring, "n2")).containsExactly("n1", "n3");
             ring.expect(Invariant.viewsAgree());
         }
+    }
+
+    /** Otherwise the compressed size of gossip, and so its time on a link, depends on identity hash codes. */
+    @Test
+    void membersAreSerializedInTheSameOrderInEveryJvm() {
+        assertThat(ClusterMessages.Member.getDescriptor().hashCode())
+                .isEqualTo(ClusterMessages.Gossip.getDescriptor().hashCode());
     }
 
     private static List<String> up(SimulatedRing ring, String node) {
