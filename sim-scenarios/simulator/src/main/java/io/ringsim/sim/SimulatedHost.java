@@ -320,6 +320,9 @@ public final class SimulatedHost implements HostDisks {
         private Optional<ActorSystem<RingHost.Command>> system = Optional.empty();
         private boolean isStopping;
 
+        /** Whether the last attempt made a node a member. The next node can begin before it has learned of that. */
+        private boolean hasJustJoined;
+
         private Incarnation(HostConfig config) {
             this.settings = settings(config.settings());
             this.akka = config.akka();
@@ -416,7 +419,9 @@ public final class SimulatedHost implements HostDisks {
 
         @Override
         public void onJoinAttempted(NodeId node, Operation.Outcome outcome) {
-            if (!isStopping) {
+            boolean isTooEarly = hasJustJoined && outcome instanceof Operation.Refused;
+            hasJustJoined = outcome instanceof Operation.Completed;
+            if (!isStopping && !isTooEarly) {
                 var answered = joins.stream()
                         .filter(waiting -> waiting.request().node().equals(node))
                         .toList();
