@@ -127,11 +127,12 @@ final class ReadCoordinator {
 
     private Behavior<Replicas.Event> ask(ReadRound round, Progress before) {
         phase++;
-        var self = setup.replicas().self();
-        // Two responses of the local store cannot be told apart, so it gets no second request while it is late.
-        boolean isStoreLate = awaited.stream().anyMatch(late -> late.isRead() && isLocal(late.replica()));
-        var progress =
-                isStoreLate ? before.plan().without(self).map(before::with).orElse(before) : before;
+        var progress = before.plan().contacts().stream().anyMatch(this::isLateStore)
+                ? before.plan()
+                        .without(setup.replicas().self())
+                        .map(before::with)
+                        .orElse(before)
+                : before;
         var contacts = progress.plan().contacts();
         contacts.forEach(replica -> ask(replica, round));
         if (contacts.isEmpty()) {
@@ -194,6 +195,11 @@ final class ReadCoordinator {
         return replica.equals(setup.replicas().self());
     }
 
+    /** The responses of the local store have no ids, so it gets no second read request while it is late with one. */
+    private boolean isLateStore(NodeId replica) {
+        return isLocal(replica) && awaited.stream().anyMatch(late -> late.isRead() && isLocal(late.replica()));
+    }
+
     /** Waits for the responses to the current round. */
     private Behavior<Replicas.Event> waiting(ReadRound round, Progress progress) {
         return Behaviors.receive(Replicas.Event.class)
@@ -205,7 +211,8 @@ final class ReadCoordinator {
 
     private Behavior<Replicas.Event> speculate(ReadRound round, Progress progress) {
         startTimer(Optional.empty());
-        var spare = progress.plan().spare(); // empty if it has replaced a replica that rejected the read
+        // There is none if it has replaced a replica that rejected the read.
+        var spare = progress.plan().spare().filter(replica -> !isLateStore(replica));
         spare.ifPresent(replica -> {
             onSpeculation("speculating read retry on " + replica);
             ask(replica, round);
@@ -267,7 +274,9 @@ final class ReadCoordinator {
                     setup.replicas().sendRequest(context, replica, new Mutate(nextId(replica, false), each)));
             pendingRepairs.put(replica, missing.size());
         });
-        startTimer(speculationDelay(progress).map(any -> setup.timeout().dividedBy(REPAIR_DELAY_DIVISOR)));
+        startTimer(speculationDelay(progress)
+                .filter(delay -> delay.compareTo(setup.timeout()) < 0)
+                .map(any -> setup.timeout().dividedBy(REPAIR_DELAY_DIVISOR)));
         return repairing(pendingRepairs, merged.outcome(), progress);
     }
 

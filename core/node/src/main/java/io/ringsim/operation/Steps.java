@@ -26,6 +26,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.Status;
 import io.ringsim.ring.Token;
+import io.ringsim.ring.TopologyRules;
 import io.ringsim.ring.movement.MovementPlan;
 import io.ringsim.ring.movement.MovementWarning;
 import io.ringsim.ring.movement.RangeMovement;
@@ -370,7 +371,9 @@ final class Steps {
 
     /** Continues the failed join of a node that is still running, like {@code BootstrapResume#execute}. */
     Behavior<Command> resumeJoin(Supplier<Behavior<Command>> next) {
-        return operation.settings().isResumeDisabled()
+        var settings = operation.settings();
+        return settings.rules() == TopologyRules.V5_0
+                        && settings.resetBootstrapProgress().orElse(true)
                 ? ended(new Refused(
                         Operation.Cause.RESUME_DISABLED, "'nodetool bootstrap resume' is disabled. " + RESET_REMEDY))
                 : next.get();

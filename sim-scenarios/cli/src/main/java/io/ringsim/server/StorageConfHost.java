@@ -44,6 +44,7 @@ import io.ringsim.data.TableId;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.host.HostSettings;
+import io.ringsim.host.Profile;
 import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.config.OpenPorts;
 import io.ringsim.input.BadInput;
@@ -410,6 +411,7 @@ public final class StorageConfHost {
     private CoordinatorSettings requests(CoordinatorSettings requests) {
         return requests.withTimeout(Duration.ofMillis(conf.integer(RPC_TIMEOUT)))
                 .with(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)
+                .with(Profile.V0_6.requests().routing())
                 .with(HintSettings.defaults()
                         .withWindow(conf.flag(HINTED_HANDOFF) ? HintSettings.NO_WINDOW : Duration.ZERO))
                 .with(conf.flag(CONSISTENCY_CHECKS) ? ReadRepair.ALWAYS : ReadRepair.NONE);

@@ -154,12 +154,13 @@ class CommandsTest {
 
     @Tag("full")
     @Test
-    void theScenarioThatInitWritesPasses(@TempDir Path folder) {
+    void theScenarioThatInitWritesPassesWithoutAFailedRequest(@TempDir Path folder) {
         var file = folder.resolve("my first ring.yaml").toString();
         CommandResult.with("init", file);
 
         assertThat(CommandResult.with("run", file, "--out", folder.toString()).out())
-                .startsWith("my-first-ring, seed 42: passed");
+                .startsWith("my-first-ring, seed 42: passed")
+                .containsPattern("\\b([\\d,]+) of \\1 requests succeeded");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.ringsim.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringsim.ring.NodeId;
 import io.ringsim.sim.AcknowledgedWrites;
 import io.ringsim.sim.SimulatedHostsTest;
 import java.io.IOException;
@@ -33,6 +34,7 @@ class PrometheusExporterTest {
             assertThat(writes.missing(1)).isEmpty();
             hosts.runFor(Duration.ofSeconds(2));
 
+            requests.onReadExpired(new NodeId("host1-1"), new NodeId("host2-1"), 1);
             var whole = Scraped.of(hosts, 1, requests);
 
             assertThat(whole.value("ringsim_ready")).isEqualTo(1);
@@ -47,6 +49,8 @@ class PrometheusExporterTest {
                     .isEqualTo(20);
             assertThat(whole.value("ringsim_commitlog_syncs_total{node=\"host1-1\"}"))
                     .isPositive();
+            assertThat(whole.value("ringsim_replica_read_timeouts_total{replica=\"host2-1\"}"))
+                    .isEqualTo(1);
             assertThat(whole.types()).isEqualTo(documented());
 
             hosts.crash(2);

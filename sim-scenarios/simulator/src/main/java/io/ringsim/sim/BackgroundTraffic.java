@@ -46,9 +46,6 @@ final class BackgroundTraffic implements NetworkObserver {
 
     private static final int SECONDS_PER_FLUSH = 10;
 
-    /** The ratio of read times from which the dynamic snitch reorders replicas, with the badness threshold of 4.1. */
-    private static final int SLOW_RATIO = 2;
-
     /** The inputs of the routing. */
     private record Topology(
             RingView view,
@@ -243,7 +240,8 @@ final class BackgroundTraffic implements NetworkObserver {
                 node -> ring.node(node).sizedDisk().queue().readNanos(now, cost);
         long median = serving.stream().mapToLong(readTime).sorted().toArray()[(serving.size() - 1) / 2];
         return serving.stream()
-                .filter(node -> readTime.applyAsLong(node) > SLOW_RATIO * median)
+                .filter(node -> readTime.applyAsLong(node)
+                        > (1 + settings.requests().routing().badnessThreshold()) * median)
                 .toList();
     }
 

@@ -50,6 +50,8 @@ class RequestLatencyTest {
               probe: { rows: 2k, row: 100B }
               orders: { data_per_node: 1MiB, reads: %d/s, writes: %d/s, row: 100B }
         model:
+          dynamic_snitch: false # it moves all reads between the replicas at once, which background traffic does not
+          speculative_retry: NONE
           network: { latency: 100us }
           disk: { iops: 2170 }
           cpu: { cores: 2, per_request: "exponential(mean=400us)" }

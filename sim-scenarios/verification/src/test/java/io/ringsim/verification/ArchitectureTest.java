@@ -16,6 +16,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.ringsim.network.WireMessage;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,7 +62,8 @@ class ArchitectureTest {
         var knowing = new TreeSet<String>();
         for (var ours : OURS) {
             if (ours.getPackageName().startsWith("io.ringsim.sim")
-                    || ours.getName().equals("io.ringsim.host.HostWiring")
+                    || List.of("io.ringsim.host.HostWiring", "io.ringsim.host.NodeHooks")
+                            .contains(ours.getName())
                     || ours.getPackageName().startsWith("io.ringsim.bench")) {
                 continue;
             }
@@ -181,15 +183,18 @@ class ArchitectureTest {
         report.player: RunEvent$RequestSent RunEvent$RequestEnded RunEvent$FileProgressed
         report.player: RunEvent$OperationStarted RunEvent$OperationEnded RunEvent$FaultStarted RunEvent$FaultEnded
         report.player: RunEvent$SessionPrepared RunEvent$SessionEnded
-        scenario.check: Operation$Ended Operation$PersistState
+        scenario.check: Operation$Ended Operation$PersistState Node$Streamed Node$StreamedForPeer
         scenario.check.availability: ClientCommand$GetTraces ClientCommand$StoreTrace
         scenario.check.availability: ClientCommand$Traced ClientCommand$Truncate
         scenario.check.membership: Membership$DiscoveryCompleted
         scenario.log: Membership$EndpointRemoved Membership$DiscoveryCompleted
         scenario.log: Operation$PersistState RangeStreamer$Finished
         scenario.log: StreamMessage$Complete StreamMessage$PrepareAck StreamMessage$StreamInitiateDone
+        scenario.statement: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
         scenario.trace: StreamMessage$Complete StreamMessage$Listening StreamMessage$PrepareAck
         scenario.trace: StreamMessage$StreamInitiateDone
+        sim: ClientCommand$Count ClientCommand$ReadRange ClientCommand$Truncate ClientCommand$WriteIf
+        sim: ClientCommand$GetTraces ClientCommand$StoreTrace ClientCommand$Traced
         sim: Clients$Counted Operation$Ended RangeStreamer$Finished
         sim: Membership$DiscoveryCompleted Membership$EndpointRemoved Membership$EndpointsChanged
         streaming: RangeStreamer$Finished

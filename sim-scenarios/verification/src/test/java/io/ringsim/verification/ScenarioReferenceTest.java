@@ -19,9 +19,8 @@ class ScenarioReferenceTest {
             List.of("ring", "datacenter", "import", "keyspace", "table", "model", "workload", "hosts");
     private static final List<String> STEP_KEYS =
             List.of("name", "at", "when", "after", "with", "wait", "repeat", "every", "pause", "if_present", "retry");
-    private static final List<String> SECTIONS = Stream.concat(
-                    MAPPINGS.stream(), Stream.of("step", "host_step", "expectation"))
-            .toList();
+    private static final List<String> SECTIONS =
+            Stream.concat(MAPPINGS.stream(), Stream.of("step", "expectation")).toList();
 
     private final StringBuilder page = new StringBuilder("""
         # Scenario keys
@@ -39,10 +38,10 @@ class ScenarioReferenceTest {
 
         table("## Top level", rows(List.of(schema)));
         MAPPINGS.forEach(name -> table("## " + name, rows(List.of(types.get(name)))));
-        steps("step", "Each step of the `timeline`", types);
+        steps(types);
         page.append(
                 "### fault: a plug-in\n\nAny other name selects a [fault plug-in](../guides/write-a-plugin.md#fault). The other keys of the step are its options.\n\n");
-        steps("host_step", "With `hosts`, each step of the `timeline`", types);
+
         page.append("## expectation\n\nEach entry of `expect` has the keys of one of these tables.\n\n");
         for (var expectation : types.get("expectation").get("oneOf")) {
             table("### expect: " + expectation.get("properties").fieldNames().next(), rows(List.of(expectation)));
@@ -57,11 +56,11 @@ class ScenarioReferenceTest {
     }
 
     /** An operation can have several forms in the schema. They share one table. */
-    private void steps(String type, String subject, JsonNode types) {
-        var steps = types.get(type).get("oneOf").valueStream().toList();
+    private void steps(JsonNode types) {
+        var steps = types.get("step").get("oneOf").valueStream().toList();
         var common = rows(steps);
         common.keySet().retainAll(STEP_KEYS);
-        table("## " + type + "\n\n" + subject + " has an operation (`do`) or a `fault`, and these keys:", common);
+        table("## step\n\nEach step of the `timeline` has an operation (`do`) or a `fault`, and these keys:", common);
         for (var verb : List.of("do", "fault")) {
             var name = "/properties/" + verb + "/const";
             for (var kind : steps.stream()
@@ -76,7 +75,7 @@ class ScenarioReferenceTest {
                 rows.keySet().removeAll(STEP_KEYS);
                 rows.remove(verb);
                 table(
-                        "### " + (type.equals("step") ? "" : "hosts, ") + verb + ": " + kind.asText() + "\n\n"
+                        "### " + verb + ": " + kind.asText() + "\n\n"
                                 + description(
                                         kind.asText(),
                                         forms.get(0).get("properties").get(verb)),

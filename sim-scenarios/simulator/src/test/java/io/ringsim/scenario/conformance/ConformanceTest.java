@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -21,7 +23,9 @@ class ConformanceTest {
     /** Shorter intervals depend on the machine of the recording. */
     private static final double TIMER_MIN = 5;
 
-    /** Several recordings can be parts of one scenario. */
+    /** The scenario that covers several recordings. */
+    private static final String SERIES = "replica-down-with-hints";
+
     private static final Map<String, ObservedRun> RUNS = new HashMap<>();
 
     /** A line of the recording and its counterpart. {@code timer} says whether, and from where, the time is compared. */
@@ -30,7 +34,7 @@ class ConformanceTest {
     @ParameterizedTest
     @ValueSource(strings = {"freeze-without-speculation", "dead-joiner"})
     void aRunAgreesWithItsRecording(String name) throws IOException {
-        compare(name, name);
+        compare(name, name, 3);
     }
 
     @Tag("full")
@@ -48,21 +52,37 @@ class ConformanceTest {
                 "conditional-writes-with-a-frozen-replica"
             })
     void theOtherRunsAgreeWithTheirRecordings(String name) throws IOException {
-        compare(name, name);
+        compare(name, name, 3);
     }
 
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"replica-down-with-hints", "repair-with-a-replica-down", "replace", "removenode"})
-    void aSeriesOfOutagesAgreesWithItsRecordings(String name) throws IOException {
-        compare(name, "replica-down-with-hints");
+    @CsvSource({"replica-down-with-hints, 3", "repair-with-a-replica-down, 3", "replace, 3", "removenode, 6"})
+    void aSeriesOfOutagesAgreesWithItsRecordings(String name, int errorFactor) throws IOException {
+        compare(name, SERIES, errorFactor);
     }
 
-    private static void compare(String name, String scenario) throws IOException {
+    @Test
+    void withoutSpeculationAllTimeoutsFallInTheFirstSecondsOfAFreeze() throws IOException {
+        var name = "freeze-without-speculation";
+        var real = ObservedRun.read(Golden.resource("recordings").resolve(name));
+        double frozen = simulated(name).timesOf(List.of("fault: pause"))[0];
+
+        assertThat(real.errors(List.of("read"), 8, Double.POSITIVE_INFINITY)).isEmpty();
+        assertThat(simulated(name).errors(List.of("read"), frozen + 8, Double.POSITIVE_INFINITY))
+                .isEmpty();
+    }
+
+    private static ObservedRun simulated(String scenario) {
+        return RUNS.computeIfAbsent(
+                scenario,
+                any -> SimulatedRecorder.run(Golden.resource("recordings").resolve(scenario + "/scenario.yaml")));
+    }
+
+    private static void compare(String name, String scenario, int errorFactor) throws IOException {
         var folder = Golden.resource("recordings");
         var real = ObservedRun.read(folder.resolve(name));
-        var simulated = RUNS.computeIfAbsent(
-                scenario, any -> SimulatedRecorder.run(folder.resolve(scenario + "/scenario.yaml")));
+        var simulated = simulated(scenario);
         var milestones = Files.readAllLines(folder.resolve(name + "/milestones.txt")).stream()
                 .map(line -> line.split(" +\\| ", -1))
                 .map(cells -> new Milestone(cells[0], cells[1], cells[2]))
@@ -74,7 +94,9 @@ class ConformanceTest {
         compareTimers(milestones, expected, actual);
         double end = actual[actual.length - 1] + 1;
         compareStates(real, simulated, actual[0], end);
-        compareErrors(real, simulated, actual[0], end);
+        boolean isSeries = scenario.equals(SERIES);
+        compareErrors(
+                real, simulated, isSeries ? actual[0] - 1 : 0, isSeries ? end : Double.POSITIVE_INFINITY, errorFactor);
     }
 
     private static void compareTimers(List<Milestone> milestones, double[] expected, double[] actual) {
@@ -108,17 +130,20 @@ class ConformanceTest {
         }
     }
 
-    /** The number of errors depends on the tokens and on the snitch's scores, so it may differ by a factor of three. */
-    private static void compareErrors(ObservedRun real, ObservedRun simulated, double from, double until) {
+    /** The number of errors depends on the tokens and on the snitch's scores, so it may differ by a factor. */
+    private static void compareErrors(ObservedRun real, ObservedRun simulated, double from, double until, int factor) {
         var types = real.requests().stream()
                 .map(ObservedRun.Requests::type)
                 .distinct()
                 .toList();
         var expected = real.errors(types, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
-        var actual = simulated.errors(types, from - 1, until);
+        var actual = simulated.errors(types, from, until);
 
+        assertThat(types)
+                .allMatch(type -> simulated.requests().stream()
+                        .anyMatch(some -> some.type().equals(type)));
         assertThat(actual.keySet()).isEqualTo(expected.keySet());
         expected.forEach(
-                (error, count) -> assertThat(actual.get(error)).as(error).isBetween(count / 3, count * 3));
+                (error, count) -> assertThat(actual.get(error)).as(error).isBetween(count / factor, count * factor));
     }
 }

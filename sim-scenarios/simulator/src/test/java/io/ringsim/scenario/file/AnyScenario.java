@@ -16,6 +16,7 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.scenario.Expectation;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
@@ -88,7 +89,11 @@ final class AnyScenario {
                 timeline.stream().anyMatch(step -> step.action().name().equals("alter"));
         var name = "any-" + random.nextInt(100);
         var description = random.pick(List.of("", "grows: and shrinks", "\"quoted\" \\ text\tand more"));
-        var membership = random.pick(List.of(MembershipKind.values()));
+        boolean needsModel = timeline.stream()
+                .anyMatch(step -> step.action() instanceof Fault fault
+                        && fault.unmetNeed(MembershipKind.AKKA_CLUSTER).isPresent());
+        var membership = random.pick(
+                needsModel ? List.of(MembershipKind.CLUSTER, MembershipKind.GOSSIP) : List.of(MembershipKind.values()));
         return new Scenario(
                 name,
                 description,

@@ -86,13 +86,13 @@ class ScenarioSchemaTest {
     }
 
     @Test
-    void acceptsHostsWithTheirOwnStepsOnly() {
+    void acceptsHostsWithTheCommonSteps() {
         var suite = ScenarioReader.read(HostsReaderTest.SUITE);
         var locked = ScenarioLock.text(suite, 1);
 
         assertThat(errors(Source.read(HostsReaderTest.SUITE))).isEmpty();
         assertThat(errors(Source.of("locked", locked))).isEmpty();
-        assertThat(errors(Source.of("mixed", locked.replace("do: start, host:", "do: cleanup, node:"))))
+        assertThat(errors(Source.of("misspelled", locked.replace("do: start, node:", "do: start, hots:"))))
                 .isNotEmpty();
     }
 

@@ -65,6 +65,14 @@ class SpeculativeRetryTest {
     }
 
     @Test
+    void onlyRequestsInFlightOnACrashedCoordinatorFail() {
+        passed("""
+            timeline: [{ at: 12s, fault: crash, node: n2, restart_after: 25s }]
+            expect: [{ failed_requests: 1 }]
+            """);
+    }
+
+    @Test
     void withoutSpeculationReadsFailUntilTheSnitchAvoidsTheReplica() {
         long withSnitch = failedReads(passed(SILENT, "model.speculative_retry=NONE"));
         long withNeither = failedReads(passed(SILENT, "model.speculative_retry=NONE", "model.dynamic_snitch=false"));

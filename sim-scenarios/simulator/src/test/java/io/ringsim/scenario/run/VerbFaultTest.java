@@ -142,7 +142,10 @@ class VerbFaultTest {
         ScenarioReader.read(Source.of("a.yaml", RING + step), Path.of("."), List.of(), cluster);
         ScenarioReader.read(Source.of("b.yaml", RING + step + "membership: gossip"), Path.of("."), List.of(), gossip);
 
-        assertThat(cluster.warnings()).singleElement().asString().contains("cluster sends no GOSSIP_DIGEST_SYN");
+        assertThat(cluster.warnings())
+                .singleElement()
+                .asString()
+                .contains("only membership gossip sends GOSSIP_DIGEST_SYN");
         assertThat(gossip.warnings()).isEmpty();
     }
 
