@@ -376,9 +376,15 @@ public interface Invariant extends Plugin {
 
     private static CheckResult missingRanges(SimulatedRing ring) {
         // a ring that ends without a running member serves no range, and this is the one check that fails for it
-        return referenceView(ring).isEmpty()
-                ? CheckResult.of(0, noRunningMember().skipped())
-                : ofEveryReplica(ring, node -> true, DataLocator::missing);
+        if (referenceView(ring).isEmpty()) {
+            return CheckResult.of(0, noRunningMember().skipped());
+        }
+        var tally = new CheckTally();
+        tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), DataLocator::missing));
+        ring.nodes().stream()
+                .filter(node -> node.hasLostDisk() && node.isMember())
+                .forEach(node -> tally.skip(node + " lost its disk, and was neither replaced nor removed"));
+        return tally.result();
     }
 
     private static CheckResult foreignData(SimulatedRing ring, Predicate<NodeId> nodes) {

@@ -207,7 +207,8 @@ final class ReplicaData {
 
     /** Returns the data of a running replica, or records why it cannot be inspected. */
     private Optional<StoredData> inspect(NodeId replica, int key, CheckTally tally) {
-        boolean isRunning = ring.node(replica).isRunning();
+        boolean isRunning =
+                ring.node(replica).isRunning() && !ring.node(replica).hasLostDisk();
         var held = isRunning ? held(replica, key) : Optional.<StoredData>empty();
         if (held.isEmpty()) {
             tally.skip(replica + (isRunning ? " cannot read the table" : " is down"));

@@ -75,6 +75,7 @@ public final class SimulatedNode {
     private boolean isOpenToClients = true;
     private boolean isSettled = true;
     private boolean isEvicted;
+    private boolean hasLostDisk;
     private Duration clockAhead = Duration.ZERO;
     private StartupLog startupLog = StartupLog.discarding();
 
@@ -421,7 +422,15 @@ public final class SimulatedNode {
             throw new IllegalStateException(id + " is running; crash it first");
         }
         ring.deployment().erase(this);
-        ring.directly(() -> sharingProcess().forEach(node -> node.disk = ring.emptyDisk(node.id)));
+        ring.directly(() -> sharingProcess().forEach(node -> {
+            node.disk = ring.emptyDisk(node.id);
+            node.hasLostDisk = true;
+        }));
+    }
+
+    /** Returns whether the node has lost its disk, and has not become a serving member since. */
+    boolean hasLostDisk() {
+        return hasLostDisk;
     }
 
     /**
@@ -567,6 +576,7 @@ public final class SimulatedNode {
         hasJoined |= next == Mode.NORMAL;
         unfinishedJoin = next == Mode.NORMAL ? null : unfinishedJoin;
         hasBeenNormal |= next == Mode.NORMAL;
+        hasLostDisk &= next != Mode.NORMAL;
         isMember = next == Mode.NORMAL || (isMember && !next.hasLeft());
         isEvicted &= next != Mode.JOINING;
         reportClientServer("accepts simulated clients");

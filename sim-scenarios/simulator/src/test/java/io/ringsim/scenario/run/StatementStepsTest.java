@@ -74,6 +74,19 @@ class StatementStepsTest {
         assertThat(replay.traceHash()).isEqualTo(run.traceHash());
     }
 
+    @Test
+    void aMemberThatRestartsWithAnEmptyDiskCountsAsDownUntilItIsReplaced() {
+        var run = new RingRunner().run(parse(RING + """
+    workload: { rate: 5/s, for: 10s }
+    timeline: [{ at: 5s, fault: lose-disk, node: n2, restart_after: 2s }]
+    """), 1, RunListener.SILENT);
+
+        assertThat(run.reason()).isEmpty();
+        assertThat(run.invariants())
+                .map(RunResult.InvariantRun::reason)
+                .contains("n2 lost its disk, and was neither replaced nor removed");
+    }
+
     static LongStream seeds() {
         return TestTier.seedStream(6);
     }
