@@ -346,6 +346,6 @@ final class Samples {
     static InvariantRun invariant(String name, long checks, List<String> violations) {
         var status = CheckResult.of(checks, violations).status();
         return new InvariantRun(
-                name, status, checks, checks, "view", "", false, violations, List.of(), new TreeMap<>());
+                name, status, checks, checks, "view", "", false, false, violations, List.of(), new TreeMap<>());
     }
 }

@@ -27,6 +27,7 @@ public final class InvariantChecks {
     private final Map<CustomInvariant, Invariant> custom = new LinkedHashMap<>();
     private final Map<String, CheckTally> customTallies = new LinkedHashMap<>();
     private Optional<String> firstViolation = Optional.empty();
+    private Optional<String> failedFirst = Optional.empty();
     private boolean hasFatalViolation;
     private boolean hasClients;
     private boolean hasStatements;
@@ -84,6 +85,7 @@ public final class InvariantChecks {
             log.violated(at, title, violation);
             if (firstViolation.isEmpty() && !isExpectedToFail(title)) {
                 firstViolation = Optional.of(title + ": " + violation);
+                failedFirst = Optional.of(title);
             }
         }
     }
@@ -159,7 +161,9 @@ public final class InvariantChecks {
                                 .filter(result -> result.examined() > 0)
                                 .orElse(unchecked),
                         isExpectedToFail(name)));
-        return Stream.concat(builtIn, plugins).toList();
+        return Stream.concat(builtIn, plugins)
+                .map(check -> failedFirst.equals(Optional.of(check.name())) ? check.asFailedFirst() : check)
+                .toList();
     }
 
     private CheckResult result(Check check, Optional<String> earlyEnd) {

@@ -21,7 +21,8 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
     /** Returns the offenders of all checks: of the invariants, then of the expectations, and failed ones first. */
     static Stream<Offender> all(RunResult run) {
         var invariants = run.invariants().stream()
-                .sorted(Comparator.comparing(RunResult.InvariantRun::expected))
+                .sorted(Comparator.comparing(RunResult.InvariantRun::expected)
+                        .thenComparing(check -> !check.failedFirst()))
                 .flatMap(check ->
                         check.locations().values().stream().map(location -> new Offender(check.name(), location)));
         var expectations = run.expectations().stream()

@@ -236,6 +236,7 @@ public record RunResult(
      * @param reason why the check was skipped or is not applicable; if it passed or failed, why it left something out,
      *     or empty if it left nothing out
      * @param expected whether the scenario expects the check to fail
+     * @param failedFirst whether the check found the earliest unexpected violation of the run
      * @param tolerated the anomalies that an exemption covers
      * @param locations the data that violations are about, by their index in {@code violations}
      */
@@ -247,6 +248,10 @@ public record RunResult(
             String unit,
             String reason,
             boolean expected,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean failedFirst,
+
             List<String> violations,
             List<CheckResult.Tolerated> tolerated,
 
@@ -289,9 +294,16 @@ public record RunResult(
                     unit,
                     reason,
                     expected,
+                    false,
                     result.messages(),
                     result.tolerated(),
                     locations);
+        }
+
+        /** Returns this entry, marked as the check that found the earliest unexpected violation. */
+        public InvariantRun asFailedFirst() {
+            return new InvariantRun(
+                    name, status, checks, examined, unit, reason, expected, true, violations, tolerated, locations);
         }
 
         /** Returns whether the check found a violation that the scenario does not expect. */

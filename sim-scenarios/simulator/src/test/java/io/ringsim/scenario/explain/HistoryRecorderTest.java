@@ -183,6 +183,20 @@ class HistoryRecorderTest {
     }
 
     @Test
+    void theDefaultKeyIsThatOfTheViolationThatFailedTheRun() {
+        var run = Run.of(RING + """
+        model: { commitlog_sync: batch, max_hint_window: 1s, ring_delay: 5s }
+        workload: { clients: 1, rate: 5/s, mix: { writes: 100% }, keys: { count: 9 }, for: 30s }
+        timeline: [{ at: 1s, fault: crash, node: n3, restart_after: 29s }]
+        """).result();
+
+        assertThat(run.invariants())
+                .filteredOn(RunResult.InvariantRun::failedFirst)
+                .hasSize(1);
+        assertThat(run.reason()).startsWith(Offender.first(run).orElseThrow().check());
+    }
+
+    @Test
     void aMissedWriteIsNamedWithItsKeyAndItsCoordinator() throws UnreadableException {
         var run = Run.of(RING + """
                 model: { commitlog_sync: batch, max_hint_window: 1s, ring_delay: 5s }
