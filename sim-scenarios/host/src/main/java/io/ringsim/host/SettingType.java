@@ -119,7 +119,8 @@ record SettingType<T>(
             return SpeculativeRetry.parse(text);
         } catch (IllegalArgumentException invalid) {
             throw new MalformedText(
-                    String.valueOf(invalid.getMessage()), "use 99p, 50ms, MIN(99p,50ms), ALWAYS or NONE");
+                    String.valueOf(invalid.getMessage()),
+                    "use a percentile (99p), a time in ms (50ms), MIN(99p,50ms), ALWAYS or NONE");
         }
     }
 

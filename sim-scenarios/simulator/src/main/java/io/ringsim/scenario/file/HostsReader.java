@@ -1,15 +1,18 @@
 package io.ringsim.scenario.file;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.ringsim.host.Profile;
 import io.ringsim.input.BadInput;
 import io.ringsim.input.MalformedText;
 import io.ringsim.input.Problems;
+import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.scenario.HostsSpec;
 import io.ringsim.scenario.ModelPlugins;
 import io.ringsim.sim.HostConfigs;
+import io.ringsim.sim.LibraryConfig;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.YamlText;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Reads and writes the {@code hosts:} section. */
 final class HostsReader {
@@ -40,6 +44,12 @@ final class HostsReader {
 
     /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
     private static final List<String> HOST_KEYS = List.of("bootstrap-retry", "cluster-name");
+
+    /** The settings of Akka Cluster, except the sections in which users choose the keys. */
+    private static final Pattern CLOSED_SECTION = Pattern.compile("akka\\.cluster\\.(?!role\\.).*");
+
+    /** The words that Akka accepts in place of a number. */
+    private static final List<String> SWITCHES = List.of("on", "off", "infinite", "auto", "unlimited");
 
     static final MappingSchema SHAPE = MappingSchema.EMPTY
             .requiredKey("count", integer(1, HOSTS_MAX))
@@ -89,7 +99,9 @@ final class HostsReader {
                         "use the settings of model: and hosts:; config takes Akka's settings, "
                                 + String.join(" and ", HOST_KEYS));
             }
-            HostConfigs.of("10.0.0.1", List.of("10.0.0.1"), hocon);
+            checkAkka(
+                    config,
+                    HostConfigs.of("10.0.0.1", List.of("10.0.0.1"), hocon).akka());
             return hocon;
         } catch (ConfigException | BadInput invalid) {
             throw new MalformedText(
@@ -100,6 +112,40 @@ final class HostsReader {
                                     .orElse(""),
                     "use HOCON, as in config: akka.cluster.split-brain-resolver.stable-after = 7s");
         }
+    }
+
+    /** Akka reads a setting only while a host starts, where a wrong value would look like a host that keeps failing. */
+    private static void checkAkka(Config written, Config resolved) {
+        var defaults = LibraryConfig.DEFAULTS;
+        var keys = written.entrySet().stream()
+                .map(Map.Entry::getKey)
+                .filter(key -> key.startsWith("akka."))
+                .sorted();
+        for (var key : keys.toList()) {
+            if (!defaults.hasPath(key) && CLOSED_SECTION.matcher(key).matches()) {
+                var known = defaults.entrySet().stream()
+                        .map(Map.Entry::getKey)
+                        .filter(CLOSED_SECTION.asMatchPredicate())
+                        .sorted();
+                throw new MalformedText(
+                        "config: Akka has no setting " + key,
+                        Suggestion.closest(key, known.toList())
+                                .map(close -> "did you mean " + close + "?")
+                                .orElse("correct or remove it"));
+            }
+            if (defaults.hasPath(key)
+                    && isQuantity(defaults, key)
+                    && !isQuantity(resolved, key)
+                    && !SWITCHES.contains(resolved.getValue(key).unwrapped().toString())) {
+                throw new MalformedText(
+                        "config: " + key + " has an invalid value", "use a value such as " + defaults.getString(key));
+            }
+        }
+    }
+
+    /** Returns whether a setting is a number, with or without a unit. */
+    private static boolean isQuantity(Config config, String key) {
+        return config.getValue(key).unwrapped().toString().matches("-?\\d+(\\.\\d+)?\\s*[A-Za-z]*");
     }
 
     /** Returns a parser of the integers from {@code least} to {@code most}, inclusive. */

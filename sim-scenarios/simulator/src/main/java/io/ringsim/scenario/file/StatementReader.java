@@ -34,7 +34,11 @@ final class StatementReader {
                 .filter(kind -> kind.word().equals(name))
                 .filter(kind -> switch (kind) {
                     case ALTER -> step.peek("table").isPresent();
-                    case WRITE -> step.peek("rows").isPresent();
+                    case WRITE ->
+                        step.peek("rows").isPresent()
+                                || (step.peek("table").isPresent()
+                                        && step.peek("key").isEmpty()
+                                        && step.peek("value").isEmpty());
                     case READ ->
                         step.peek("table").isPresent() && step.peek("key").isEmpty();
                     case CREATE, DROP, TRUNCATE, DELETE -> true;

@@ -285,7 +285,10 @@ final class TimelineReader {
         var node = step.require(key, "use " + key + ": host4")
                 ? step.value(key).flatMap(value -> known.node(value, key))
                 : Optional.<NodeId>empty();
-        if (replaces && step.has("node") && !node(step).equals(node)) {
+        if (replaces
+                && step.text("node")
+                        .filter(name -> !node.map(NodeId::value).equals(Optional.of(name)))
+                        .isPresent()) {
             step.error("node", "a host of hosts: replaces only itself", "remove node");
         }
         if (!replaces && known.ring().members().stream().anyMatch(seed -> node.equals(Optional.of(seed.node())))) {
