@@ -86,6 +86,10 @@ final class ByteConservation {
         }
         var pieces = pieces(table);
         var current = bytesIn(pieces, table);
+        // A cleanup rewrites one SSTable after the other, so it can leave a part of a range that it was deleting.
+        boolean wasCleanupCutShort = ring.operations().stream()
+                .anyMatch(any ->
+                        any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.hasCompleted());
         var originals = new TreeMap<NodeId, Map<TokenRange, Long>>();
         for (var piece : pieces) {
             var covered = Coverage.of(List.of(piece));
@@ -100,6 +104,8 @@ final class ByteConservation {
                             .getOrDefault(piece, 0L))
                     .toList();
             long held = current.getOrDefault(piece, 0L);
+            boolean isLeftover = wasCleanupCutShort
+                    && !keyspace.replication().replicas(members, piece.right()).contains(node);
             // each stream and cleanup rounds each section of each SSTable to whole bytes
             long rounding = (long) table.sstables().size() * (pieces.size() + 2) * (operations + 1);
             int most = streamsFromQuorums && copiesMax == 1
@@ -109,7 +115,11 @@ final class ByteConservation {
                                     .sources(keyspace.name(), piece.right(), node)
                                     .size())
                     : copiesMax;
-            if (covered.width().signum() > 0 && !copies.isEmpty() && !isConserved(held, copies, most, rounding)) {
+            boolean isRemainder = isLeftover && copies.stream().anyMatch(copy -> held <= copy);
+            if (covered.width().signum() > 0
+                    && !copies.isEmpty()
+                    && !isRemainder
+                    && !isConserved(held, copies, most, rounding)) {
                 var location = new DataLocator(ring, members, keyspace.replication(), table.id())
                         .of(piece)
                         .sentBy(ring.streams().sources(keyspace.name(), piece.right(), node), node);

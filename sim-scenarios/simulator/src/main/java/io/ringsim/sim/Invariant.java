@@ -380,7 +380,12 @@ public interface Invariant extends Plugin {
             return CheckResult.of(0, noRunningMember().skipped());
         }
         var tally = new CheckTally();
-        tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), DataLocator::missing));
+        tally.add(ofEveryReplica(ring, node -> !ring.node(node).hasLostDisk(), (table, node, owned) -> {
+            var missing = table.missing(node, owned);
+            var excuse = missing.flatMap(any -> UnfinishedRefills.ofRanges(ring, node));
+            excuse.ifPresent(reason -> tally.tolerate(missing.orElseThrow().message(), reason));
+            return missing.filter(any -> excuse.isEmpty());
+        }));
         ring.nodes().stream()
                 .filter(node -> node.hasLostDisk() && node.isMember())
                 .forEach(node -> tally.skip(node + " lost its disk, and was neither replaced nor removed"));

@@ -28,6 +28,7 @@ final class WriteExemptions {
     private final TokenRing members;
     private final List<RunningOperation> moves;
     private final Duration lastMove;
+    private final UnfinishedRefills refills;
     private final List<NaiveReplicas> placements;
     private final Map<Integer, List<List<NodeId>>> replicaHistories = new TreeMap<>();
 
@@ -39,6 +40,7 @@ final class WriteExemptions {
                 .filter(operation -> operation.isBegun() && operation.movesRanges())
                 .toList();
         this.lastMove = lastEnd(moves::contains);
+        this.refills = UnfinishedRefills.of(ring);
         this.placements = clients.rings().stream().map(NaiveReplicas::in).toList();
     }
 
@@ -57,6 +59,14 @@ final class WriteExemptions {
         var received = clients.isAcknowledgedBy(write, replica) ? write.ended() : ring.now();
         if (clients.mayHaveLostUnsynced(replica, write.began(), received)) {
             return Optional.of(unsynced(replica));
+        }
+        var window = ring.settings().requests().hints().window();
+        if (isAtOrBefore(firstFault, ring.now().minus(window)) && !clients.wasResponsiveSince(replica, Duration.ZERO)) {
+            var repair = refills.ofKey(
+                    replicaHistory(write).stream().flatMap(List::stream).toList(), write.began());
+            if (repair.isPresent()) {
+                return Optional.of("the hint window had passed, and " + repair.get());
+            }
         }
         boolean isBeforeFaults = !isAtOrBefore(firstFault, hinted) && clients.wereAllHealthyUntil(hinted);
         boolean wereMovesUndisturbed = !isAtOrBefore(firstFault, lastMove);
