@@ -2,6 +2,7 @@ package io.ringsim.scenario;
 
 import io.ringsim.input.Units;
 import io.ringsim.operation.Join;
+import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.Request;
 import io.ringsim.operation.RequestForm;
 import io.ringsim.operation.RequestForms;
@@ -30,6 +31,15 @@ public sealed interface OperatorAction extends Step.Action {
 
     /** Writes the YAML keys of this action, except {@code do:} and {@code node:}. */
     default void write(InlineYaml step, RingSpec ring) {}
+
+    /** Returns whether the operation changes the members, their tokens, or the replication of a keyspace. */
+    default boolean changesTopology() {
+        if (this instanceof Requested requested) {
+            return Stream.of(Effect.JOINS, Effect.LEAVES, Effect.REASSIGNS_RANGES)
+                    .anyMatch(requested.request().kind()::has);
+        }
+        return !(this instanceof DrainAndRestart);
+    }
 
     /** Returns whether the operation puts its node into the given state, temporarily or permanently. */
     boolean leadsTo(NodeState state);

@@ -81,8 +81,18 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
         Duration delay();
     }
 
-    /** Triggers a step once another step has finished, the delay has passed, and the guard is true. */
-    public record After(String step, Duration delay, Optional<Condition> guard) implements Relative {}
+    /**
+     * Triggers a step once another step has finished, the delay has passed, and the guard is true.
+     *
+     * @param waitsForRing whether the live nodes must also agree on the ring, if the other step is a topology change
+     */
+    public record After(String step, Duration delay, Optional<Condition> guard, boolean waitsForRing)
+            implements Relative {
+        /** Creates a trigger that waits for the ring. */
+        public After(String step, Duration delay, Optional<Condition> guard) {
+            this(step, delay, guard, true);
+        }
+    }
 
     /** Triggers a step once another step has started, the delay has passed, and the guard is true. */
     public record With(String step, Duration delay, Optional<Condition> guard) implements Relative {}

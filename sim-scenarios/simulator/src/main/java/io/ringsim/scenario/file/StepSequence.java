@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 final class StepSequence {
     private static final int ENTRIES_MAX = 10_000;
 
+    static final String WAIT_FOR_RING = "wait_for_ring";
+
     /** The schema of the shared keys. */
     static final MappingSchema KEYS = MappingSchema.EMPTY
             .optionalKey("name", "word")
@@ -38,6 +40,7 @@ final class StepSequence {
             .optionalKey("after", "word")
             .optionalKey("with", "word")
             .optionalKey("wait", "time")
+            .optionalKey(WAIT_FOR_RING, "flag")
             .optionalKey("repeat", "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": " + ENTRIES_MAX + " }")
             .optionalKey("every", "time")
             .optionalKey("pause", "time");
@@ -78,7 +81,7 @@ final class StepSequence {
 
     /** Returns the keys of the item's action. A plug-in may have an option that is a shared key only in other items. */
     static Keys actionKeys(Keys item) {
-        var shared = new ArrayList<>(List.of("name", "at", "when", "after", "with", "repeat"));
+        var shared = new ArrayList<>(List.of("name", "at", "when", "after", "with", "repeat", WAIT_FOR_RING));
         item.present(List.copyOf(KEYS.keys().keySet()));
         item.has("when");
         if (item.has("after") || item.has("with")) {
@@ -118,6 +121,7 @@ final class StepSequence {
         if (count > 1 && name.isEmpty()) {
             name = Optional.of(unique(actions.get().label()));
         }
+        int first = steps.size();
         for (int round = 0; round < repeat; round++) {
             Step.Start trigger = round == 0
                     ? start.get()
@@ -140,6 +144,21 @@ final class StepSequence {
                 trigger = next;
             }
         }
+        if (!item.bool(WAIT_FOR_RING).orElse(true)) {
+            skipRingWaits(item, steps.subList(first, steps.size()));
+        }
+    }
+
+    private static void skipRingWaits(Keys item, List<Step> entries) {
+        if (entries.stream().noneMatch(step -> step.start() instanceof Step.After)) {
+            item.error(
+                    WAIT_FOR_RING,
+                    "the step does not wait for the end of another",
+                    "use after: previous, or remove " + WAIT_FOR_RING);
+        }
+        entries.replaceAll(step -> step.start() instanceof Step.After after
+                ? step.with(new Step.After(after.step(), after.delay(), after.guard(), false))
+                : step);
     }
 
     private static void rejectIdleKeys(Keys item, Actions actions) {

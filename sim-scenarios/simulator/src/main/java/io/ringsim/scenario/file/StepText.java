@@ -30,6 +30,9 @@ public final class StepText {
                 yaml.put("wait", Units.formatDuration(relative.delay()));
             }
         }
+        if (step.start() instanceof Step.After after && !after.waitsForRing()) {
+            yaml.put(StepSequence.WAIT_FOR_RING, "false");
+        }
         step.start().guard().ifPresent(condition -> yaml.put("when", "\"" + condition.text() + "\""));
         if (step.action() instanceof OperatorAction operation) {
             yaml.put("do", operation.name()).text("node", operation.node().value());

@@ -12,6 +12,7 @@ import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.sim.RingListener;
@@ -82,6 +83,11 @@ public final class RunLog implements RingListener {
 
     /** Emits the first event, which describes the scenario. */
     public void began(Scenario scenario) {
+        ring.nodes().stream()
+                .filter(SimulatedNode::ownsTokens)
+                .forEach(member -> modes.computeIfAbsent(
+                        member.id(),
+                        any -> new ArrayList<>(List.of(new Observations.ModeSince(Duration.ZERO, member.mode())))));
         var keyspace = scenario.keyspaces().stream().findFirst();
         events.accept(new RunEvent.ScenarioStarted(
                 Duration.ZERO,
@@ -218,6 +224,15 @@ public final class RunLog implements RingListener {
                 step.node().orElseThrow(),
                 step.action().name(),
                 "left out, because the node is not in the ring"));
+    }
+
+    /** Records that a step has stopped waiting for the live nodes to learn of a topology change. */
+    public void startWithoutAgreement(OperatorAction change, Step next) {
+        events.accept(new RunEvent.StepReached(
+                ring.now(),
+                change.node(),
+                change.name(),
+                "the live nodes still disagree on the ring; " + next.label() + " waits no longer"));
     }
 
     public List<Step> leftOut() {

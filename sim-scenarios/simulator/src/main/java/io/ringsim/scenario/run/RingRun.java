@@ -548,13 +548,15 @@ final class RingRun implements AutoCloseable {
 
     /** Returns whether a node has reached a state that a step waits for, but not all peers have seen it yet. */
     private boolean isGossipSpreading() {
-        return timeline.conditions().stream().anyMatch(condition -> condition.isImminent(checker));
+        return timeline.isWaitingForRing()
+                || timeline.conditions().stream().anyMatch(condition -> condition.isImminent(checker));
     }
 
     private boolean isOver() {
         boolean busy = ring.unfinishedOperations().stream().anyMatch(operation -> !hangs.hangs(operation));
         return agenda.isEmpty()
                 && statements.isIdle()
+                && !timeline.isWaitingForRing()
                 && !settling.isAnyHostJoining()
                 && !busy
                 && (timeline.conditions().isEmpty() || !mayStillTrigger());

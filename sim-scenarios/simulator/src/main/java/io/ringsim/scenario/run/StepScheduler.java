@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 /** Starts each step of a timeline when its trigger fires, and records when the steps start and end. */
 final class StepScheduler {
 
+    /** The time without a step or a change of a fault after which a step stops waiting for the ring. */
+    private static final Duration RING_WAIT_MAX = Duration.ofMinutes(5);
+
     private record Started(String label, Duration at, List<StepProgress> parts) {}
 
     private final List<Step> steps;
@@ -38,6 +41,10 @@ final class StepScheduler {
     private final Function<Step, StepProgress> execute;
     private final SortedSet<Integer> awaitingSteps = new TreeSet<>();
     private final SortedMap<Integer, Condition> awaitingConditions = new TreeMap<>();
+
+    /** The steps that wait for the live nodes to agree on the ring, with the time since which they do. */
+    private final SortedMap<Integer, Duration> awaitingRing = new TreeMap<>();
+
     private final SortedMap<Integer, StepProgress> running = new TreeMap<>();
     private final BitSet armed = new BitSet();
     private final BitSet begun = new BitSet();
@@ -79,17 +86,63 @@ final class StepScheduler {
         settling.planned();
         agenda.at(time, () -> {
             settling.cancelled();
-            steps.get(index)
-                    .start()
-                    .guard()
-                    .ifPresentOrElse(guard -> awaitingConditions.put(index, guard), () -> start(index));
+            if (topologyChangeBefore(index).isPresent() && !RingAgreement.isReached(run.ring())) {
+                awaitingRing.put(index, now());
+            } else {
+                trigger(index);
+            }
         });
+    }
+
+    private void trigger(int index) {
+        steps.get(index)
+                .start()
+                .guard()
+                .ifPresentOrElse(guard -> awaitingConditions.put(index, guard), () -> start(index));
+    }
+
+    /** Returns the topology change that all live nodes must know before the step starts. */
+    private Optional<OperatorAction> topologyChangeBefore(int index) {
+        if (!(steps.get(index).start() instanceof Step.After after) || !after.waitsForRing()) {
+            return Optional.empty();
+        }
+        var last = steps.get(order.awaitedBy(index).orElseThrow().to() - 1);
+        return last.action() instanceof OperatorAction operation && operation.changesTopology()
+                ? Optional.of(operation)
+                : Optional.empty();
+    }
+
+    /** A partition without an end can keep the nodes apart for ever, and the waiting step may be the one that heals it. */
+    private void pollRing() {
+        boolean isAgreed = !awaitingRing.isEmpty() && RingAgreement.isReached(run.ring());
+        for (var waiting : new TreeMap<>(awaitingRing).entrySet()) {
+            int index = waiting.getKey();
+            var limit = now().minus(RING_WAIT_MAX);
+            boolean isOverdue = waiting.getValue().compareTo(limit) <= 0
+                    && settling.undisturbedSince()
+                            .filter(since -> since.compareTo(limit) <= 0)
+                            .isPresent();
+            if (isOverdue && !isAgreed) {
+                log.startWithoutAgreement(topologyChangeBefore(index).orElseThrow(), steps.get(index));
+            }
+            if (isAgreed || isOverdue) {
+                awaitingRing.remove(index);
+                trigger(index);
+                agenda.runDue(now());
+            }
+        }
+    }
+
+    /** Returns whether a step waits for the live nodes to agree on the ring. */
+    boolean isWaitingForRing() {
+        return !awaitingRing.isEmpty();
     }
 
     /** Starts the steps whose triggers have fired, and those that they trigger in turn. */
     void poll() {
         boolean hasReleased;
         do {
+            pollRing();
             for (int index : List.copyOf(awaitingConditions.keySet())) {
                 if (holds(index)) {
                     awaitingConditions.remove(index);

@@ -3,6 +3,7 @@ package io.ringsim.scenario.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringsim.check.Check;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.RunFolder;
@@ -37,6 +38,15 @@ class TimelineTest {
                 tables: { orders: { rows: 10, row: 20B } }
             """;
 
+    private static final String SIZED = """
+            ringsim: 1
+            ring: { datacenters: { dc1: { nodes: 4, num_tokens: 16 } } }
+            keyspaces:
+              shop:
+                replication: { class: SimpleStrategy, replication_factor: 3 }
+                tables: { orders: { data_per_node: 100MiB } }
+            """;
+
     private static Scenario read(String text, String... overrides) {
         return ScenarioReader.read(Source.of("steps.yaml", text), Path.of("."), List.of(overrides), new Problems());
     }
@@ -64,6 +74,64 @@ class TimelineTest {
         assertThat(result.invariants())
                 .flatExtracting(RunResult.InvariantRun::tolerated)
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ringsim, true", "5.0, true", "5.0, false"})
+    void aStepAfterATopologyChangeWaitsForTheRingUnlessItWantsTheRace(String profile, boolean waits) {
+        var result = new RingRunner().run(read(SIZED + """
+        profile: "%s"
+        timeline:
+          - { at: 1s, do: bootstrap, node: n5 }
+          - { after: previous, wait_for_ring: %s, do: cleanup, node: all }
+        expect: [{ node: all, state: NORMAL }]
+        """.formatted(profile, waits)), 1, RunListener.SILENT);
+
+        assertThat(result.steps().get(1).started().equals(result.steps().get(0).ended()))
+                .isEqualTo(!waits);
+        if (waits) {
+            assertThat(result.reason()).isEmpty();
+            assertThat(result.nodes()).allMatch(node -> node.load() < 100L << 20);
+        }
+    }
+
+    @Test
+    void aStepStopsWaitingForARingThatAPartitionKeepsApart() {
+        var result = pass("""
+        timeline:
+          - { at: 1s, fault: partition, between: [dc1, dc2] }
+          - { at: 1m, do: assassinate, node: n5, by: n1 }
+          - { name: heal it, after: previous, fault: heal }
+          - { at: 1s, fault: crash, node: n5 }
+          - { after: heal it, wait: 1m, do: repair, node: all }
+        profile: "4.1"
+        expect: [{ operation: assassinate n5, outcome: incomplete }]
+        """);
+
+        assertThat(result.steps())
+                .filteredOn(step -> step.label().equals("heal it"))
+                .singleElement()
+                .matches(heal -> heal.started().toMinutes() >= 6);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        do: bootstrap, node: n5                    | do: cleanup, node: n1
+        do: alter, node: n2, replication_factor: 4 | do: repair, node: all
+        """)
+    void anOperationThatIsCutShortFailsWithoutAnAlarmAboutData(String change, String remedy) {
+        var result = new RingRunner().run(read(SIZED + """
+        model: { disk: { read: 5MiB/s } }
+        timeline:
+          - { at: 1s, %s }
+          - { after: previous, %s }
+          - { with: previous, wait: 10s, fault: crash, node: n1, restart_after: 10s }
+        """.formatted(change, remedy)), 1, RunListener.SILENT);
+
+        assertThat(result.invariants())
+                .filteredOn(RunResult.InvariantRun::failsRun)
+                .map(RunResult.InvariantRun::name)
+                .containsExactly(Check.OPERATIONS_COMPLETE.title());
     }
 
     @ParameterizedTest
