@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Checks that streaming and cleanup neither lose nor invent bytes of size-only tables. All data descends from the
@@ -86,10 +87,7 @@ final class ByteConservation {
         }
         var pieces = pieces(table);
         var current = bytesIn(pieces, table);
-        // A cleanup rewrites one SSTable after the other, so it can leave a part of a range that it was deleting.
-        boolean wasCleanupCutShort = ring.operations().stream()
-                .anyMatch(any ->
-                        any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.hasCompleted());
+        var isPartlyCleaned = partlyCleaned(node, keyspace.name());
         var originals = new TreeMap<NodeId, Map<TokenRange, Long>>();
         for (var piece : pieces) {
             var covered = Coverage.of(List.of(piece));
@@ -104,8 +102,7 @@ final class ByteConservation {
                             .getOrDefault(piece, 0L))
                     .toList();
             long held = current.getOrDefault(piece, 0L);
-            boolean isLeftover = wasCleanupCutShort
-                    && !keyspace.replication().replicas(members, piece.right()).contains(node);
+
             // each stream and cleanup rounds each section of each SSTable to whole bytes
             long rounding = (long) table.sstables().size() * (pieces.size() + 2) * (operations + 1);
             int most = streamsFromQuorums && copiesMax == 1
@@ -115,7 +112,8 @@ final class ByteConservation {
                                     .sources(keyspace.name(), piece.right(), node)
                                     .size())
                     : copiesMax;
-            boolean isRemainder = isLeftover && copies.stream().anyMatch(copy -> held <= copy);
+            boolean isRemainder =
+                    isPartlyCleaned.test(piece.right()) && copies.stream().anyMatch(copy -> held <= copy);
             if (covered.width().signum() > 0
                     && !copies.isEmpty()
                     && !isRemainder
@@ -130,6 +128,23 @@ final class ByteConservation {
                 return;
             }
         }
+    }
+
+    /**
+     * Returns a test for the tokens of which the node may have only a part. A cleanup rewrites one SSTable after the other, so
+     * one that is cut short leaves parts of the ranges that the node no longer replicates.
+     */
+    private Predicate<Token> partlyCleaned(NodeId node, String keyspace) {
+        if (ring.operations().stream()
+                .noneMatch(any ->
+                        any.is(Cleanup.class) && any.node().equals(node) && any.isBegun() && !any.hasCompleted())) {
+            return token -> false;
+        }
+        var current = ring.keyspaces().stream()
+                .filter(any -> any.name().equals(keyspace))
+                .toList();
+        return token -> current.stream()
+                .noneMatch(any -> any.replication().replicas(members, token).contains(node));
     }
 
     /** Returns the table's bytes in each piece. An SSTable is compared only with the pieces that it spans. */

@@ -118,6 +118,7 @@ class TimelineTest {
     @CsvSource(delimiter = '|', textBlock = """
         do: bootstrap, node: n5                    | do: cleanup, node: n1
         do: alter, node: n2, replication_factor: 4 | do: repair, node: all
+        do: alter, node: n2, replication_factor: 2 | do: cleanup, node: n1
         """)
     void anOperationThatIsCutShortFailsWithoutAnAlarmAboutData(String change, String remedy) {
         var result = new RingRunner().run(read(SIZED + """
