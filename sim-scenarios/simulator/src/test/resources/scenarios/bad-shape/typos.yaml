@@ -6,7 +6,7 @@ keyspaces:
     tables: { orders: { sstables: 60, data_per_node: 420 } }
 model:
   ring_delay: 30
-  network: { bandwidth: 10GBit/s }
+  network: { bandwidth: 10Gbit }
 timeline:
   - { at: 10, do: bootstrap, node: n7 }
   - { at: 10s, do: bootstrap, node: n8, rak: r1 }

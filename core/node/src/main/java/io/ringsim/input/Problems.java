@@ -39,6 +39,9 @@ public final class Problems {
 
     public void add(Problem problem) {
         List<Problem> list = problem.isWarning() ? warnings : errors;
+        if (list.contains(problem)) {
+            return; // a value that is read several times, such as an alias
+        }
         if (list.size() < MAX_STORED) {
             list.add(problem);
         } else if (!problem.isWarning()) {

@@ -1,26 +1,102 @@
 package io.ringsim.input;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Suggests corrections for misspelled names. */
+/** Suggests corrections for misspelled names, and for the synonyms in {@code synonyms.txt}. */
 public final class Suggestion {
+    /** Before Cassandra 4.1, the unit of a setting was a suffix of its key. */
+    private static final Pattern UNIT_SUFFIX =
+            Pattern.compile("(_in_(ms|kb|mb|seconds)|_(mb|megabits)_per_sec|_ms|_seconds)$");
+
+    /** A line of the table. The advice is the remedy where the name is not valid; it may be empty. */
+    private record Synonyms(String name, List<String> words, String advice) {}
+
+    /** The table, which is loaded at the first error. */
+    private static final class Table {
+        static final List<Synonyms> ROWS = load();
+
+        private static List<Synonyms> load() {
+            try (var in = Objects.requireNonNull(Suggestion.class.getResourceAsStream("synonyms.txt"))) {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                        .map(line -> (line + "|").split("\\s*\\|\\s*", -1))
+                        .map(cells -> new Synonyms(
+                                cells[0],
+                                List.of((cells[0] + " " + cells[1]).strip().split(" ", -1)),
+                                cells[2]))
+                        .toList();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
     private Suggestion() {}
 
-    /** Returns the known word with the smallest edit distance, if it is close enough to be a likely typo. */
+    /** Returns the known word that differs from the given one at most in case, hyphens, underscores and spaces. */
+    public static Optional<String> sameWord(String given, Collection<String> known) {
+        return known.contains(given)
+                ? Optional.of(given)
+                : known.stream()
+                        .filter(word -> letters(word).equals(letters(given)))
+                        .findFirst();
+    }
+
+    private static String letters(String word) {
+        return word.toLowerCase(Locale.ROOT).replaceAll("[-_ ]", "");
+    }
+
+    private static String withoutUnit(String key) {
+        return UNIT_SUFFIX.matcher(key).replaceFirst("");
+    }
+
+    private static Stream<Synonyms> synonyms(String given) {
+        return Table.ROWS.stream()
+                .filter(row -> sameWord(withoutUnit(given), row.words()).isPresent());
+    }
+
+    /** Returns the known word that was probably meant: another spelling, a synonym, or a likely typo. */
     public static Optional<String> closest(String given, Collection<String> known) {
+        return sameWord(given, known)
+                .or(() -> sameWord(withoutUnit(given), known))
+                .or(() -> synonyms(given)
+                        .map(Synonyms::name)
+                        .filter(name -> !name.isEmpty() && known.contains(name))
+                        .findFirst())
+                .or(() -> advice(given).isPresent() ? Optional.empty() : nearest(withoutUnit(given), known));
+    }
+
+    private static Optional<String> advice(String given) {
+        return synonyms(given)
+                .map(Synonyms::advice)
+                .filter(text -> !text.isEmpty())
+                .findFirst();
+    }
+
+    /** Returns the known word with the smallest edit distance, if it is close enough to be a likely typo. */
+    private static Optional<String> nearest(String given, Collection<String> known) {
         String lower = given.toLowerCase(Locale.ROOT);
         return known.stream()
                 .min(Comparator.comparingInt(word -> distance(lower, word.toLowerCase(Locale.ROOT))))
                 .filter(word -> distance(lower, word.toLowerCase(Locale.ROOT)) <= tolerance(given, word));
     }
 
-    /** Returns {@code did you mean X?}, or a list of the valid values if none is close. */
+    /** Returns {@code did you mean X?}, the advice for a word that belongs elsewhere, or a list of the valid values. */
     public static String remedy(String given, Collection<String> known) {
         return closest(given, known)
                 .map(word -> "did you mean " + word + "?")
+                .or(() -> advice(given))
                 .orElseGet(() -> known.isEmpty() ? "none are defined" : "expected one of " + String.join(", ", known));
     }
 

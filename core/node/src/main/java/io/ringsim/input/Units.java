@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,13 +15,13 @@ import java.util.regex.Pattern;
 public final class Units {
     private static final Pattern QUANTITY =
             Pattern.compile("(\\d[\\d_]*(?:\\.\\d+)?(?:[eE][+-]?\\d{1,2})?)\\s*([A-Za-z%/\u00B5\u03BC]*)");
-    private static final Pattern TIME_PART =
-            Pattern.compile("(\\d[\\d_]*(?:\\.\\d+)?)\\s*(ns|us|\u00B5s|\u03BCs|ms|s|m|h|d)");
+    private static final Pattern TIME_PART = Pattern.compile("\\s*(\\d[\\d_]*(?:\\.\\d+)?)\\s*([A-Za-z\u00B5\u03BC]+)");
+    private static final Pattern RATE_UNIT = Pattern.compile("(?i)(.+)(?:/s|/sec|ps)");
     private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    private static final Map<String, Long> SIZES = new LinkedHashMap<>();
-    private static final Map<String, Long> RATES_IN_BITS = new LinkedHashMap<>();
-    private static final Map<String, Long> TIMES = new LinkedHashMap<>();
+    private static final Map<String, Long> SIZES = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private static final Map<String, Long> RATES_IN_BITS = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private static final Map<String, Long> TIMES = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private static final Map<String, Long> COUNTS = new LinkedHashMap<>();
 
     static {
@@ -37,22 +38,25 @@ public final class Units {
         RATES_IN_BITS.put("Mbit/s", 1_000_000L);
         RATES_IN_BITS.put("Gbit/s", 1_000_000_000L);
         RATES_IN_BITS.put("Tbit/s", 1_000_000_000_000L);
-        TIMES.put("ns", 1L);
-        TIMES.put("us", 1_000L);
-        TIMES.put("\u00B5s", 1_000L);
-        TIMES.put("\u03BCs", 1_000L);
-        TIMES.put("ms", 1_000_000L);
-        TIMES.put("s", 1_000_000_000L);
-        TIMES.put("m", 60_000_000_000L);
-        TIMES.put("h", 3_600_000_000_000L);
-        TIMES.put("d", 86_400_000_000_000L);
+        addTime(1L, "ns");
+        addTime(1_000L, "us", "\u00B5s", "\u03BCs");
+        addTime(1_000_000L, "ms", "msec", "millis", "millisecond", "milliseconds");
+        addTime(1_000_000_000L, "s", "sec", "secs", "second", "seconds");
+        addTime(60_000_000_000L, "m", "min", "mins", "minute", "minutes");
+        addTime(3_600_000_000_000L, "h", "hr", "hrs", "hour", "hours");
+        addTime(86_400_000_000_000L, "d", "day", "days");
         COUNTS.put("", 1L);
         COUNTS.put("k", 1_000L);
+        COUNTS.put("K", 1_000L);
         COUNTS.put("M", 1_000_000L);
         COUNTS.put("G", 1_000_000_000L);
     }
 
     private Units() {}
+
+    private static void addTime(long nanos, String... units) {
+        List.of(units).forEach(unit -> TIMES.put(unit, nanos));
+    }
 
     /** Parses a size such as {@code 420GiB}, {@code 1.5 TB} or {@code 512B}, and returns bytes. */
     public static long size(String text) {
@@ -75,16 +79,20 @@ public final class Units {
      */
     public static long rate(String text) {
         String examples = "24MiB/s, 200Mbit/s, 10Gbit/s or unlimited";
-        if (text.equals("unlimited")) {
+        if (text.equalsIgnoreCase("unlimited")) {
             return 0;
         }
         Matcher matcher = matched(text, "rate", examples);
         String unit = matcher.group(2);
+        Matcher rate = RATE_UNIT.matcher(unit);
+        // Mb/s and mbps are bits, MB/s is bytes, and mb/s could be either.
+        String amount = rate.matches() && !unit.matches("[mgt]b/.*") ? rate.group(1) : "";
+        String inBits = amount.replaceFirst("^([kKmMgGtT])b(its)?$", "$1bit") + "/s";
         long perSecond;
-        if (RATES_IN_BITS.containsKey(unit)) {
-            perSecond = amount(text, RATES_IN_BITS, 8, "rate", examples);
-        } else if (unit.endsWith("/s") && SIZES.containsKey(unit.substring(0, unit.length() - 2))) {
-            perSecond = size(matcher.group(1) + unit.substring(0, unit.length() - 2));
+        if (RATES_IN_BITS.containsKey(inBits)) {
+            perSecond = amount(matcher.group(1) + inBits, RATES_IN_BITS, 8, "rate", examples);
+        } else if (SIZES.containsKey(amount)) {
+            perSecond = size(matcher.group(1) + amount);
         } else {
             throw wrongUnit(text, unit, "rate", examples);
         }
@@ -95,13 +103,13 @@ public final class Units {
         return perSecond;
     }
 
-    /** Parses a duration such as {@code 30s}, {@code 300us}, {@code 1h30m} or {@code 1.5d}. */
+    /** Parses a duration such as {@code 30s}, {@code 300us}, {@code 1h30m} or {@code 2 minutes}. */
     public static Duration time(String text) {
         String examples = "300us, 30s, 5m, 9h, 1h30m or 2d";
         Matcher part = TIME_PART.matcher(text.strip());
         BigDecimal nanos = BigDecimal.ZERO;
         int end = 0;
-        while (part.find() && part.start() == end) {
+        while (part.find() && part.start() == end && TIMES.containsKey(part.group(2))) {
             nanos = nanos.add(
                     number(part.group(1)).multiply(BigDecimal.valueOf(TIMES.getOrDefault(part.group(2), 1L))));
             end = part.end();

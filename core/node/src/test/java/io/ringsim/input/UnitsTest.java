@@ -18,14 +18,25 @@ class UnitsTest {
         "420GiB, 450971566080",
         "1.5TB, 1500000000000",
         "2_000MiB, 2097152000",
-        "0B, 0"
+        "0B, 0",
+        "5 gb, 5000000000",
+        "1KIB, 1024"
     })
     void parsesSizes(String text, long bytes) {
         assertThat(Units.size(text)).isEqualTo(bytes);
     }
 
     @ParameterizedTest
-    @CsvSource({"24MiB/s, 25165824", "200Mbit/s, 25000000", "10Gbit/s, 1250000000", "1.5kB/s, 1500", "unlimited, 0"})
+    @CsvSource({
+        "24MiB/s, 25165824",
+        "200Mbit/s, 25000000",
+        "10Gbit/s, 1250000000",
+        "1.5kB/s, 1500",
+        "unlimited, 0",
+        "200 Mbps, 25000000",
+        "8Mb/s, 1000000",
+        "8MB/sec, 8000000"
+    })
     void parsesRates(String text, long bytesPerSecond) {
         assertThat(Units.rate(text)).isEqualTo(bytesPerSecond);
     }
@@ -37,7 +48,9 @@ class UnitsTest {
         "4ms, 4000000",
         "1h30m, 5400000000000",
         "1.5s, 1500000000",
-        "0s, 0"
+        "0s, 0",
+        "2min, 120000000000",
+        "1 Hour 30 sec, 3630000000000"
     })
     void parsesDurations(String text, long nanos) {
         assertThat(Units.time(text)).isEqualTo(Duration.ofNanos(nanos));
@@ -59,15 +72,16 @@ class UnitsTest {
     void errorsSuggestValidValues() {
         assertThatThrownBy(() -> Units.size("420"))
                 .hasMessage("the size '420' has no unit; use a value such as 420GiB, 24MiB, 1.5TB or 512B");
-        assertThatThrownBy(() -> Units.size("420GIB"))
-                .hasMessage("'GIB' is not a valid unit for a size; did you mean GiB?");
+        assertThatThrownBy(() -> Units.size("420GiG"))
+                .hasMessage("'GiG' is not a valid unit for a size; did you mean GiB?");
         assertThatThrownBy(() -> Units.size("lots")).hasMessageStartingWith("'lots' is not a valid size");
         assertThatThrownBy(() -> Units.size("-4GiB")).hasMessageStartingWith("'-4GiB' is not a valid size");
         assertThatThrownBy(() -> Units.rate("24MiB")).hasMessageStartingWith("'MiB' is not a valid unit for a rate");
+        assertThatThrownBy(() -> Units.rate("24mb/s")).hasMessageStartingWith("'mb/s' is not a valid unit");
         assertThatThrownBy(() -> Units.rate("0B/s")).hasMessageContaining("use unlimited for no limit");
         assertThatThrownBy(() -> Units.time("30")).hasMessageStartingWith("the duration '30' has no unit");
-        assertThatThrownBy(() -> Units.time("30 sec"))
-                .hasMessageStartingWith("'sec' is not a valid unit for a duration");
+        assertThatThrownBy(() -> Units.time("30 weeks"))
+                .hasMessageStartingWith("'weeks' is not a valid unit for a duration");
         assertThatThrownBy(() -> Units.time("99999999d")).hasMessageContaining("is too large");
         assertThatThrownBy(() -> Units.fraction("130%")).hasMessageContaining("more than 100%");
     }

@@ -18,7 +18,7 @@ final class Partitioners {
     static Partitioner named(String name) {
         var simple = name.strip().replaceFirst("^org\\.apache\\.cassandra\\.dht\\.", "");
         for (var partitioner : ALL) {
-            if (partitioner.name().equals(simple)) {
+            if (partitioner.name().equalsIgnoreCase(simple)) {
                 return partitioner;
             }
         }

@@ -56,7 +56,7 @@ public enum Profile {
      */
     public static Optional<Profile> of(String name) {
         return Arrays.stream(values())
-                .filter(profile -> profile.text.equals(name))
+                .filter(profile -> profile.text.equalsIgnoreCase(name))
                 .findFirst();
     }
 

@@ -5,7 +5,7 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -69,6 +69,15 @@ public final class Keys {
     /** Returns the key's value without making the key known to {@link #finish}. */
     public Optional<Yaml> peek(String key) {
         return Optional.ofNullable(mapping.entries().get(key)).map(Yaml.Entry::value);
+    }
+
+    /** Like {@link #peek}, for a single value. Returns empty, without an error, for any other value. */
+    public Optional<String> peekText(String key) {
+        return peek(key).orElse(null) instanceof Yaml.Scalar scalar
+                        && !scalar.isNull()
+                        && !scalar.text().isBlank()
+                ? Optional.of(scalar.text())
+                : Optional.empty();
     }
 
     public SourceSpan place() {
@@ -157,17 +166,20 @@ public final class Keys {
 
     /** Reports every key that was never requested as unknown. A misspelled key is not also reported as missing. */
     public void finish() {
-        for (Map.Entry<String, Yaml.Entry> entry : mapping.entries().entrySet()) {
-            if (!requested.contains(entry.getKey())) {
-                Suggestion.closest(entry.getKey(), requested)
-                        .ifPresent(meant -> problems.retract(place(), missing(meant)));
-                error(
-                        problems,
-                        entry.getValue().key(),
-                        entry.getKey() + ": unknown key" + inPath(),
-                        Suggestion.remedy(entry.getKey(), new ArrayList<>(requested)));
-            }
-        }
+        unread().forEach(key -> reportUnknown(key, requested));
+    }
+
+    /** Reports a key that is not one of the valid keys. */
+    public void reportUnknown(String key, Collection<String> valid) {
+        Suggestion.closest(key, valid).ifPresent(meant -> problems.retract(place(), missing(meant)));
+        error(problems, placeOf(key), key + ": unknown key" + inPath(), Suggestion.remedy(key, valid));
+    }
+
+    /** Returns the first key that has not been requested, and probably stands for one of the given keys. */
+    public Optional<String> misspelled(Collection<String> keys) {
+        return unread().stream()
+                .filter(key -> Suggestion.closest(key, keys).isPresent())
+                .findFirst();
     }
 
     /** Returns the keys that have not been requested, in the order of the file. */

@@ -39,9 +39,9 @@ public enum NodeState {
     /** Parses a state name from a scenario file. */
     public static NodeState read(String word) {
         var words = Arrays.stream(values()).map(NodeState::name).toList();
-        if (!words.contains(word)) {
-            throw new MalformedText("'" + word + "' is not a node state", Suggestion.remedy(word, words));
-        }
-        return valueOf(word);
+        return Suggestion.sameWord(word, words)
+                .map(NodeState::valueOf)
+                .orElseThrow(
+                        () -> new MalformedText("'" + word + "' is not a node state", Suggestion.remedy(word, words)));
     }
 }

@@ -50,13 +50,14 @@ public final class PluginSyntax {
             keys.finish();
             return Optional.empty();
         }
+        boolean isUnknown = name.isPresent() && !kind.names().contains(name.get());
         var options = new TreeMap<String, String>();
         keys.forEach((key, value) -> {
-            if (!key.equals(nameKey) && !otherKeys.contains(key)) {
+            if (!isUnknown && !key.equals(nameKey) && !otherKeys.contains(key)) {
                 keys.text(key).ifPresent(text -> options.put(key, text));
             }
         });
-        if (name.isPresent() && !kind.names().contains(name.get())) {
+        if (isUnknown) {
             var guess = Suggestion.closest(name.get(), kind.names()).map(close -> " (did you mean " + close + "?)");
             keys.error(nameKey, kind.title() + " '" + name.get() + "' is not known" + guess.orElse(""), kind.remedy());
             return Optional.empty();

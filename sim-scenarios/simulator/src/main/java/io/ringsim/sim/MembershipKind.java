@@ -21,7 +21,7 @@ public enum MembershipKind {
      */
     public static Optional<MembershipKind> of(String name) {
         return Arrays.stream(values())
-                .filter(kind -> kind.toString().equals(name))
+                .filter(kind -> kind.toString().equalsIgnoreCase(name))
                 .findFirst();
     }
 

@@ -44,7 +44,7 @@ public enum Compaction {
      */
     public static Optional<Compaction> named(String name) {
         return Arrays.stream(values())
-                .filter(any -> any.abbreviation.equals(name) || any.className.equals(name))
+                .filter(any -> any.abbreviation.equalsIgnoreCase(name) || any.className.equalsIgnoreCase(name))
                 .findFirst();
     }
 

@@ -15,8 +15,8 @@ import java.util.function.Function;
  */
 public record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implements Condition {
     static Optional<Function<NodeId, Condition>> read(String description, List<NodeId> group) {
-        boolean up = description.matches("is (up|UP)( again)?");
-        return up || description.matches("is (down|DOWN)")
+        boolean up = description.matches("(?i)is up( again)?");
+        return up || description.equalsIgnoreCase("is down")
                 ? Optional.of(node -> new UpOrDownMark(node, up, group))
                 : Optional.empty();
     }

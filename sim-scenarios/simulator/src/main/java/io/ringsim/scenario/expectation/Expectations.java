@@ -77,10 +77,12 @@ public final class Expectations {
     /** Parses an expectation. Reports errors and returns empty if it is invalid or can never match. */
     public static Optional<? extends Expectation> read(Keys keys, ScenarioSymbols known, List<Step> timeline) {
         var kinds = keys.present(List.copyOf(KINDS.keySet()));
+        var misspelled = keys.misspelled(KINDS.keySet());
+        if (kinds.isEmpty() && misspelled.isPresent()) {
+            keys.reportUnknown(misspelled.get(), KINDS.keySet());
+            return Optional.empty();
+        }
         if (kinds.size() != 1) {
-            if (kinds.isEmpty()) {
-                keys.finish();
-            }
             Keys.error(
                     known.problems(),
                     keys.place(),

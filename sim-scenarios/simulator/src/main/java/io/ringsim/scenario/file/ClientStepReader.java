@@ -68,12 +68,11 @@ final class ClientStepReader {
     }
 
     private static ConsistencyLevel level(String name, String text) {
-        if (!levels(name).contains(text)) {
-            throw new MalformedText(
-                    "a " + name + " step cannot use consistency level " + text,
-                    "use " + String.join(", ", levels(name)));
-        }
-        return ConsistencyLevel.valueOf(text);
+        return Suggestion.sameWord(text, levels(name))
+                .map(ConsistencyLevel::valueOf)
+                .orElseThrow(() -> new MalformedText(
+                        "a " + name + " step cannot use consistency level " + text,
+                        "use " + String.join(", ", levels(name))));
     }
 
     private static Optional<TableId> table(Keys step, List<TableId> tables) {

@@ -332,12 +332,11 @@ final class WorkloadReader {
     }
 
     private static <T> T constant(String text, String what, List<T> constants, Function<T, String> naming) {
-        return constants.stream()
-                .filter(constant -> naming.apply(constant).equals(text))
-                .findFirst()
-                .orElseThrow(() -> new MalformedText(
-                        "'" + text + "' is not a valid " + what,
-                        Suggestion.remedy(text, constants.stream().map(naming).toList())));
+        var names = constants.stream().map(naming).toList();
+        return Suggestion.sameWord(text, names)
+                .map(name -> constants.get(names.indexOf(name)))
+                .orElseThrow(() ->
+                        new MalformedText("'" + text + "' is not a valid " + what, Suggestion.remedy(text, names)));
     }
 
     private static double rate(String text) {
