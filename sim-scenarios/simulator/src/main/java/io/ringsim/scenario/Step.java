@@ -100,8 +100,12 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
     /** Triggers a step at a fixed virtual time. */
     public record At(Duration time) implements Start {}
 
-    /** Triggers a step as soon as the condition is true. */
-    public record When(Condition condition) implements Start {
+    /** Triggers a step once the condition has been true and the delay has passed. */
+    public record When(Condition condition, Duration delay) implements Start {
+        public When(Condition condition) {
+            this(condition, Duration.ZERO);
+        }
+
         @Override
         public Optional<Condition> guard() {
             return Optional.of(condition);

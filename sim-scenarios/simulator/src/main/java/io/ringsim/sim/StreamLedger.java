@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import org.apiguardian.api.API;
 
 /**
@@ -35,13 +36,15 @@ public final class StreamLedger {
     /** The sessions that one end never reported, because its process stopped first. */
     private final SortedSet<String> interrupted = new TreeSet<>();
 
-    /** The last plan that brings data to a node, no matter which node began it. */
-    private record Incoming(String plan, long bytes, StreamProgress progress) {}
+    /** The last plan that moves data to a node, or from it, no matter which node began it. */
+    private record LastPlan(String plan, long bytes, StreamProgress progress) {}
 
-    private final SortedMap<NodeId, Incoming> incoming = new TreeMap<>();
+    private final SortedMap<NodeId, LastPlan> incoming = new TreeMap<>();
+    private final SortedMap<NodeId, LastPlan> outgoing = new TreeMap<>();
 
     void processEnded(NodeId node) {
         incoming.remove(node);
+        outgoing.remove(node);
         interrupted.addAll(openAt(node));
         open.remove(node);
     }
@@ -56,7 +59,8 @@ public final class StreamLedger {
 
     void add(Duration now, Node.Streamed streamed) {
         var node = streamed.node();
-        trackIncoming(now, node, streamed.event());
+        track(incoming, RangeStreamer.Prepared::bytesToReceive, now, streamed);
+        track(outgoing, RangeStreamer.Prepared::bytesToSend, now, streamed);
         if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
             openAt(node).add(session(prepared.plan(), node, prepared.peer()));
         } else if (streamed.event() instanceof SessionEnded ended) {
@@ -65,13 +69,18 @@ public final class StreamLedger {
         }
     }
 
-    private void trackIncoming(Duration now, NodeId node, RangeStreamer.Event event) {
-        var known = Optional.ofNullable(incoming.get(node))
+    private static void track(
+            SortedMap<NodeId, LastPlan> plans,
+            ToLongFunction<RangeStreamer.Prepared> bytes,
+            Duration now,
+            Node.Streamed streamed) {
+        var event = streamed.event();
+        var known = Optional.ofNullable(plans.get(streamed.node()))
                 .filter(last -> last.plan().equals(event.plan()));
-        if (event instanceof RangeStreamer.Prepared prepared && prepared.bytesToReceive() > 0) {
-            var last = known.orElseGet(() -> new Incoming(event.plan(), 0, new StreamProgress()));
-            known = Optional.of(new Incoming(last.plan(), last.bytes() + prepared.bytesToReceive(), last.progress()));
-            incoming.put(node, known.get());
+        if (event instanceof RangeStreamer.Prepared prepared && bytes.applyAsLong(prepared) > 0) {
+            var last = known.orElseGet(() -> new LastPlan(event.plan(), 0, new StreamProgress()));
+            known = Optional.of(new LastPlan(last.plan(), last.bytes() + bytes.applyAsLong(prepared), last.progress()));
+            plans.put(streamed.node(), known.get());
         }
         known.ifPresent(plan -> plan.progress().add(now, event));
     }
@@ -80,6 +89,12 @@ public final class StreamLedger {
     public boolean hasReceived(NodeId node, double fraction) {
         var plan = incoming.get(node);
         return plan != null && plan.progress().received() >= fraction * plan.bytes();
+    }
+
+    /** Returns whether a node has sent a fraction of the bytes that its last outgoing plan takes from it. */
+    public boolean hasSent(NodeId node, double fraction) {
+        var plan = outgoing.get(node);
+        return plan != null && plan.progress().bytes() - plan.progress().received() >= fraction * plan.bytes();
     }
 
     public List<Entry> entries() {

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /** The registry and parser of all condition kinds. */
 public final class Conditions {
     private static final List<Function<String, Optional<Function<NodeId, Condition>>>> KINDS =
-            List.of(Streams::read, HasReceived::read, InState::read);
+            List.of(Streams::read, HasStreamed::read, InState::read);
 
     private Conditions() {}
 
@@ -34,9 +34,9 @@ public final class Conditions {
         return KINDS.stream()
                 .flatMap(kind -> kind.apply(words).stream())
                 .findFirst()
-                .orElseThrow(
-                        () -> new MalformedText(
-                                "'" + text + "' is not a valid condition",
-                                "use \"n7 is NORMAL\", \"n7 is up\", \"n7 is down\", \"n7 streams\" or \"n7 has received 30%\""));
+                .orElseThrow(() -> new MalformedText(
+                        "'" + text + "' is not a valid condition",
+                        "use \"n7 is NORMAL\", \"n7 is up\", \"n7 is down\", \"n7 streams\", \"n7 has received 30%\""
+                                + " or \"n7 has sent 30%\""));
     }
 }

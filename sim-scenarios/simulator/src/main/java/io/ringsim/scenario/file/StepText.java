@@ -34,6 +34,9 @@ public final class StepText {
             yaml.put(StepSequence.WAIT_FOR_RING, "false");
         }
         step.start().guard().ifPresent(condition -> yaml.put("when", "\"" + condition.text() + "\""));
+        if (step.start() instanceof Step.When when && !when.delay().isZero()) {
+            yaml.put("wait", Units.formatDuration(when.delay()));
+        }
         if (step.action() instanceof OperatorAction operation) {
             yaml.put("do", operation.name()).text("node", operation.node().value());
             operation.write(yaml, ring);

@@ -24,7 +24,7 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.StepOrder;
-import io.ringsim.scenario.condition.HasReceived;
+import io.ringsim.scenario.condition.HasStreamed;
 import io.ringsim.scenario.condition.InState;
 import io.ringsim.scenario.condition.Streams;
 import io.ringsim.scenario.condition.UpOrDownMark;
@@ -140,7 +140,7 @@ final class TimelinePlanner {
         var due = agenda.firstEntry();
         if (due == null) {
             var waiting = Optional.ofNullable(awaitingConditions.pollFirst());
-            waiting.ifPresent(this::start);
+            waiting.ifPresent(index -> after(delayAfterCondition(index), () -> start(index)));
             return waiting.isPresent();
         }
         now = due.getKey();
@@ -170,15 +170,19 @@ final class TimelinePlanner {
 
     private boolean trigger(int index) {
         var delay = timeUntil(step(index).start());
-        delay.ifPresent(time -> after(time, () -> start(index)));
+        delay.ifPresent(time -> after(time.plus(delayAfterCondition(index)), () -> start(index)));
         return delay.isPresent();
+    }
+
+    private Duration delayAfterCondition(int index) {
+        return step(index).start() instanceof Step.When when ? when.delay() : Duration.ZERO;
     }
 
     /** Returns the time until a step's condition holds, or empty if the current state does not lead to it. */
     private Optional<Duration> timeUntil(Step.Start start) {
         Condition condition = start.guard().orElseThrow();
-        if (condition instanceof HasReceived received) {
-            return timeUntilStreamed(received.node(), received.fraction());
+        if (condition instanceof HasStreamed streamed) {
+            return timeUntilStreamed(streamed.node(), streamed.fraction());
         }
         if (condition instanceof Streams streams) {
             return timeUntilStreamed(streams.node(), 0);

@@ -146,7 +146,12 @@ final class StepScheduler {
             for (int index : List.copyOf(awaitingConditions.keySet())) {
                 if (holds(index)) {
                     awaitingConditions.remove(index);
-                    start(index);
+                    if (steps.get(index).start() instanceof Step.When when
+                            && !when.delay().isZero()) {
+                        schedule(index, now().plus(when.delay()));
+                    } else {
+                        start(index);
+                    }
                     agenda.runDue(now());
                 }
             }

@@ -27,7 +27,7 @@ import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
-import io.ringsim.scenario.condition.HasReceived;
+import io.ringsim.scenario.condition.HasStreamed;
 import io.ringsim.scenario.condition.InState;
 import io.ringsim.scenario.condition.Streams;
 import io.ringsim.scenario.expectation.Bounds;
@@ -57,6 +57,7 @@ import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.sim.TableTraffic;
+import io.ringsim.spi.RangeStreamer.Direction;
 import io.ringsim.workload.ClientPolicy;
 import io.ringsim.workload.KeyChoice;
 import io.ringsim.workload.Workload;
@@ -89,9 +90,10 @@ final class AnyScenario {
                 timeline.stream().anyMatch(step -> step.action().name().equals("alter"));
         var name = "any-" + random.nextInt(100);
         var description = random.pick(List.of("", "grows: and shrinks", "\"quoted\" \\ text\tand more"));
-        boolean needsModel = timeline.stream()
-                .anyMatch(step -> step.action() instanceof Fault fault
-                        && fault.unmetNeed(MembershipKind.AKKA_CLUSTER).isPresent());
+        boolean needsModel = nodes.stream().anyMatch(node -> !node.value().matches("[\\w.-]+\\d"))
+                || timeline.stream()
+                        .anyMatch(step -> step.action() instanceof Fault fault
+                                && fault.unmetNeed(MembershipKind.AKKA_CLUSTER).isPresent());
         var membership = random.pick(
                 needsModel ? List.of(MembershipKind.CLUSTER, MembershipKind.GOSSIP) : List.of(MembershipKind.values()));
         return new Scenario(
@@ -186,7 +188,7 @@ final class AnyScenario {
                                             ConsistencyLevel.ONE)));
         }
         return List.of(new KeyspaceSpec(
-                "k s",
+                "1e3",
                 new KeyspaceSpec.Replication(perDatacenter ? "NetworkTopologyStrategy" : "SimpleStrategy", options),
                 tables,
                 rowTables));
@@ -314,8 +316,8 @@ final class AnyScenario {
         return switch (random.nextInt(4)) {
             case 0 -> new Step.At(time());
             case 1 -> new Step.When(new InState(node, NodeState.NORMAL));
-            case 2 -> new Step.When(new Streams(node));
-            default -> new Step.When(new HasReceived(node, random.nextDouble()));
+            case 2 -> new Step.When(new Streams(node), Duration.ofSeconds(3));
+            default -> new Step.When(new HasStreamed(node, Direction.RECEIVED, random.nextDouble()));
         };
     }
 
@@ -372,7 +374,7 @@ final class AnyScenario {
                             case FLAG -> "true";
                             case TOKEN -> ring.partitioner().randomToken(random).toString();
                             case DATACENTER -> random.pick(ring.datacenters()).name();
-                            case KEYSPACE -> "k s";
+                            case KEYSPACE -> "1e3";
                             case COUNT -> Integer.toString(1 + random.nextInt(9));
                             case NODES -> node.value();
                         });
@@ -431,7 +433,7 @@ final class AnyScenario {
                 new BytesOut(node, bounds),
                 new BytesIn(node, bounds),
                 new Retries(bounds),
-                new Skew("k s", 1 + random.nextDouble())));
+                new Skew("1e3", 1 + random.nextDouble())));
         random.shuffle(all);
         return all.subList(0, random.nextInt(all.size()));
     }

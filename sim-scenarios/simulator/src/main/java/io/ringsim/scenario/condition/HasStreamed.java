@@ -6,24 +6,29 @@ import io.ringsim.scenario.Condition;
 import io.ringsim.scenario.Observations;
 import io.ringsim.sim.RunningOperation;
 import io.ringsim.sim.SimulatedNode;
+import io.ringsim.spi.RangeStreamer.Direction;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
- * True once the node has received the given fraction of the bytes of its stream plan. If the node runs no
+ * True once the node has received or sent the given fraction of the bytes of its stream plan. If the node runs no
  * operation, the plan may be that of another node's operation, such as a decommission.
  *
  * @param fraction from 0 to 1
  */
-public record HasReceived(NodeId node, double fraction) implements Condition {
-    private static final String HAS_RECEIVED = "has received ";
+public record HasStreamed(NodeId node, Direction direction, double fraction) implements Condition {
+    private static final Pattern WORDS = Pattern.compile("(?i)has (received|sent) (.*)");
 
     static Optional<Function<NodeId, Condition>> read(String description) {
-        if (!description.startsWith(HAS_RECEIVED)) {
+        var words = WORDS.matcher(description);
+        if (!words.matches()) {
             return Optional.empty();
         }
-        double fraction = Units.fraction(description.substring(HAS_RECEIVED.length()));
-        return Optional.of(node -> new HasReceived(node, fraction));
+        var direction = Direction.valueOf(words.group(1).toUpperCase(Locale.ROOT));
+        double fraction = Units.fraction(words.group(2));
+        return Optional.of(node -> new HasStreamed(node, direction, fraction));
     }
 
     @Override
@@ -33,13 +38,18 @@ public record HasReceived(NodeId node, double fraction) implements Condition {
 
     @Override
     public String description() {
-        return HAS_RECEIVED + Units.formatFraction(fraction);
+        return (direction == Direction.SENT ? "has sent " : "has received ") + Units.formatFraction(fraction);
     }
 
     @Override
     public boolean holds(Observations run) {
         var own = run.find(node).flatMap(SimulatedNode::operation);
         boolean isIdle = own.filter(operation -> !operation.isDone()).isEmpty();
+        if (direction == Direction.SENT) {
+            // Until the node's own operation sends, its last outgoing plan is an earlier one.
+            return (isIdle || own.orElseThrow().bytesSent() > 0)
+                    && run.ring().streams().hasSent(node, fraction);
+        }
         return (isIdle && run.ring().streams().hasReceived(node, fraction))
                 || own.map(RunningOperation::progress)
                         .filter(progress -> progress.total() > 0 && progress.bytes() >= fraction * progress.total())
