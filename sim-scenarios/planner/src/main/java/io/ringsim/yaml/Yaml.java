@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -129,9 +130,10 @@ public sealed interface Yaml {
             }
             var scalar = (ScalarNode) node;
             Tag tag = scalar.getTag();
+            boolean isCapitalizedFlag = scalar.isPlain() && scalar.getValue().matches("True|TRUE|False|FALSE");
             return new Scalar(
                     place,
-                    scalar.getValue(),
+                    isCapitalizedFlag ? scalar.getValue().toLowerCase(Locale.ROOT) : scalar.getValue(),
                     tag.equals(Tag.NULL),
                     tag.equals(Tag.INT) || tag.equals(Tag.FLOAT),
                     tag.equals(Tag.BOOL));
@@ -165,7 +167,25 @@ public sealed interface Yaml {
                 entries.put(name.getValue(), entry);
                 open = isOpen(entry) ? name.getValue() : "";
             }
-            return new Mapping(place, entries);
+            return new Mapping(place, merged(entries));
+        }
+
+        /** Applies the merge key {@code <<}. Own keys win over merged keys, and earlier mappings over later ones. */
+        private Map<String, Entry> merged(Map<String, Entry> own) {
+            Entry merge = own.remove("<<");
+            if (merge == null) {
+                return own;
+            }
+            var all = new LinkedHashMap<String, Entry>();
+            for (Yaml item : merge.value() instanceof Sequence list ? list.items() : List.of(merge.value())) {
+                if (item instanceof Mapping other) {
+                    other.entries().forEach(all::putIfAbsent);
+                } else {
+                    error(merge.key(), "<< can merge only mappings", "use <<: *anchor, or <<: [*first, *second]");
+                }
+            }
+            all.putAll(own);
+            return all;
         }
 
         /**

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads {@code vary:} and {@code seeds:} of a scenario file, and the scenario of every variant. */
@@ -26,6 +27,7 @@ public final class ExperimentReader {
     private static final int MAX_VARIANTS = 1_000;
 
     private final Source source;
+    private final Yaml written;
     private final Path folder;
     private final List<String> overrides;
     private final Problems problems;
@@ -33,8 +35,9 @@ public final class ExperimentReader {
     /** The variants in which each problem occurs, so that the problem is reported once. */
     private final Map<Problem, List<String>> occurrences = new LinkedHashMap<>();
 
-    private ExperimentReader(Source source, Path folder, List<String> overrides, Problems problems) {
+    private ExperimentReader(Source source, Yaml written, Path folder, List<String> overrides, Problems problems) {
         this.source = source;
+        this.written = written;
         this.folder = folder;
         this.overrides = overrides;
         this.problems = problems;
@@ -52,14 +55,16 @@ public final class ExperimentReader {
     public static Experiment read(
             Source source, Path folder, List<String> overrides, List<String> varied, Problems problems) {
         PluginChecks.checkInstalled();
-        Optional<Yaml> document = Yaml.read(source, problems).map(root -> Overrides.apply(root, overrides, problems));
+        Optional<Yaml> written = Yaml.read(source, problems);
         problems.throwIfAny();
-        Optional<Keys> keys = document.flatMap(root -> Keys.of(root, "", problems));
+        var reader = new ExperimentReader(source, written.orElseThrow(), folder, overrides, problems);
+        Yaml document = reader.resolved(written.orElseThrow(), problems);
         problems.throwIfAny();
-        var reader = new ExperimentReader(source, folder, overrides, problems);
+        Optional<Keys> keys = Keys.of(document, "", problems);
+        problems.throwIfAny();
         var variedKeys = reader.variedKeys(keys.orElseThrow(), varied);
         var seeds = reader.seeds(keys.orElseThrow());
-        var variants = reader.variants(document.orElseThrow(), variedKeys);
+        var variants = reader.variants(document, variedKeys);
         problems.throwIfAny();
         return new Experiment(variants, seeds);
     }
@@ -83,6 +88,17 @@ public final class ExperimentReader {
                     "'" + text + "' has more than " + Experiment.MAX_RUNS + " seeds", "split it into smaller sweeps");
         }
         return range;
+    }
+
+    /** Returns a document with its base files and the overrides. An override of {@code extends} selects the base. */
+    private Yaml resolved(Yaml document, Problems found) {
+        Predicate<String> isBase = setting -> setting.startsWith(BaseFiles.KEY + "=");
+        Yaml rebased =
+                Overrides.apply(document, overrides.stream().filter(isBase).toList(), found);
+        return Overrides.apply(
+                BaseFiles.resolve(rebased, folder, found),
+                overrides.stream().filter(isBase.negate()).toList(),
+                found);
     }
 
     private Optional<SeedRange> seeds(Keys keys) {
@@ -163,8 +179,10 @@ public final class ExperimentReader {
             var nested = overrides.stream()
                     .filter(setting -> setting.startsWith(key.path() + "."))
                     .toList();
-            changed = Overrides.apply(
-                    Overrides.set(changed, key.path(), entry.getValue(), key.place(), own), nested, own);
+            changed = key.path().equals(BaseFiles.KEY)
+                    ? resolved(Overrides.set(written, key.path(), entry.getValue(), key.place(), own), own)
+                    : Overrides.apply(
+                            Overrides.set(changed, key.path(), entry.getValue(), key.place(), own), nested, own);
         }
         try {
             own.throwIfAny();

@@ -33,6 +33,8 @@ import java.util.Set;
 
 /** Reads {@code import:}, which builds the ring from the output of nodetool. */
 public final class ImportReader {
+    static final List<String> FILE_KEYS = List.of("nodetool_ring", "describering", "nodetool_status");
+
     private static final Step.At BEGINNING = new Step.At(Duration.ZERO);
 
     private ImportReader() {}
