@@ -26,6 +26,8 @@ import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.sized.SizedDisk;
 import io.ringsim.workload.NodeTimelines;
 import io.ringsim.yaml.YamlText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collection;
@@ -535,7 +537,7 @@ public final class SimulatedNode {
         isOpenToClients = true;
         isSettled = !hasJoined || ring.hasHosts();
         hasBeenNormal = false;
-        return id + "-" + starts;
+        return URLEncoder.encode(id.value(), StandardCharsets.UTF_8) + "-" + starts; // a valid actor name
     }
 
     /** Returns the log of the node's latest start. */

@@ -11,11 +11,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the steps that send CQL: schema changes, and requests to the tables that those create. */
 final class StatementReader {
     private static final int ROWS_MAX = 100_000;
-    private static final Pattern TABLE = Pattern.compile("(?:([A-Za-z]\\w{0,47})\\.)?([a-z][a-z0-9_]{0,31})");
+    private static final Pattern TABLE = Pattern.compile("(?:([\\w-]+)\\.)?([a-z][a-z0-9_]{0,31})");
 
     private StatementReader() {}
 
@@ -71,9 +72,14 @@ final class StatementReader {
                 via -> rows.map(all -> new Statement(kind, id, !known.isKeyspace(id.keyspace()), via, first, all))));
     }
 
+    /** A keyspace that the step creates needs a name that CQL accepts. */
+    private static boolean isUsable(@Nullable String keyspace, ScenarioSymbols known) {
+        return keyspace == null || known.isKeyspace(keyspace) || keyspace.matches("[A-Za-z]\\w{0,47}");
+    }
+
     private static TableId table(String name, ScenarioSymbols known) {
         var parts = TABLE.matcher(name);
-        if (!parts.matches() || known.keyspaceNames().isEmpty()) {
+        if (!parts.matches() || known.keyspaceNames().isEmpty() || !isUsable(parts.group(1), known)) {
             throw new MalformedText(
                     "'" + name + "' is not a valid table name", "use up to 32 lower-case letters, digits and '_'");
         }

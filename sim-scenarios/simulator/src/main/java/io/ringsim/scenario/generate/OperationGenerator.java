@@ -185,8 +185,8 @@ public final class OperationGenerator {
     }
 
     private NodeId newName() {
-        nodeCount++;
-        return new NodeId("n" + nodeCount);
+        var name = new NodeId("n" + ++nodeCount);
+        return scenario.nodes().contains(name) ? newName() : name;
     }
 
     /** Picks a random member. If the member is to leave, enough nodes must remain for the replication factor. */
