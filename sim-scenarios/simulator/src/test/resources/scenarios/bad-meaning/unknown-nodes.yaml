@@ -10,7 +10,7 @@ timeline:
   - { at: 1s, do: bootstrap, node: n4 }
   - { at: 1s, do: bootstrap, node: n4 }
   - { at: 1s, do: bootstrap, node: n5, rack: r3 }
-  - { at: 1s, do: bootstrap, node: n6, dc: dc2 }
+  - { at: 1s, do: rebuild, node: n3, from: dc2 }
   - { at: 1s, do: remove, node: n1, by: n13 }
 expect:
   - { node: n12, state: NORMAL }

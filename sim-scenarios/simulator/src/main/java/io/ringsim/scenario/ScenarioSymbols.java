@@ -16,11 +16,14 @@ import io.ringsim.workload.Workload;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +47,7 @@ public final class ScenarioSymbols {
     private List<String> keyspaces = List.of();
     private List<String> systemKeyspaces = List.of();
     private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
+    private final Set<String> inInvalidSteps = new HashSet<>();
     private boolean hasClients;
     private List<Workload> workloads = List.of();
 
@@ -153,6 +157,22 @@ public final class ScenarioSymbols {
         return before == null;
     }
 
+    /** Returns the position at which each node is declared. */
+    public Map<NodeId, SourceSpan> declarations() {
+        return Collections.unmodifiableMap(nodes);
+    }
+
+    /** Records the names in a step that has an error, so that references to them cause no further errors. */
+    public void invalidStep(Keys step) {
+        Stream.of("name", "node", "do", "fault")
+                .forEach(key -> step.peekText(key).ifPresent(inInvalidSteps::add));
+    }
+
+    /** Returns whether a node, or the name or label of a step, may refer to a step that has an error. */
+    public boolean isInInvalidStep(String name) {
+        return inInvalidSteps.contains(name) || inInvalidSteps.contains(name.substring(name.lastIndexOf(' ') + 1));
+    }
+
     /** Resolves a YAML value to a declared node, or reports an error and returns empty. */
     public Optional<NodeId> node(Yaml value, String key) {
         return Keys.text(value, key, problems).flatMap(name -> {
@@ -165,7 +185,7 @@ public final class ScenarioSymbols {
                         value.place(),
                         key + " takes one node, but " + name + " is a group of nodes",
                         "use the name of a node");
-            } else if (node.isEmpty()) {
+            } else if (node.isEmpty() && !isInInvalidStep(name)) {
                 Keys.error(problems, value.place(), "unknown node " + name, nodeRemedy(name));
             }
             return node;

@@ -12,6 +12,7 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.ExperimentReader;
 import io.ringsim.scenario.file.PluginChecks;
+import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.run.RingRunner;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.io.IOException;
@@ -80,6 +81,7 @@ public final class ScenarioFolder {
         try (var all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             var files = all.filter(
                             file -> !Files.isDirectory(file) && file.toString().matches("(?i).*\\.ya?ml"))
+                    .filter(file -> file.equals(folder) || !ScenarioReader.isBase(file))
                     .sorted()
                     .toList();
             if (files.isEmpty()) {

@@ -14,10 +14,14 @@ import io.ringsim.report.Csv;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.file.Experiment;
 import io.ringsim.scenario.file.PluginChecks;
+import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.file.ScenarioSchema;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +40,9 @@ import picocli.CommandLine.Parameters;
         })
 public final class ValidateCommand implements Callable<Integer> {
     private final Shell shell;
+
+    /** The problems printed so far. Several files can have the same problem in their base. */
+    private final Set<Problem> printed = new HashSet<>();
 
     @Parameters(arity = "0..*", paramLabel = "FILE", description = "Scenario files.")
     private List<String> files = new ArrayList<>();
@@ -76,6 +83,14 @@ public final class ValidateCommand implements Callable<Integer> {
         if (files.isEmpty()) {
             throw BadInput.in("--schema", "no file was given", "specify scenario files, or use --schema");
         }
+        var bases = files.stream()
+                .filter(file -> ScenarioReader.isBase(Path.of(file)))
+                .toList();
+        if (bases.size() < files.size()) {
+            bases.forEach(base ->
+                    shell.printErr(base + ": a base, which is validated only through the files that extend it"));
+            files.removeAll(bases);
+        }
         var checked = files.stream().map(this::check).toList();
         switch (output.format()) {
             case TEXT -> checked.forEach(this::text);
@@ -83,6 +98,7 @@ public final class ValidateCommand implements Callable<Integer> {
                 var csv = new Csv();
                 checked.stream()
                         .flatMap(file -> file.errors().stream())
+                        .distinct()
                         .forEach(error ->
                                 csv.row(error.file(), error.line(), error.column(), error.what(), error.remedy()));
                 shell.out().print(csv);
@@ -115,8 +131,8 @@ public final class ValidateCommand implements Callable<Integer> {
     }
 
     private void text(Checked checked) {
-        shell.warn(checked.warnings());
-        checked.errors().forEach(error -> shell.printErr(error.toString()));
+        shell.warn(checked.warnings().stream().filter(printed::add).toList());
+        checked.errors().stream().filter(printed::add).forEach(error -> shell.printErr(error.toString()));
         checked.experiment()
                 .ifPresent(experiment -> shell.out()
                         .print(shell.terminal().paint(Color.GREEN, checked.file()) + ": " + describe(experiment)

@@ -34,7 +34,23 @@ class ValidateCommandTest {
                 .contains(BAD + ":2:31: num_token: unknown key in ring.datacenters.dc1; did you mean num_tokens?\n"
                         + "    2 | ring: { datacenters: { dc1: { num_token: 16, nodes: 3 } } }\n"
                         + "      |                               ^^^^^^^^^\n")
-                .contains("11 errors");
+                .contains("9 errors");
+    }
+
+    @Test
+    void reportsAnErrorOfASharedBaseOnce(@TempDir Path folder) throws IOException {
+        var base = Files.writeString(
+                folder.resolve("_base.yaml"), "ringsim: 1\nring: { datacenters: { dc1: { nodes: 3, vnodes: 4 } } }");
+        var first = Files.writeString(folder.resolve("a.yaml"), "extends: _base.yaml\nkeyspaces: {}");
+        var second = Files.writeString(folder.resolve("b.yaml"), "extends: ./a.yaml");
+
+        CommandResult ran = CommandResult.with("validate", base.toString(), first.toString(), second.toString());
+
+        assertThat(ran.exitCode()).isEqualTo(2);
+        assertThat(ran.err())
+                .containsOnlyOnce("_base.yaml:2:41: vnodes")
+                .containsOnlyOnce("2 | ring:")
+                .doesNotContain("missing");
     }
 
     @Test

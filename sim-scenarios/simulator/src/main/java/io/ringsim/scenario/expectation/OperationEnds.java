@@ -57,6 +57,7 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
         var subject = new Yaml.Scalar(keys.keys().placeOfValue(KEY), words.get()[1], false, false, false);
         var node = keys.known().node(subject, KEY);
         if (node.isPresent()
+                && !keys.known().isInInvalidStep(node.get().value())
                 && keys.timeline().stream().noneMatch(step -> OperatorAction.matches(step, name, node.get()))) {
             keys.keys()
                     .error(
@@ -82,7 +83,7 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
 
     private static Outcome outcome(String text) {
         return POSSIBLE.stream()
-                .filter(outcome -> outcome.word().equals(text))
+                .filter(outcome -> outcome.word().equalsIgnoreCase(text))
                 .findFirst()
                 .orElseThrow(() -> new MalformedText(
                         "'" + text + "' is not a valid outcome",

@@ -62,7 +62,9 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
                     .read(
                             by.word(),
                             name -> by.isPhase()
-                                    ? step(by, name, entry.timeline(), groups)
+                                    ? entry.known().isInInvalidStep(name)
+                                            ? name
+                                            : step(by, name, entry.timeline(), groups)
                                     : narrow(by, name, possible, groups))
                     .ifPresent(name -> groups.put(by, name));
         }
@@ -70,8 +72,9 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     }
 
     private static String narrow(
-            Dimension by, String name, List<Possible> possible, SortedMap<Dimension, String> earlier) {
+            Dimension by, String text, List<Possible> possible, SortedMap<Dimension, String> earlier) {
         var names = possible.stream().map(one -> one.of(by)).distinct().toList();
+        var name = Suggestion.sameWord(text, names).orElse(text);
         // Without names, the workload is missing or invalid, which has its own error.
         if (!names.isEmpty() && !names.contains(name)) {
             throw new MalformedText(

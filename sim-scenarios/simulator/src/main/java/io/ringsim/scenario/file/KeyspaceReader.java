@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads {@code keyspaces:}. */
@@ -31,6 +32,7 @@ final class KeyspaceReader {
     private static final int MAX_ROW_BYTES = 256 << 10;
     private static final long MAX_TABLE_BYTES = 1L << 30;
     private static final Pattern REQUEST_RATE = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([kM]?)/s");
+    private static final List<String> USUAL_STRATEGIES = List.of("SimpleStrategy", "NetworkTopologyStrategy");
     private static final String OTHERS = "others";
     private static final String IMPORTED = "imported";
 
@@ -51,6 +53,7 @@ final class KeyspaceReader {
     List<KeyspaceSpec> read(Keys keys) {
         var keyspaces = new ArrayList<KeyspaceSpec>();
         keys.forEach((name, value) -> Keys.of(value, "keyspaces." + name, known.problems())
+                .filter(any -> Names.KEYSPACE.check(name, keys.placeOf(name), known.problems()))
                 .flatMap(spec -> keyspace(name, spec))
                 .ifPresent(keyspaces::add));
         return keyspaces;
@@ -66,11 +69,12 @@ final class KeyspaceReader {
         keys.map("tables")
                 .ifPresent(map ->
                         map.forEach((table, value) -> Keys.of(value, map.path() + "." + table, known.problems())
+                                .filter(any -> Names.TABLE.check(table, map.placeOf(table), known.problems()))
                                 .ifPresent(spec -> {
                                     if (hasRows(spec)) {
                                         rows(table, spec).ifPresent(rowTables::add);
                                     } else {
-                                        table(table, spec).ifPresent(tables::add);
+                                        table(table, spec, replication).ifPresent(tables::add);
                                     }
                                 })));
         keys.finish();
@@ -82,7 +86,17 @@ final class KeyspaceReader {
         if (map.isEmpty() || !map.get().require("class", "use class: SimpleStrategy or NetworkTopologyStrategy")) {
             return Optional.empty();
         }
-        Optional<String> className = map.get().text("class");
+        Optional<String> className = map.get()
+                .text("class")
+                .map(text -> Suggestion.sameWord(text, USUAL_STRATEGIES).orElse(text));
+        map.get().present(known.datacenters());
+        map.get().has(Replications.FACTOR);
+        var misspelled = map.get().misspelled(List.of(Replications.FACTOR));
+        if (misspelled.isPresent()
+                && className.filter(USUAL_STRATEGIES::contains).isPresent()) {
+            map.get().reportUnknown(misspelled.get(), List.of(Replications.FACTOR));
+            return Optional.empty();
+        }
         var options = new TreeMap<String, String>();
         map.get().forEach((option, value) -> {
             if (!option.equals("class")) {
@@ -92,8 +106,13 @@ final class KeyspaceReader {
         if (className.isEmpty()) {
             return Optional.empty();
         }
+        // As in Cassandra, replication_factor does not apply to a datacenter that has no nodes yet.
+        var datacenters = known.ring().datacenters().stream()
+                .filter(dc -> !dc.nodes().isEmpty() || options.containsKey(dc.name()))
+                .map(RingSpec.Datacenter::name)
+                .toList();
         try {
-            KeyspaceSpec.Replication checked = Replications.checked(className.get(), options, known.datacenters());
+            KeyspaceSpec.Replication checked = Replications.checked(className.get(), options, datacenters);
             checkFactors(map.get(), Replications.strategy(checked), checked.options());
             return Optional.of(checked);
         } catch (InvalidPluginOptions invalid) {
@@ -131,16 +150,18 @@ final class KeyspaceReader {
         keys.error(
                 key,
                 factor + " replicas, but " + where + " has " + nodes + " node" + (nodes == 1 ? "" : "s"),
-                "lower the replication factor or add nodes");
+                nodes == 0
+                        ? "add the replicas with a step do: alter, once nodes have joined"
+                        : "lower the replication factor or add nodes");
     }
 
     /** Returns whether a table has rows rather than only a size. Reports the keys that do not fit a table with rows. */
     private static boolean hasRows(Keys keys) {
-        if (!keys.has("rows") && (keys.has("data_per_node") || !keys.has("row"))) {
+        if (!keys.has("rows") && (keys.has("data_per_node") || keys.has("data") || !keys.has("row"))) {
             return false;
         }
-        for (var size :
-                keys.present(List.of("data_per_node", "sstables", "compaction", "reads", "writes", "consistency"))) {
+        for (var size : keys.present(
+                List.of("data_per_node", "data", "sstables", "compaction", "reads", "writes", "consistency"))) {
             keys.error(
                     size,
                     size + " applies only to size-only tables, but this table has rows",
@@ -184,11 +205,11 @@ final class KeyspaceReader {
                 .filter(level -> !level.isSerial() && level != ConsistencyLevel.ANY)
                 .map(Enum::name)
                 .toList();
-        if (!names.contains(text.strip())) {
-            throw new MalformedText(
-                    "'" + text + "' is not a consistency level for reads and writes", Suggestion.remedy(text, names));
-        }
-        return ConsistencyLevel.valueOf(text.strip());
+        return Suggestion.sameWord(text, names)
+                .map(ConsistencyLevel::valueOf)
+                .orElseThrow(() -> new MalformedText(
+                        "'" + text + "' is not a consistency level for reads and writes",
+                        Suggestion.remedy(text, names)));
     }
 
     private Optional<KeyspaceSpec.RowTable> rows(String name, Keys keys) {
@@ -230,7 +251,7 @@ final class KeyspaceReader {
         return (int) bytes;
     }
 
-    private Optional<KeyspaceSpec.Table> table(String name, Keys keys) {
+    private Optional<KeyspaceSpec.Table> table(String name, Keys keys, Optional<KeyspaceSpec.Replication> replication) {
         int sstables = keys.read("sstables", text -> {
                     long count = Units.count(text);
                     if (count < 1 || count > 1_000_000) {
@@ -240,8 +261,14 @@ final class KeyspaceReader {
                 })
                 .orElse(DEFAULT_SSTABLES);
         Optional<Yaml> data = keys.value("data_per_node");
-        if (data.isEmpty()) {
-            keys.require("data_per_node", "use data_per_node: 420GiB, or rows: 20k and row: 1KiB");
+        Optional<Long> total = keys.read("data", Units::size);
+        if (data.isPresent() && keys.has("data")) {
+            keys.error(
+                    "data",
+                    "data and data_per_node cannot be used together",
+                    "remove one of them, or set an inherited one to null");
+        } else if (!keys.has("data") && keys.misspelled(List.of("data")).isEmpty()) {
+            keys.require("data_per_node", "use data_per_node: 420GiB, data: 1TiB in total, or rows: 20k and row: 1KiB");
         }
         var traffic = traffic(keys);
         var compaction = keys.read("compaction", KeyspaceReader::compaction).orElse(Compaction.SIZE_TIERED);
@@ -253,7 +280,28 @@ final class KeyspaceReader {
         }
         keys.finish();
         return data.flatMap(value -> sized(name, value, sstables))
+                .or(() -> total.flatMap(bytes -> replication.map(copies -> divided(name, bytes, copies, sstables))))
                 .map(table -> table.with(traffic).with(compaction));
+    }
+
+    /** Divides the replicas of a table evenly among the initial members, for each datacenter if the strategy does. */
+    private KeyspaceSpec.Table divided(String name, long bytes, KeyspaceSpec.Replication replication, int sstables) {
+        var strategy = Replications.strategy(replication);
+        var groups = known.ring().members().stream()
+                .collect(Collectors.groupingBy(
+                        node -> Replications.isPerDatacenter(strategy)
+                                ? node.location().datacenter()
+                                : "",
+                        TreeMap::new,
+                        Collectors.toList()));
+        var sizes = new TreeMap<NodeId, Long>();
+        groups.forEach((datacenter, nodes) -> {
+            double share = Math.min(1, (double) strategy.replicationFactor(datacenter) / nodes.size());
+            nodes.forEach(node -> sizes.put(node.node(), Math.round(bytes * share)));
+        });
+        long usual = sizes.values().stream().findFirst().orElse(0L);
+        sizes.values().removeIf(size -> size == usual);
+        return new KeyspaceSpec.Table(name, usual, sizes, sstables);
     }
 
     private static Compaction compaction(String text) {

@@ -1,7 +1,6 @@
 package io.ringsim.scenario.file;
 
 import io.ringsim.host.Profile;
-import io.ringsim.input.MalformedText;
 import io.ringsim.input.Units;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
@@ -19,7 +18,7 @@ import java.util.Optional;
 final class RingReader {
     static final int MAX_NODES = 100_000;
     static final int MAX_TOKENS = 4_096;
-    private static final String DEFAULT_RACK = "rack1";
+    static final String DEFAULT_RACK = "rack1";
 
     private final ScenarioSymbols known;
     private final Profile profile;
@@ -42,6 +41,7 @@ final class RingReader {
             keys.map("datacenters")
                     .ifPresent(map -> map.forEach((name, value) -> Keys.of(
                                     value, map.path() + "." + name, known.problems())
+                            .filter(any -> Names.LOCATION.check(name, map.placeOf(name), known.problems()))
                             .ifPresent(datacenter -> datacenters.add(datacenter(name, datacenter, partitioner)))));
         }
         keys.finish();
@@ -67,7 +67,8 @@ final class RingReader {
                 keys.error("tokens", "tokens must be set per node when nodes are named", "move them to the nodes");
             }
         } else {
-            int count = count(keys, "nodes", MAX_NODES).orElse(0);
+            int count =
+                    keys.read("nodes", text -> Units.count(text, 0, MAX_NODES)).orElse(0);
             for (int i = 0; i < count; i++) {
                 var node = new NodeId("n" + ++named);
                 known.addNode(node, value.get().place());
@@ -87,6 +88,7 @@ final class RingReader {
         var racks = new ArrayList<String>();
         for (Yaml item : keys.list("racks")) {
             Keys.text(item, "racks", known.problems()).ifPresent(rack -> {
+                Names.LOCATION.check(rack, item.place(), known.problems());
                 if (racks.contains(rack)) {
                     Keys.error(known.problems(), item.place(), "rack " + rack + " is listed twice", "list each once");
                 } else {
@@ -98,21 +100,12 @@ final class RingReader {
     }
 
     int numTokens(Keys keys, int fallback) {
-        int count = count(keys, "num_tokens", MAX_TOKENS).orElse(fallback);
+        int count = keys.read("num_tokens", text -> Units.count(text, 1, MAX_TOKENS))
+                .orElse(fallback);
         if (profile == Profile.V0_6 && count > 1) {
             keys.error("num_tokens", "profile 0.6 allows only one token per node", "use num_tokens: 1");
         }
         return count;
-    }
-
-    private static Optional<Integer> count(Keys keys, String key, int max) {
-        return keys.read(key, text -> {
-            long count = Units.count(text);
-            if (count < 1 || count > max) {
-                throw new MalformedText("'" + text + "' is out of range", "use a number from 1 to " + max);
-            }
-            return (int) count;
-        });
     }
 
     private Optional<RingSpec.Node> namedNode(

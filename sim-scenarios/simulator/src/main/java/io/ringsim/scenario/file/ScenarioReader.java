@@ -141,6 +141,7 @@ public final class ScenarioReader {
             keys.read("ringsim", ScenarioReader::version);
         }
         String name = keys.read("name", ScenarioReader::name).orElseGet(() -> nameOf(Path.of(source.name())));
+        keys.has(BaseFiles.KEY); // resolved already, but a candidate for suggestions
         String description = keys.text("description").orElse("");
         keys.present(List.of("profile", "seeds", "vary")); // marks the keys as known; the callers have read them
         long seed = keys.read("seed", ScenarioReader::seed).orElse(Scenario.DEFAULT_SEED);
@@ -166,6 +167,7 @@ public final class ScenarioReader {
                         .map(node -> node.location().datacenter())
                         .distinct()
                         .count());
+        keys.peek("timeline").ifPresent(steps -> NewDatacenters.declare(steps, known));
         List<KeyspaceSpec> keyspaces = keyspaces(keys, imported, profile);
         var modelReader = new ModelReader(problems);
         Optional<Keys> modelKeys = keys.map("model");
@@ -205,6 +207,7 @@ public final class ScenarioReader {
                     .ifPresent(entry -> expect.addAll(Expectations.readAll(entry, known, timeline)));
         }
         keys.finish();
+        Names.checkNodes(known);
         modelReader.checkNodes(known);
         workloadReader.checkCoordinators(known);
         checkCapacity(keys, keyspaces, model);
@@ -309,6 +312,11 @@ public final class ScenarioReader {
                     "'" + text + "' is not a valid folder name", "use letters, digits, '.', '_' and '-'");
         }
         return text;
+    }
+
+    /** Returns whether a file's name marks it as a base, which may be incomplete and is not run by itself. */
+    public static boolean isBase(Path file) {
+        return String.valueOf(file.getFileName()).startsWith("_");
     }
 
     /** Returns the default name of a scenario, which is derived from its file name. */

@@ -125,7 +125,7 @@ public final class ScenarioSchema {
     }
 
     private static String all(Stream<MappingSchema> shapes) {
-        return shapes.map(MappingSchema::json).collect(Collectors.joining(",\n        "));
+        return shapes.map(NodeCount::addTo).map(MappingSchema::json).collect(Collectors.joining(",\n        "));
     }
 
     private static Stream<MappingSchema> restarts() {

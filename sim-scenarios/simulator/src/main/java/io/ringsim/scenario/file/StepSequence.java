@@ -83,8 +83,7 @@ final class StepSequence {
     static Keys actionKeys(Keys item) {
         var shared = new ArrayList<>(List.of("name", "at", "when", "after", "with", "repeat", WAIT_FOR_RING));
         item.present(List.copyOf(KEYS.keys().keySet()));
-        item.has("when");
-        if (item.has("after") || item.has("with")) {
+        if (item.has("after") || item.has("with") || item.has("when")) {
             shared.add("wait");
         }
         if (item.has("repeat")) {
@@ -97,6 +96,7 @@ final class StepSequence {
     void add(Keys item, Optional<Condition> guard, Optional<Actions> actions) {
         var start = start(item, guard);
         var name = item.read("name", StepSequence::name);
+        name.ifPresent(text -> Names.STEP.check(text, item.placeOfValue("name"), problems));
         int repeat = item.read("repeat", HostsReader.between(1, ENTRIES_MAX)).orElse(1);
         if (start.isEmpty() || actions.isEmpty()) {
             return;
@@ -162,14 +162,15 @@ final class StepSequence {
     }
 
     private static void rejectIdleKeys(Keys item, Actions actions) {
-        if (item.has("wait") && !item.has("after") && !item.has("with")) {
-            item.error("wait", "wait needs after or with", "use after: previous, or remove wait");
+        if (item.has("wait") && item.has("at")) {
+            item.error("wait", "wait needs after, with or when", "use after: previous, or remove wait");
         }
         if (item.has("every") && !item.has("repeat")) {
             item.error("every", "every needs repeat", "use repeat: 3");
         }
         boolean isSequence = actions.batches().size() - actions.gaps().size() > 1
                 || TimelineReader.is(item, "do", TimelineReader.ROLLING_RESTART)
+                || item.peek(NodeCount.KEY).isPresent()
                 || (item.has("repeat") && !item.has("every"));
         if (item.has("pause") && !isSequence) {
             item.error(
@@ -196,6 +197,12 @@ final class StepSequence {
 
     private Optional<Step.Start> start(Keys item, Optional<Condition> guard) {
         var kinds = item.present(item.has("at") ? List.of("at", "when", "after", "with") : List.of("after", "with"));
+        if (kinds.isEmpty()
+                && !item.has("when")
+                && !isValid()
+                && item.misspelled(List.of("at", "when", "after", "with")).isPresent()) {
+            return Optional.empty(); // reported as an unknown key
+        }
         if (kinds.size() > 1 || (kinds.isEmpty() && !item.has("when"))) {
             problems.error(
                     item.place(),
@@ -205,13 +212,13 @@ final class StepSequence {
                     "use at: 10s or when: \"n7 is NORMAL\" or after: previous");
             return Optional.empty();
         }
-        if (kinds.isEmpty()) {
-            return guard.map(Step.When::new);
-        }
         if (item.has("at")) {
             return item.read("at", Units::time).map(Step.At::new);
         }
         var wait = item.read("wait", Units::time).orElse(Duration.ZERO);
+        if (kinds.isEmpty()) {
+            return guard.map(condition -> new Step.When(condition, wait));
+        }
         return item.text(kinds.get(0))
                 .map(other ->
                         item.has("after") ? new Step.After(other, wait, guard) : new Step.With(other, wait, guard));

@@ -74,36 +74,43 @@ final class TimelineReader {
     List<Step> read(List<Yaml> items) {
         var keys = new ArrayList<Keys>();
         items.forEach(item -> Keys.of(OldSpellings.translate(item, known.problems()), "timeline", known.problems())
+                .map(StepNames::normalized)
                 .ifPresent(keys::add));
-        var joining = new LinkedHashMap<Keys, Optional<? extends OperatorAction>>();
+        var joining = new LinkedHashMap<Keys, List<List<Step.Action>>>();
         for (Keys step : known.ring().hosts().isEmpty() ? keys : List.<Keys>of()) {
             if (begins(step, "bootstrap")) {
-                joining.put(step, bootstrap(step));
+                joining.put(
+                        step, batches(NodeCount.joiners(step, known).stream().map(this::bootstrap)));
             } else if (begins(step, "replace")) {
-                joining.put(step, replace(step));
+                joining.put(step, batches(Stream.of(replace(step))));
             }
         }
         var sequence = new StepSequence(keys, known.problems());
         for (Keys item : keys) {
+            int errors = known.problems().errorCount();
             var guard = item.read("when", text -> condition(text, item)).flatMap(condition -> condition);
             var step = StepSequence.actionKeys(item);
             Optional<Duration> retry = step.has("do") ? step.read("retry", TimelineReader::retry) : Optional.empty();
             if (joining.containsKey(item)) {
                 step.finish();
                 if (item.has("repeat")) {
-                    item.error("repeat", "a node can join only once", "write one step for each new node");
+                    item.error("repeat", "a node can join only once", "use count: 3 in a bootstrap step");
                 }
                 sequence.add(
                         item,
                         guard,
-                        joining.get(item)
-                                .map(join ->
-                                        new StepSequence.Actions(List.of(List.of(join)), join.name(), retry, false)));
+                        Optional.of(joining.get(item))
+                                .filter(joins -> !joins.isEmpty())
+                                .map(joins -> new StepSequence.Actions(
+                                        joins, joins.get(0).get(0).name(), retry, false)));
             } else {
-                sequence.add(item, guard, actions(step, retry));
+                sequence.add(item, guard, actions(step, retry, sequence));
+            }
+            if (known.problems().errorCount() > errors || List.of().equals(joining.get(item))) {
+                known.invalidStep(item);
             }
         }
-        if (joining.containsValue(Optional.empty())) {
+        if (joining.containsValue(List.of())) {
             return sequence.entries();
         }
         var steps = sequence.finish();
@@ -114,8 +121,15 @@ final class TimelineReader {
         return steps;
     }
 
+    /** Returns one batch for each valid action. */
+    private static List<List<Step.Action>> batches(Stream<Optional<? extends OperatorAction>> joins) {
+        return joins.flatMap(Optional::stream)
+                .map(join -> List.<Step.Action>of(join))
+                .toList();
+    }
+
     /** Reads the action of a step once for each node that the step targets. */
-    private Optional<StepSequence.Actions> actions(Keys written, Optional<Duration> retry) {
+    private Optional<StepSequence.Actions> actions(Keys written, Optional<Duration> retry, StepSequence earlier) {
         var statement = StatementReader.kindOf(written);
         if (statement.isPresent()) {
             written.text("do");
@@ -126,11 +140,12 @@ final class TimelineReader {
         boolean isRolling = is(written, "do", ROLLING_RESTART);
         boolean byRack =
                 isRolling && written.read("by", TimelineReader::isByRack).orElse(false);
+        boolean isCounted = NodeCount.limitsGroup(written);
         boolean ifPresent =
                 written.peek("node").isPresent() && written.bool("if_present").orElse(false);
         var step = written.peek("node").isPresent()
                 ? written.without(List.of("if_present"))
-                : isRolling ? written.with("node", "all") : written;
+                : isRolling || isCounted ? written.with("node", "all") : written;
         var key = is(step, "do", "replace") && known.ring().hosts().isPresent() ? "dead" : "node";
         var target = step.peek(key);
         var names = target.stream()
@@ -138,6 +153,13 @@ final class TimelineReader {
                 .map(value -> value instanceof Yaml.Scalar name ? name.text() : "")
                 .toList();
         boolean hasGroup = names.stream().anyMatch(known::isGroup);
+        if (isCounted && (!hasGroup || known.ring().hosts().isPresent())) {
+            step.error(
+                    NodeCount.KEY,
+                    "count applies only to a datacenter, a rack or all nodes of a ring",
+                    "remove count, and name the nodes or hosts");
+            return Optional.empty();
+        }
         // A group of a ring may include nodes that have not joined yet. A host that a step names is meant as it is.
         boolean skipsAbsent = ifPresent || (hasGroup && (known.ring().hosts().isEmpty() || names.contains("all")));
         var scope = Faults.scopeOf(
@@ -152,6 +174,7 @@ final class TimelineReader {
         var perNode = isList && (scope != Faults.Scope.PROCESSES || skipsAbsent)
                 ? known
                         .targets(target.orElseThrow(), key)
+                        .map(nodes -> isCounted ? NodeCount.take(step, nodes, earlier.entries(), known) : nodes)
                         .map(nodes -> scope == Faults.Scope.NODE
                                 ? nodes
                                 : known.ring().onePerProcess(nodes))
@@ -216,9 +239,8 @@ final class TimelineReader {
 
     private Optional<OperatorAction.Bootstrap> bootstrap(Keys step) {
         step.bool("resume");
-        step.present(List.of("tokens", "num_tokens"));
         boolean streams = step.bool("auto_bootstrap").orElse(true);
-        if (!step.require("node", "use node: n7")) {
+        if (!step.require("node", "use node: n7, or count: 3")) {
             return Optional.empty();
         }
         Optional<NodeId> node = step.read("node", NodeId::new);
@@ -311,21 +333,21 @@ final class TimelineReader {
     }
 
     /**
-     * Returns the datacenter and rack of a joining node. The datacenter may be omitted if there is only one, and the
+     * Returns the datacenter and rack of a joining node. The datacenter may be omitted if only one has nodes, and the
      * rack defaults to the rack with the fewest nodes.
      */
     private Optional<Location> location(Keys step) {
-        List<RingSpec.Datacenter> datacenters = known.ring().datacenters();
         Optional<String> dc = step.text("dc");
+        List<RingSpec.Datacenter> datacenters = known.ring().datacenters().stream()
+                .filter(any -> dc.isPresent() || !any.nodes().isEmpty())
+                .toList();
         Optional<String> rack = step.text("rack");
         if (datacenters.isEmpty()) {
             return Optional.empty();
         }
         if (dc.isEmpty() && datacenters.size() > 1) {
-            step.error(
-                    "node",
-                    "the ring has several datacenters, but the step specifies none",
-                    "use dc: " + String.join(" or ", known.datacenters()));
+            step.require(
+                    "dc", "the ring has several datacenters, so use dc: " + String.join(" or ", known.datacenters()));
             return Optional.empty();
         }
         Optional<RingSpec.Datacenter> datacenter = datacenters.stream()
@@ -400,8 +422,9 @@ final class TimelineReader {
 
     private Optional<? extends Fault> fault(Keys step) {
         Optional<String> name = step.text("fault");
-        if (name.isPresent() && OPERATIONS.contains(name.get())) {
-            step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + name.get());
+        var operation = name.flatMap(StepNames::operationFor);
+        if (name.isPresent() && operation.isPresent()) {
+            step.error("fault", "fault '" + name.get() + "' is not known", "use do: " + operation.get());
             step.forEach((key, value) -> {});
             return Optional.empty();
         }
@@ -426,7 +449,7 @@ final class TimelineReader {
             return node(step).map(node -> new OperatorAction.DrainAndRestart(node, down));
         }
         if (!OperatorAction.NAMES.contains(name.get())) {
-            step.error("do", "operation '" + name.get() + "' is not known", operationRemedy(name.get()));
+            step.error("do", "operation '" + name.get() + "' is not known", StepNames.operationRemedy(name.get()));
             step.forEach((key, value) -> {});
             return Optional.empty();
         }
@@ -481,10 +504,6 @@ final class TimelineReader {
         return step.require("node", "use node: n1")
                 ? step.value("node").flatMap(value -> known.node(value, "node"))
                 : Optional.empty();
-    }
-
-    private static String operationRemedy(String name) {
-        return Faults.names().contains(name) ? "use fault: " + name : Suggestion.remedy(name, OPERATIONS);
     }
 
     private Optional<Condition> condition(String text, Keys step) {
