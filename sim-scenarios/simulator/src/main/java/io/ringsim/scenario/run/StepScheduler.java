@@ -98,6 +98,7 @@ final class StepScheduler {
         steps.get(index)
                 .start()
                 .guard()
+                .filter(any -> steps.get(index).start() instanceof Step.Relative)
                 .ifPresentOrElse(guard -> awaitingConditions.put(index, guard), () -> start(index));
     }
 
