@@ -9,9 +9,9 @@ keyspaces:
 model: { ring_delay: 4s, commitlog_sync: batch }
 workload: { clients: 2, rate: 4/s, mix: { writes: 50%, batches: 20%, adds: 50% }, keys: { count: 4 }, for: 1m }
 timeline:
-  - { at: 1s, fault: drop-message, message: MUTATION, next: 1 }
-  - { at: 2s, fault: delay-message, message: READ, delay: 1s, next: 1 }
-  - { at: 3s, fault: duplicate-message, message: MUTATION, next: 1 }
+  - { at: 1s, fault: loss, message: MUTATION, next: 1 }
+  - { at: 2s, fault: delay, message: READ, latency: 1s, next: 1 }
+  - { at: 3s, fault: duplicate, message: MUTATION, next: 1 }
   - { at: 4s, fault: pause, node: n2, for: 1s }
   - { after: previous, fault: partition, between: [n2, all], for: 1s }
   - { after: previous, fault: hold, between: [n3, all], for: 1s }

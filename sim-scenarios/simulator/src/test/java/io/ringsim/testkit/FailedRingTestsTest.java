@@ -182,7 +182,7 @@ class FailedRingTestsTest {
                 .read("idle");
         try (var run = new ScriptedRun(scenario, 1, RunListener.SILENT)) {
             run.ring().node("n1").crash();
-            run.ring().inject("drop-message", "message: PAXOS_PROPOSE, for: 1s");
+            run.ring().inject("loss", "message: PAXOS_PROPOSE, for: 1s");
             var result = run.finish(Optional.empty());
 
             assertThat(String.join("\n", TestReport.warnings(run.scenario(), result)))

@@ -93,7 +93,7 @@ public final class NetworkTap {
             var sent = original(from, message);
             var deliveries = wire.links.evaluateFilters(network.networkNode(from), network.networkNode(node), sent);
             if (deliveries.isEmpty()) {
-                dropped(from, sent, "drop-message");
+                dropped(from, sent, "loss at the receiver");
             }
             Runnable deliver = () -> {
                 wire.observers.forEach(observer -> observer.delivered(from, node, channel, sent));

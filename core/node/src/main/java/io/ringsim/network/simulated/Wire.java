@@ -187,7 +187,7 @@ final class Wire {
         var flow = packet.flow;
         var deliveries = links.evaluateFilters(flow.from, flow.to, packet.message);
         if (deliveries.isEmpty()) {
-            notifyDropped(packet, "drop-message");
+            notifyDropped(packet, "loss at the receiver");
         }
         for (int i = 0; i < deliveries.size(); i++) {
             if (deliveries.get(i).isZero()) {

@@ -1,7 +1,5 @@
 package io.ringsim.scenario.fault;
 
-import io.ringsim.input.MalformedText;
-import io.ringsim.input.Units;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
@@ -24,19 +22,10 @@ public record CorruptTransfer(NodeId node, int files) implements Fault {
                     .optionalKey("files", "{ \"$ref\": \"#/$defs/count\", \"minimum\": 1, \"maximum\": 1000000 }"),
             CorruptTransfer::read,
             CorruptTransfer::generate);
-    private static final int MAX_FILES = 1_000_000;
 
     static Optional<CorruptTransfer> read(FaultKeys step) {
-        int files = step.keys().read("files", CorruptTransfer::files).orElse(1);
+        int files = step.keys().read("files", FaultKeys::count).orElse(1);
         return step.node().map(node -> new CorruptTransfer(node, files));
-    }
-
-    private static int files(String text) {
-        long count = Units.count(text);
-        if (count < 1 || count > MAX_FILES) {
-            throw new MalformedText("'" + text + "' is out of range", "use a number from 1 to 1M");
-        }
-        return (int) count;
     }
 
     /** Generates no fault for scenarios with real rows, where a corrupt file would have to be restored manually. */

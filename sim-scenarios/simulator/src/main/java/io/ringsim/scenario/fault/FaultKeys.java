@@ -14,9 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The YAML keys of a fault step, with parsers for the keys that several faults share. */
 record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
+    private static final int COUNT_MAX = 1_000_000;
+
     /** Parses {@code node:} as a single node. */
     Optional<NodeId> node() {
         return keys.require("node", "use node: n3")
@@ -30,7 +33,7 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
     }
 
     /** Parses an optional key as a single node or a list of nodes. Returns an empty list if the key is absent. */
-    Optional<List<NodeId>> nodesOrAll(String key) {
+    private Optional<List<NodeId>> nodesOrAll(String key) {
         return keys.has(key) ? nodes(key) : Optional.of(List.of());
     }
 
@@ -51,6 +54,20 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
                                     .map(node -> YamlText.quoted(node.value()))
                                     .toList()));
         }
+    }
+
+    /** Parses a key, and reports an error with the remedy if the key is absent. */
+    <T> Optional<T> required(String key, String remedy, Function<String, T> parser) {
+        return keys.require(key, remedy) ? keys.read(key, parser) : Optional.empty();
+    }
+
+    /** Parses a number of messages or files. */
+    static int count(String text) {
+        long count = Units.count(text);
+        if (count < 1 || count > COUNT_MAX) {
+            throw new MalformedText("'" + text + "' is out of range", "use a number from 1 to 1M");
+        }
+        return (int) count;
     }
 
     /** Parses {@code for:}, the duration of the fault. */
@@ -77,11 +94,42 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
         Keys.error(known.problems(), keys.place(), message, remedy);
     }
 
-    /** Parses {@code between:} or {@code groups:}. Returns all links if neither is given. */
+    /** Parses {@code between:}, {@code groups:}, or {@code from:} and {@code to:}. Returns all links if none is given. */
     Optional<Links> linksOrAll() {
-        boolean isAll = keys.present(List.of("between", "groups")).isEmpty()
-                && !keys.bool("one_way").orElse(false);
-        return isAll ? Optional.of(Links.ALL) : links();
+        var sides = keys.present(List.of("between", "groups", "one_way"));
+        var ends = keys.present(List.of("from", "to"));
+        if (ends.isEmpty()) {
+            boolean isAll = keys.present(List.of("between", "groups")).isEmpty()
+                    && !keys.bool("one_way").orElse(false);
+            return isAll ? Optional.of(Links.ALL) : links();
+        }
+        if (!sides.isEmpty()) {
+            error(
+                    ends.get(0) + " and " + sides.get(0) + " are mutually exclusive",
+                    "use from: n2, to: n7 or between: [n2, n7]");
+            return Optional.empty();
+        }
+        var to = nodesOrAll("to");
+        var from = nodesOrAll("from");
+        if (from.equals(to) && from.filter(nodes -> nodes.size() == 1).isPresent()) {
+            keys.error("to", "a node sends no messages to itself", "use different nodes in from and to");
+            return Optional.empty();
+        }
+        return from.flatMap(senders -> to.map(receivers -> Links.fromTo(senders, receivers)))
+                .filter(links -> areWholeHosts(ends.get(0), links.groups()));
+    }
+
+    /** Reports a group that splits a host. Only a fault with a {@link MessageSelector} can tell its nodes apart. */
+    private boolean areWholeHosts(String key, List<List<NodeId>> groups) {
+        var split = groups.stream()
+                .filter(group -> keys.peek("message").isEmpty()
+                        && !group.containsAll(known.ring().sharingProcess(group)))
+                .findFirst();
+        split.ifPresent(group -> keys.error(
+                key,
+                "the nodes of a host share its links, but " + group + " has only some of them",
+                "name whole hosts, as in between: [host1, all]"));
+        return split.isEmpty();
     }
 
     /** Parses {@code between:} or {@code groups:}, one of which is required. */
@@ -110,14 +158,7 @@ record FaultKeys(Keys keys, ScenarioSymbols known, Model model) {
                     isPair ? "use between: [n2, n7] or [[n1, n2], [n7]]" : "use groups: [[n1, n2], [n3, n4]]");
             return Optional.empty();
         }
-        var split = groups.stream()
-                .filter(group -> !group.containsAll(known.ring().sharingProcess(group)))
-                .findFirst();
-        if (split.isPresent()) {
-            keys.error(
-                    key,
-                    "the nodes of a host share its links, but " + split.get() + " has only some of them",
-                    "name whole hosts, as in between: [host1, all]");
+        if (!areWholeHosts(key, groups)) {
             return Optional.empty();
         }
         if (oneWay && groups.size() != 2) {

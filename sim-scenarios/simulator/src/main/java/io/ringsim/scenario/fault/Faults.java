@@ -15,10 +15,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The registry of all fault kinds, keyed by their names in scenario files. */
 public final class Faults {
     private static final Map<String, FaultKind> KINDS = new LinkedHashMap<>();
+    private static final Map<String, Function<FaultDraw, Optional<? extends Fault>>> GENERATORS = new LinkedHashMap<>();
 
     static {
         List.of(
@@ -31,13 +33,13 @@ public final class Faults {
                         LinkOutage.Kind.PARTITION.definition(),
                         LinkOutage.Kind.HOLD.definition(),
                         MessageFault.Kind.LOSS.definition(),
-                        Delay.KIND,
+                        MessageFault.Kind.DELAY.definition(),
                         MessageFault.Kind.REORDER.definition(),
                         MessageFault.Kind.DUPLICATE.definition(),
                         MessageFault.Kind.CORRUPT.definition(),
-                        VerbFault.Effect.DROP.definition(),
-                        VerbFault.Effect.DELAY.definition(),
-                        VerbFault.Effect.DUPLICATE.definition(),
+                        MessageFault.Kind.LOSS.withSelector(),
+                        MessageFault.Kind.DELAY.withSelector(),
+                        MessageFault.Kind.DUPLICATE.withSelector(),
                         Heal.KIND,
                         CorruptTransfer.KIND,
                         SlowDisk.KIND,
@@ -45,7 +47,14 @@ public final class Faults {
                         HungDisk.KIND,
                         DiskFull.KIND,
                         ClockSkew.KIND)
-                .forEach(kind -> KINDS.put(kind.name(), kind));
+                .forEach(kind -> {
+                    if (kind.reader() != null) {
+                        KINDS.put(kind.name(), kind);
+                    }
+                    if (kind.generator() != null) {
+                        GENERATORS.put(kind.name(), kind.generator());
+                    }
+                });
     }
 
     public static final PluginKind<FaultPlugin> PLUGINS =
@@ -55,19 +64,16 @@ public final class Faults {
 
     /** Returns the names of the kinds that can be generated randomly. */
     public static List<String> randomKinds() {
-        return KINDS.values().stream()
-                .filter(kind -> kind.generator() != null)
-                .map(FaultKind::name)
-                .toList();
+        return List.copyOf(GENERATORS.keySet());
     }
 
     /** Generates a random fault of the named kind. Returns empty if the kind does not apply to the scenario. */
     public static Optional<? extends Fault> generate(String name, FaultDraw faultDraw) {
-        var kind = KINDS.get(name);
-        if (kind == null || kind.generator() == null) {
+        var generator = GENERATORS.get(name);
+        if (generator == null) {
             throw new IllegalArgumentException("unsupported random fault: " + name);
         }
-        return kind.generator()
+        return generator
                 .apply(faultDraw)
                 .filter(fault -> fault.unmetNeed(faultDraw.membership()).isEmpty());
     }
@@ -105,7 +111,7 @@ public final class Faults {
     /** Parses a fault of the named kind. Reports errors and returns empty if its keys are invalid. */
     public static Optional<? extends Fault> read(String name, Keys step, ScenarioSymbols known, Model model) {
         var kind = KINDS.get(name);
-        if (kind == null) {
+        if (kind == null || kind.reader() == null) {
             return CustomFault.read(step, known);
         }
         return kind.reader().apply(new FaultKeys(step, known, model));

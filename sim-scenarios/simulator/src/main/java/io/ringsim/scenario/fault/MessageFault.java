@@ -1,70 +1,138 @@
 package io.ringsim.scenario.fault;
 
 import io.ringsim.input.Units;
+import io.ringsim.network.simulated.LinkSet;
+import io.ringsim.network.simulated.Verdict;
+import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.FaultContext;
 import io.ringsim.scenario.FaultTarget;
 import io.ringsim.scenario.Impact;
 import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * A fault that affects a random fraction of the messages on some links.
+ * A fault that affects messages on some links. Without a selector it acts on their packets, below TCP.
  *
- * @param rate the fraction, from 0 to 1
+ * @param rate the fraction of the messages that is affected, from 0 to 1; 1 for {@link Kind#DELAY}
+ * @param delay the one-way latency of the links, or the additional delay of selected messages; zero unless the kind is
+ *     {@link Kind#DELAY}
  */
-public record MessageFault(Kind kind, Links links, double rate, Optional<Duration> duration) implements Fault {
+public record MessageFault(
+        Kind kind,
+        Links links,
+        Optional<MessageSelector> selector,
+        double rate,
+        Duration delay,
+        Optional<Duration> duration)
+        implements Fault {
     private static final double CORRUPTION_RATE_MIN = 0.05;
     private static final double CORRUPTION_RATE_MAX = 0.9;
+    private static final double DELAY_MILLIS_MIN = 5;
+    private static final double DELAY_MILLIS_MAX = 5_000;
+    private static final double SELECTED_DELAY_MILLIS_MAX = 15_000;
+    private static final double NEXT_MAX = 20;
 
     /** The effect on a message. */
     public enum Kind {
         /** The message is lost. */
-        LOSS("loss"),
+        LOSS("loss", Impact.LOSS),
+        /** The message is late. Later messages overtake a selected one. */
+        DELAY("delay", Impact.DELAY),
         /** The message is late, and datagrams sent after it overtake it. */
-        REORDER("reorder"),
-        /** The datagram arrives twice. Connections hide duplicates, as TCP does. */
-        DUPLICATE("duplicate"),
+        REORDER("reorder", Impact.REORDER),
+        /** The message arrives twice. Connections hide duplicate packets, as TCP does. */
+        DUPLICATE("duplicate", Impact.NONE),
         /** File content arrives with a flipped bit. The file on disk is unchanged. */
-        CORRUPT("corrupt-message");
+        CORRUPT("corrupt-message", Impact.CORRUPTION);
 
         private final String word;
+        private final Impact impact;
 
-        Kind(String word) {
+        Kind(String word, Impact impact) {
             this.word = word;
+            this.impact = impact;
         }
 
         FaultKind definition() {
-            return new FaultKind(
-                    word,
-                    Links.ANY.requiredKey("rate", "share").optionalKey("for", "time"),
-                    this::read,
-                    this::generate);
+            var keys = switch (this) {
+                case LOSS, DUPLICATE ->
+                    Links.ANY
+                            .optionalKey("rate", "share")
+                            .and(MessageSelector.KEYS)
+                            .where(MappingSchema.anyOf("rate", "message"));
+                case DELAY -> Links.ANY.requiredKey("latency", "time").and(MessageSelector.KEYS);
+                case REORDER, CORRUPT -> Links.ANY.requiredKey("rate", "share");
+            };
+            return new FaultKind(word, keys.optionalKey("for", "time"), this::read, this::generate);
+        }
+
+        /** Returns the definition of the random faults of this kind that have a selector. */
+        FaultKind withSelector() {
+            return new FaultKind("message-" + word, MappingSchema.EMPTY, null, this::generateSelected);
         }
 
         private Optional<MessageFault> read(FaultKeys step) {
+            var keys = step.keys();
             var duration = step.duration();
-            Optional<Double> rate = step.keys().require("rate", "use rate: 1%")
-                    ? step.keys().read("rate", Units::fraction)
-                    : Optional.empty();
-            var links = step.linksOrAll();
-            return rate.flatMap(share -> links.map(on -> new MessageFault(this, on, share, duration)));
+            boolean canSelect = this != REORDER && this != CORRUPT;
+            Optional<MessageSelector> selector = canSelect ? MessageSelector.read(keys) : Optional.empty();
+            boolean selects =
+                    canSelect && !keys.present(List.of("message", "next")).isEmpty();
+            Optional<Double> rate = this == DELAY || (selects && !keys.has("rate"))
+                    ? Optional.of(1.0)
+                    : step.required("rate", "use rate: 1%", Units::fraction);
+            var delay = this == DELAY
+                    ? step.required("latency", "use latency: 200ms", Units::time)
+                    : Optional.of(Duration.ZERO);
+            if (this == DELAY && selects && delay.equals(Optional.of(Duration.ZERO))) {
+                keys.error("latency", "the delay of a message must be positive", "use latency: 2s");
+            }
+            return step.linksOrAll()
+                    .filter(links -> rate.isPresent() && delay.isPresent() && selects == selector.isPresent())
+                    .map(links ->
+                            new MessageFault(this, links, selector, rate.orElseThrow(), delay.orElseThrow(), duration));
         }
 
         /** Few messages carry file content, so corruption needs a high rate and a long time to hit any. */
         private Optional<MessageFault> generate(FaultDraw faultDraw) {
+            var delay = delay(faultDraw, DELAY_MILLIS_MAX);
             var links = faultDraw.linksOrAll();
-            return Optional.of(
-                    this == CORRUPT
-                            ? new MessageFault(
-                                    this,
-                                    links,
-                                    faultDraw.between(CORRUPTION_RATE_MIN, CORRUPTION_RATE_MAX),
-                                    faultDraw.maxDuration())
-                            : new MessageFault(this, links, faultDraw.rate(), faultDraw.duration()));
+            double rate = switch (this) {
+                case DELAY -> 1;
+                case CORRUPT -> faultDraw.between(CORRUPTION_RATE_MIN, CORRUPTION_RATE_MAX);
+                case LOSS, REORDER, DUPLICATE -> faultDraw.rate();
+            };
+            var duration = this == CORRUPT ? faultDraw.maxDuration() : faultDraw.duration();
+            return Optional.of(new MessageFault(this, links, Optional.empty(), rate, delay, duration));
+        }
+
+        /** A fault on the next few messages gets the longest possible time to match them. */
+        private Optional<MessageFault> generateSelected(FaultDraw faultDraw) {
+            return faultDraw
+                    .verb(verb -> this != DUPLICATE || verb.isIdempotent())
+                    .map(verb -> {
+                        List<NodeId> one = List.of(faultDraw.node());
+                        List<NodeId> some = faultDraw.nextBoolean() ? one : List.of();
+                        var links =
+                                faultDraw.nextBoolean() ? Links.fromTo(some, List.of()) : Links.fromTo(List.of(), some);
+                        boolean isCounted = faultDraw.nextBoolean();
+                        var delay = delay(faultDraw, SELECTED_DELAY_MILLIS_MAX);
+                        Optional<Integer> next =
+                                isCounted ? Optional.of((int) faultDraw.between(1, NEXT_MAX)) : Optional.empty();
+                        var duration = isCounted ? faultDraw.maxDuration() : faultDraw.duration();
+                        return new MessageFault(
+                                this, links, Optional.of(new MessageSelector(verb, next)), 1, delay, duration);
+                    });
+        }
+
+        private Duration delay(FaultDraw faultDraw, double millisMax) {
+            return Duration.ofMillis(this == DELAY ? (long) faultDraw.between(DELAY_MILLIS_MIN, millisMax) : 0);
         }
     }
 
@@ -75,7 +143,12 @@ public record MessageFault(Kind kind, Links links, double rate, Optional<Duratio
 
     @Override
     public void write(InlineYaml step) {
-        step.put("rate", Units.formatFraction(rate));
+        selector.ifPresent(messages -> messages.write(step));
+        if (kind == Kind.DELAY) {
+            step.put("latency", Units.formatDuration(delay));
+        } else if (rate < 1 || selector.isEmpty()) {
+            step.put("rate", Units.formatFraction(rate));
+        }
         links.write(step);
         FaultKeys.writeDuration(step, duration);
     }
@@ -86,37 +159,79 @@ public record MessageFault(Kind kind, Links links, double rate, Optional<Duratio
     }
 
     @Override
-    public List<Fault> shrinkCandidates() {
-        return FaultShrinker.of(links, duration, (fewer, time) -> new MessageFault(kind, fewer, rate, time));
+    public LinkSet linkSet() {
+        return links.linkSet();
     }
 
     @Override
+    public List<Fault> shrinkCandidates() {
+        return Stream.concat(
+                        selector.stream()
+                                .flatMap(MessageSelector::narrower)
+                                .map(fewer -> new MessageFault(kind, links, Optional.of(fewer), rate, delay, duration)),
+                        FaultShrinker.of(
+                                links,
+                                duration,
+                                (fewer, time) -> new MessageFault(kind, fewer, selector, rate, delay, time))
+                                .stream())
+                .toList();
+    }
+
+    /** A fault with a selector affects client requests only once it matches a message. The selector records that. */
+    @Override
     public Impact impact() {
-        return switch (kind) {
-            case LOSS -> Impact.LOSS;
-            case REORDER -> Impact.REORDER;
-            case DUPLICATE -> Impact.NONE;
-            case CORRUPT -> Impact.CORRUPTION;
-        };
+        if (selector.isEmpty()) {
+            return kind.impact;
+        }
+        var verb = selector.get().verb();
+        if (verb.isStreaming()) {
+            return Impact.STREAM_MESSAGES;
+        }
+        return verb.isMembership() && kind != Kind.DUPLICATE ? Impact.MEMBERSHIP_MESSAGES : Impact.NONE;
     }
 
     @Override
     public Optional<Need> need() {
-        return kind == Kind.DUPLICATE
+        return kind == Kind.DUPLICATE && selector.isEmpty()
                 ? Optional.of(Need.modelledNetwork("hosts send everything over TCP, which hides duplicate packets"))
-                : Optional.empty();
+                : selector.flatMap(MessageSelector::need);
+    }
+
+    @Override
+    public boolean awaitsMessages() {
+        return selector.flatMap(MessageSelector::next).isPresent() && duration.isEmpty();
+    }
+
+    @Override
+    public boolean reportsAtEnd() {
+        return selector.isPresent();
+    }
+
+    /** Describes the fault for reports: {@code 20.0% of READ on the links to n2}. */
+    String detail() {
+        var amount =
+                kind == Kind.DELAY ? Units.formatDuration(delay) : String.format(Locale.ROOT, "%.3g%%", rate * 100);
+        var prefix = kind == Kind.DELAY ? amount + " for " : rate < 1 ? amount + " of " : "";
+        return selector.map(messages -> prefix + messages).orElse(amount) + " on " + links;
     }
 
     @Override
     public void inject(FaultContext context) {
+        if (selector.isPresent()) {
+            selector.get().inject(this, context);
+            return;
+        }
         var network = context.ring().network();
+        var affected = linkSet();
+        var late = Verdict.deliverAfter(delay);
         var rule = switch (kind) {
-            case LOSS -> network.impair(linkSet(), rate, 0, 0);
-            case DUPLICATE -> network.impair(linkSet(), 0, rate, 0);
-            case REORDER -> network.impair(linkSet(), 0, 0, rate);
-            case CORRUPT -> network.corrupt(linkSet(), rate);
+            case LOSS -> network.impair(affected, rate, 0, 0);
+            case DELAY ->
+                network.install((from, to, channel, message) -> affected.contains(from, to) ? late : Verdict.PASS);
+            case DUPLICATE -> network.impair(affected, 0, rate, 0);
+            case REORDER -> network.impair(affected, 0, 0, rate);
+            case CORRUPT -> network.corrupt(affected, rate);
         };
-        context.recordStart(
-                this, String.format(Locale.ROOT, "%.3g%% on %s", rate * 100, links), duration, rule::uninstall);
+        context.recordStart(this, detail(), duration, rule::uninstall);
     }
 }

@@ -5,16 +5,44 @@ import io.ringsim.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Translates the spellings of steps that were merged into others, and warns of each with its new form. */
 public final class OldSpellings {
+    /** The new spellings of faults in a step. */
+    private static final Map<String, String> FAULTS = new TreeMap<>();
+
+    /** The new names of kinds in {@code faults.mix}. */
+    private static final Map<String, String> RANDOM_KINDS = new TreeMap<>();
+
+    static {
+        renamed("drop-message", "loss", "message-loss");
+        renamed("delay-message", "delay", "message-delay");
+        renamed("duplicate-message", "duplicate", "message-duplicate");
+    }
+
     private final Map<String, Yaml.Entry> keys;
     private final Problems problems;
 
     private OldSpellings(Yaml.Mapping step, Problems problems) {
         this.keys = new LinkedHashMap<>(step.entries());
         this.problems = problems;
+    }
+
+    private static void renamed(String old, String fault, String randomKind) {
+        FAULTS.put(old, fault);
+        RANDOM_KINDS.put(old, randomKind);
+    }
+
+    /** Returns an item of {@code mix} in its current spelling. */
+    public static Yaml randomKind(Yaml written, Problems problems) {
+        var current = written instanceof Yaml.Scalar old ? RANDOM_KINDS.get(old.text()) : null;
+        if (current == null) {
+            return written;
+        }
+        problems.warning(written.place(), "this kind of fault has a new name", "use " + current);
+        return word(written, current);
     }
 
     /** Returns a step in its current spelling. */
@@ -28,6 +56,14 @@ public final class OldSpellings {
     }
 
     private void translate() {
+        if (is("fault", "delay-message")) {
+            rename("delay", "latency", "latency:", value -> value);
+        }
+        FAULTS.forEach((old, current) -> {
+            if (is("fault", old)) {
+                rename("fault", "fault", "fault: " + current, value -> word(value, current));
+            }
+        });
         if (is("fault", "restart")) {
             rename("fault", "do", "do: start", value -> word(value, Start.NAME));
         }
@@ -57,7 +93,7 @@ public final class OldSpellings {
     }
 
     private void rename(String key, String newKey, String spelling, UnaryOperator<Yaml> value) {
-        var entry = keys.containsKey(newKey) ? null : keys.remove(key);
+        var entry = !key.equals(newKey) && keys.containsKey(newKey) ? null : keys.remove(key);
         if (entry != null) {
             problems.warning(entry.key(), "this use of " + key + ": is an old spelling", "use " + spelling);
             keys.put(newKey, new Yaml.Entry(entry.key(), value.apply(entry.value())));

@@ -17,22 +17,19 @@ export function faultTexts(fault, lasts) {
   const partitioned = pair ? `${a} and ${b} are partitioned from each other` : `${a} ${is} partitioned from ${b}`;
   const again = pair ? `${a} and ${b} are reconnected` : `${a} ${is} reconnected to ${b}`;
   const period = lasts && `For ${lasts}`;
-  const on = f.all ? '' : `between ${f.a.length > f.b.length ? `${b} and ${a}` : `${a} and ${b}`} `;
-  const some = `${amount(f)} of messages`;
+  const on = f.all ? '' : !f.b.length ? `of ${a} ` : `between ${f.a.length > f.b.length ? `${b} and ${a}` : `${a} and ${b}`} `;
+  const some = `Affected: ${amount(f)}`;
   const texts = {
     down: [`${a} ${is} down`, '', `${a} ${is} up again`],
     crash: [`${a} ${one ? 'crashes' : 'crash'}`, lasts && `Restarted after ${lasts}`, `${a} ${one ? 'restarts' : 'restart'}`],
     partition: [partitioned, `${period || 'From now on'}, all packets are dropped and TCP retransmits`, again],
     hold: [partitioned, lasts && `Messages are held for ${lasts}, then delivered`, again],
-    loss: [`${amount(f)} of all messages ${on}are dropped`, period, 'Message loss ends'],
+    loss: [`Messages ${on}are dropped`, some, 'Message loss ends'],
     pause: [`${a} ${is} paused`, `${period || 'From now on'}, no messages are processed or sent`, `${a} ${one ? 'resumes' : 'resume'}`],
     delay: [`Messages ${on}are delayed`, `By ${amount(f)}`, 'The message delay ends'],
     reorder: [`Messages ${on}are reordered`, some, 'Message reordering ends'],
     duplicate: [`Messages ${on}are duplicated`, some, 'Message duplication ends'],
     'corrupt-message': [`Messages ${on}are corrupted`, some, 'Message corruption ends'],
-    'drop-message': [`Messages are dropped: ${f.detail}`, period, `Messages are no longer dropped: ${f.detail}`],
-    'delay-message': [`Messages are delayed: ${f.detail}`, period, `Messages are no longer delayed: ${f.detail}`],
-    'duplicate-message': [`Messages are duplicated: ${f.detail}`, period, `Messages are no longer duplicated: ${f.detail}`],
     'stuck-disk': [`${has} ${is} stuck`, period, `${has} ${one ? 'works' : 'work'} again`],
     'hung-disk': [`${has} ${one ? 'hangs' : 'hang'}`, 'All further writes are lost', `${a} is reset`],
     'corrupt-file': [`A file on ${a} is corrupted`, 'The corruption has not been detected yet'],

@@ -176,7 +176,7 @@ class HistoryRecorderTest {
         var run = Run.of(RING + """
                 model: { commitlog_sync: batch, ring_delay: 5s }
                 workload: { clients: 1, rate: 10/s, mix: { writes: 50%, reads: 50% }, keys: { count: 1 }, for: 5s }
-                timeline: [{ at: 1s, fault: delay-message, message: MUTATION, to: n3, delay: 1s, for: 3s }]
+                timeline: [{ at: 1s, fault: delay, message: MUTATION, to: n3, latency: 1s, for: 3s }]
                 """);
 
         assertHas(run.explain("k0", ""), "n3 repaired .* / read repair from n3");

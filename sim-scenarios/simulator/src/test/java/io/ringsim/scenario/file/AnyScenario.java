@@ -41,19 +41,18 @@ import io.ringsim.scenario.expectation.ViewsAgree;
 import io.ringsim.scenario.fault.ClockSkew;
 import io.ringsim.scenario.fault.CorruptTransfer;
 import io.ringsim.scenario.fault.Crash;
-import io.ringsim.scenario.fault.Delay;
 import io.ringsim.scenario.fault.DiskFull;
 import io.ringsim.scenario.fault.Heal;
 import io.ringsim.scenario.fault.HungDisk;
 import io.ringsim.scenario.fault.LinkOutage;
 import io.ringsim.scenario.fault.Links;
 import io.ringsim.scenario.fault.MessageFault;
+import io.ringsim.scenario.fault.MessageSelector;
 import io.ringsim.scenario.fault.Pause;
 import io.ringsim.scenario.fault.SlowDisk;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.scenario.fault.StuckDisk;
 import io.ringsim.scenario.fault.Verb;
-import io.ringsim.scenario.fault.VerbFault;
 import io.ringsim.sim.MembershipKind;
 import io.ringsim.sim.ServiceCosts;
 import io.ringsim.sim.TableTraffic;
@@ -329,16 +328,16 @@ final class AnyScenario {
             case 1, 10 -> asked(ring, random.pick(RequestForms.ALL), node);
             case 2 -> new Crash(node, lasting);
             case 3 -> new Heal();
-            case 4 -> new MessageFault(MessageFault.Kind.LOSS, links(), random.nextDouble(), lasting);
+            case 4 -> messageFault(MessageFault.Kind.LOSS, links(), Optional.empty(), lasting);
             case 5 -> new CorruptTransfer(node, 1 + random.nextInt(9));
             case 6 -> new SlowDisk(node, finite(), finite(), lasting);
             case 7 -> new DiskFull(node, lasting);
             case 11 -> new Crash(List.copyOf(nodes), lasting);
             case 12 -> new Pause(node, lasting);
-            case 13 -> new Delay(links(), time(), lasting);
-            case 14 -> new MessageFault(MessageFault.Kind.REORDER, links(), random.nextDouble(), lasting);
-            case 15 -> new MessageFault(MessageFault.Kind.DUPLICATE, links(), random.nextDouble(), lasting);
-            case 16 -> new MessageFault(MessageFault.Kind.CORRUPT, links(), random.nextDouble(), lasting);
+            case 13 -> messageFault(MessageFault.Kind.DELAY, links(), Optional.empty(), lasting);
+            case 14 -> messageFault(MessageFault.Kind.REORDER, links(), Optional.empty(), lasting);
+            case 15 -> messageFault(MessageFault.Kind.DUPLICATE, links(), Optional.empty(), lasting);
+            case 16 -> messageFault(MessageFault.Kind.CORRUPT, links(), Optional.empty(), lasting);
             case 20 -> verbFault(node, lasting);
             case 17 -> new StuckDisk(node, time());
             case 19 -> new HungDisk(node, random.nextInt(50), time());
@@ -348,17 +347,19 @@ final class AnyScenario {
         };
     }
 
-    private VerbFault verbFault(NodeId node, Optional<Duration> lasting) {
-        var effect = random.pick(List.of(VerbFault.Effect.values()));
-        boolean isSender = random.withProbability(0.5);
-        return new VerbFault(
-                effect,
-                random.pick(List.of(Verb.values())),
-                isSender ? List.of(node) : List.of(),
-                isSender ? List.of() : List.copyOf(nodes),
-                effect == VerbFault.Effect.DELAY ? time() : Duration.ZERO,
-                Optional.of(1 + random.nextInt(9)).filter(any -> random.withProbability(0.5)),
-                lasting);
+    private MessageFault messageFault(
+            MessageFault.Kind kind, Links links, Optional<MessageSelector> selector, Optional<Duration> lasting) {
+        return kind == MessageFault.Kind.DELAY
+                ? new MessageFault(kind, links, selector, 1, time(), lasting)
+                : new MessageFault(kind, links, selector, random.nextDouble(), Duration.ZERO, lasting);
+    }
+
+    private MessageFault verbFault(NodeId node, Optional<Duration> lasting) {
+        var kind = random.pick(List.of(MessageFault.Kind.LOSS, MessageFault.Kind.DELAY, MessageFault.Kind.DUPLICATE));
+        var links = random.nextBoolean() ? Links.fromTo(List.of(node), List.of()) : Links.fromTo(List.of(), nodes);
+        var next = Optional.of(1 + random.nextInt(9)).filter(any -> random.nextBoolean());
+        return messageFault(
+                kind, links, Optional.of(new MessageSelector(random.pick(List.of(Verb.values())), next)), lasting);
     }
 
     private OperatorAction asked(RingSpec ring, RequestForm form, NodeId node) {

@@ -51,7 +51,7 @@ class HostsReaderTest {
             `  - { at: 5s, do: write, table: t, node: host1, rows: 1 }`     | no step creates the table shop.t
             `  - { at: 5s, fault: partition, between: [host1-1, all] }`     | name whole hosts
             `  - { at: 5s, fault: duplicate, rate: 1% }`                    | use membership: cluster or gossip
-            `  - { at: 5s, fault: drop-message, message: CLUSTER_GOSSIP }`  | use membership: cluster
+            `  - { at: 5s, fault: loss, message: CLUSTER_GOSSIP }`  | use membership: cluster
             `  - { at: 5s, fault: corrupt-transfer, node: host1 }`          | use fault: corrupt-message
             membership: gossip                                              | hosts always have membership akka-cluster
             `model: { allocate_tokens_for_keyspace: shop }`                 | use ring: with membership: akka-cluster
@@ -110,6 +110,7 @@ class HostsReaderTest {
             fault: restart, node: host3      | do: start, node: host3
             fault: pause, host: host1        | fault: pause, node: host1
             fault: partition, host: host1    | fault: partition, between: [host1, all]
+            fault: delay-message, message: READ, latency: 1s | fault: delay, message: READ, latency: 1s
             do: replace, host: host3         | do: replace, dead: host3
             do: create, table: t, via: host1 | do: create, table: t, node: host1
             """)

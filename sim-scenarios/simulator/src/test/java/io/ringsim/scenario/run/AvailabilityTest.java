@@ -149,7 +149,7 @@ class AvailabilityTest {
         for (var verb : List.of("BOOTSTRAP_TOKEN", "PAXOS_PROPOSE", "CLUSTER_FORGOTTEN", "MUTATION")) {
             var run = run(Bug.ANSWERS_NO_READ, """
                 workload: { clients: 1, rate: 2/s, mix: { writes: 0%, reads: 100% }, keys: { count: 2 }, for: 3s }
-                timeline: [{ at: 0s, fault: drop-message, message: VERB, for: 1m }]
+                timeline: [{ at: 0s, fault: loss, message: VERB, for: 1m }]
                 """.replace("VERB", verb));
 
             assertThat(run.reason())
@@ -163,7 +163,7 @@ class AvailabilityTest {
     void requestsMayFailIfTheirMessagesAreDropped() {
         var run = run("""
             workload: { clients: 2, rate: 10/s, mix: { writes: 50%, adds: 50% }, keys: { count: 2 }, for: 10s, arrivals: closed }
-            timeline: [{ at: 0s, fault: drop-message, message: PAXOS_PROPOSE, for: 15s }]
+            timeline: [{ at: 0s, fault: loss, message: PAXOS_PROPOSE, for: 15s }]
             """);
 
         assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);

@@ -11,6 +11,7 @@ import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
+import io.ringsim.scenario.fault.MessageFault;
 import io.ringsim.scenario.file.ScenarioLock;
 import io.ringsim.scenario.file.ScenarioReader;
 import io.ringsim.scenario.generate.ScenarioGenerator;
@@ -112,7 +113,9 @@ class ChaosTest {
             var drawn = new TreeSet<String>();
             for (Step step : ScenarioGenerator.of(CHAOS, seed).timeline()) {
                 if (step.action() instanceof Fault fault) {
-                    drawn.add(fault.name());
+                    boolean selects = fault instanceof MessageFault some
+                            && some.selector().isPresent();
+                    drawn.add((selects ? "message-" : "") + fault.name());
                 } else if (step.action() instanceof OperatorAction operation) {
                     operations.add(operation.name());
                 }
@@ -127,14 +130,14 @@ class ChaosTest {
                         "corrupt-message",
                         "crash",
                         "delay",
-                        "delay-message",
                         "disk-full",
-                        "drop-message",
                         "duplicate",
-                        "duplicate-message",
                         "hold",
                         "hung-disk",
                         "loss",
+                        "message-delay",
+                        "message-duplicate",
+                        "message-loss",
                         "partition",
                         "pause",
                         "reorder",

@@ -163,14 +163,7 @@ class HostsSuiteTest {
                 .filteredOn(kind -> faults.faults().stream()
                         .noneMatch(fault -> fault.fault().equals(kind) && fault.impact() != Impact.NONE))
                 .as("the kinds without an impact")
-                .containsExactlyInAnyOrder(
-                        "duplicate",
-                        "start",
-                        "heal",
-                        "wrong-clock",
-                        "drop-message",
-                        "delay-message",
-                        "duplicate-message");
+                .containsExactlyInAnyOrder("duplicate", "start", "heal", "wrong-clock");
         assertThat(faults.faults())
                 .noneMatch(fault -> fault.injection() == Fault.Injection.NO_MATCH
                         || fault.injection() == Fault.Injection.NO_TARGET);

@@ -29,8 +29,7 @@ class SpeculativeRetryTest {
         """;
 
     /** n3 responds to no read, but is never marked down. */
-    private static final String SILENT =
-            "timeline: [{ at: 12s, fault: drop-message, message: READ, to: n3, for: 20s }]";
+    private static final String SILENT = "timeline: [{ at: 12s, fault: loss, message: READ, to: n3, for: 20s }]";
 
     private static RunResult run(RingRunner runner, String rest, String... overrides) {
         var scenario = ScenarioReader.read(
@@ -93,7 +92,7 @@ class SpeculativeRetryTest {
     void aReadWhoseRepairIsLostContinuesWithAnotherReplica() {
         var run = passed("""
             model: { max_hint_window: 0s, dynamic_snitch: false }
-            timeline: [{ at: 0s, fault: drop-message, message: MUTATION, to: n3, for: 40s }]
+            timeline: [{ at: 0s, fault: loss, message: MUTATION, to: n3, for: 40s }]
             """);
 
         assertThat(failedReads(run)).isZero();

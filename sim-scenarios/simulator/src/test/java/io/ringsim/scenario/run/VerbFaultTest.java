@@ -83,13 +83,13 @@ class VerbFaultTest {
     @Test
     void theNextMessageIsDroppedAndNeverRetransmitted() {
         var fates = new Fates(Verb.PAXOS_PROPOSE, "n2");
-        var run = pass(fates, "{ at: 0s, fault: drop-message, message: PAXOS_PROPOSE, to: n2, next: 1 }");
+        var run = pass(fates, "{ at: 0s, fault: loss, message: PAXOS_PROPOSE, to: n2, next: 1 }");
 
         assertThat(fates.delivered)
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(fates.sent.subList(1, fates.sent.size()));
         assertThat(run.faults()).singleElement().satisfies(fault -> {
-            assertThat(fault.detail()).isEqualTo("PAXOS_PROPOSE to n2 (next 1)");
+            assertThat(fault.detail()).isEqualTo("PAXOS_PROPOSE (next 1) on the links to n2");
             assertThat(fault.ended()).isLessThan(Duration.ofSeconds(5));
         });
     }
@@ -97,7 +97,7 @@ class VerbFaultTest {
     @Test
     void laterMessagesOvertakeADelayedMessage() {
         var fates = new Fates(Verb.MUTATION, "n2");
-        pass(fates, "{ at: 0s, fault: delay-message, message: MUTATION_REQ, to: n2, delay: 1500ms, next: 1 }");
+        pass(fates, "{ at: 0s, fault: delay, message: MUTATION_REQ, to: n2, latency: 1500ms, next: 1 }");
 
         assertThat(fates.delivered).containsExactlyInAnyOrderElementsOf(fates.sent);
         assertThat(fates.delivered.indexOf(fates.sent.get(0))).isPositive();
@@ -108,15 +108,15 @@ class VerbFaultTest {
         var fates = new Fates(Verb.READ_RSP, "n2");
         pass(
                 fates,
-                "{ at: 0s, fault: duplicate-message, message: READ_RSP }",
-                "{ at: 0s, fault: drop-message, message: MUTATION, to: n1, for: 4s }");
+                "{ at: 0s, fault: duplicate, message: READ_RSP }",
+                "{ at: 0s, fault: loss, message: MUTATION, to: n1, for: 4s }");
 
         assertThat(fates.delivered).isNotEmpty().hasSize(2 * fates.sent.size());
     }
 
     @Test
     void delayedProposalsExposeAReplicaThatForgetsItsPromises() {
-        var steps = new String[] {"{ at: 0s, fault: delay-message, message: PAXOS_PROPOSE, delay: 400ms, for: 6s }"};
+        var steps = new String[] {"{ at: 0s, fault: delay, message: PAXOS_PROPOSE, latency: 400ms, for: 6s }"};
         var buggy = new RingRunner(parts -> new BuggySubsystems(Bug.FORGETS_ITS_PROMISES, parts));
 
         pass(RunListener.SILENT, steps);
@@ -126,16 +126,16 @@ class VerbFaultTest {
 
     @Test
     void aFaultThatMatchedNothingSaysSo() {
-        var run = pass(RunListener.SILENT, "{ at: 1s, fault: drop-message, message: TRACE, from: n1, next: 1 }");
+        var run = pass(RunListener.SILENT, "{ at: 1s, fault: loss, message: TRACE, from: n1, next: 1 }");
 
         assertThat(run.faults())
                 .extracting(RunResult.FaultRun::detail)
-                .contains("TRACE from n1 (next 1) matched no message");
+                .contains("TRACE (next 1) on the links from n1 matched no message");
     }
 
     @Test
     void aTypeThatTheMembershipNeverSendsGetsAWarning() {
-        var step = "  - { at: 1s, fault: drop-message, message: GOSSIP_DIGEST_SYN }\n";
+        var step = "  - { at: 1s, fault: loss, message: GOSSIP_DIGEST_SYN }\n";
         var cluster = new Problems();
         var gossip = new Problems();
 
@@ -151,7 +151,7 @@ class VerbFaultTest {
 
     @Test
     void anUnknownTypeGetsASuggestion() {
-        assertThatThrownBy(() -> read("{ at: 1s, fault: drop-message, message: PAXOS_PROPSE }"))
+        assertThatThrownBy(() -> read("{ at: 1s, fault: loss, message: PAXOS_PROPSE }"))
                 .isInstanceOf(BadInput.class)
                 .hasMessageContaining("message type 'PAXOS_PROPSE' is not known")
                 .hasMessageContaining("did you mean PAXOS_PROPOSE?");

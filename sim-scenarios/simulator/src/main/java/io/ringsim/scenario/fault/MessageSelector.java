@@ -1,0 +1,136 @@
+package io.ringsim.scenario.fault;
+
+import io.ringsim.network.WireMessage;
+import io.ringsim.network.simulated.LinkSet;
+import io.ringsim.network.simulated.MessageFilter;
+import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.FaultContext;
+import io.ringsim.scenario.Impact;
+import io.ringsim.yaml.InlineYaml;
+import io.ringsim.yaml.Keys;
+import io.ringsim.yaml.MappingSchema;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Restricts a {@link MessageFault} to one type of message. The fault then acts as the messages reach their receiver, so
+ * TCP does not repair it.
+ *
+ * @param next the number of affected messages after which the fault ends
+ */
+public record MessageSelector(Verb verb, Optional<Integer> next) {
+    static final MappingSchema KEYS = MappingSchema.EMPTY
+            .optionalKey("message", "word")
+            .optionalKey("next", "{ \"$ref\": \"#/$defs/count\", \"minimum\": 1, \"maximum\": 1000000 }")
+            .where("{ \"dependentRequired\": { \"next\": [ \"message\" ] } }");
+
+    static Optional<MessageSelector> read(Keys keys) {
+        if (keys.has("next")) {
+            keys.require("message", "next counts the messages of one type; use message: PAXOS_PROPOSE");
+        }
+        var next = keys.read("next", FaultKeys::count);
+        return keys.read("message", Verb::parse).map(verb -> new MessageSelector(verb, next));
+    }
+
+    void write(InlineYaml step) {
+        step.put("message", verb.name());
+        next.ifPresent(count -> step.put("next", Integer.toString(count)));
+    }
+
+    /** Returns the selectors that match fewer messages, for shrinking. */
+    Stream<MessageSelector> narrower() {
+        return Stream.concat(Stream.of(1), next.filter(count -> count > 3).map(count -> count / 2).stream())
+                .map(count -> new MessageSelector(verb, Optional.of(count)))
+                .filter(fewer -> !fewer.equals(this));
+    }
+
+    Optional<Fault.Need> need() {
+        if (verb == Verb.CHUNK || verb == Verb.CREDIT) {
+            return Optional.of(
+                    Fault.Need.modelledNetwork("hosts send file content over data channels, and no " + verb));
+        }
+        return verb.membership()
+                .map(sender -> new Fault.Need(List.of(sender), "only membership " + sender + " sends " + verb));
+    }
+
+    /** Injects a fault that has this selector. It stays active until its last delayed message has been delivered. */
+    void inject(MessageFault fault, FaultContext context) {
+        var filter = new Filter(fault, context);
+        var installed = context.ring().network().filter(filter);
+        context.recordStart(fault, fault.detail(), fault.duration().map(fault.delay()::plus), () -> {
+            installed.uninstall();
+            filter.endImpact.run();
+            if (filter.matched == 0) {
+                context.recordInstant(fault, fault.detail() + " matched no message", Fault.Injection.NO_MATCH);
+            }
+        });
+    }
+
+    /** Formats the selector for reports: {@code PAXOS_PROPOSE (next 1)}. */
+    @Override
+    public String toString() {
+        return verb + next.map(count -> " (next " + count + ")").orElse("");
+    }
+
+    /** Applies one injected fault, and counts its messages. */
+    private final class Filter implements MessageFilter {
+        private final MessageFault fault;
+        private final FaultContext context;
+        private final LinkSet links;
+        private final Optional<Duration> until;
+        private long matched;
+        private Runnable endImpact = () -> {};
+
+        private Filter(MessageFault fault, FaultContext context) {
+            this.fault = fault;
+            this.context = context;
+            this.links = fault.linkSet();
+            this.until = fault.duration().map(context.ring().now()::plus);
+        }
+
+        @Override
+        public List<Duration> deliveries(NodeId from, NodeId to, WireMessage message) {
+            if (!verb.matches(message) || !links.contains(from, to) || isUsedUp() || isOver() || isSpared()) {
+                return PASS;
+            }
+            matched++;
+            if (isUsedUp()) {
+                context.ring().simulation().events().schedule(fault.delay().toNanos(), this::end);
+            }
+            if (fault.kind() == MessageFault.Kind.DUPLICATE) {
+                return List.of(Duration.ZERO, Duration.ZERO);
+            }
+            recordImpact(from, to);
+            return fault.kind() == MessageFault.Kind.DELAY ? List.of(fault.delay()) : List.of();
+        }
+
+        private void recordImpact(NodeId from, NodeId to) {
+            if (verb.servesRequests()) {
+                context.recordDisturbedMessage(from, to, verb.competes() ? fault.delay() : Duration.ZERO);
+            } else if (verb.isMembership() && matched == 1) {
+                endImpact = context.recordImpact(Impact.LOSS, fault.target());
+            }
+        }
+
+        private boolean isUsedUp() {
+            return next.isPresent() && matched >= next.get();
+        }
+
+        private boolean isOver() {
+            return until.isPresent() && context.ring().now().compareTo(until.get()) >= 0;
+        }
+
+        private boolean isSpared() {
+            return fault.rate() < 1 && !context.random().withProbability(fault.rate());
+        }
+
+        /** Two steps can have equal faults, each with its own count. */
+        @SuppressWarnings("ReferenceEquality")
+        private void end() {
+            context.end(active -> active == fault);
+        }
+    }
+}
