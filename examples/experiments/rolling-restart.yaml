@@ -19,7 +19,7 @@ workload:
   for: 16m
   consistency: { write: QUORUM, read: QUORUM }
 timeline:
-  - { name: upgrade, at: 30s, do: rolling-restart, down: 10s, pause: 5s }
+  - { name: upgrade, at: 30s, do: rolling-restart, down: 10s, gap: 5s }
 expect:
   - { failed_requests: 0 }
   - { p99: 100ms, during: upgrade }

@@ -71,7 +71,7 @@ timeline:
   - { at: 44s443ms, do: cleanup, node: n3, retry: 20s }
   - { at: 46s825ms, fault: stuck-disk, node: n3, for: 453ms }
   - { at: 59s10ms, fault: crash, node: n1, restart_after: 178ms }
-  - { at: 1m16s788ms, fault: hung-disk, node: n1, after_changes: 1, for: 513ms }
+  - { at: 1m16s788ms, fault: stuck-disk-crash, node: n1, after_changes: 1, for: 513ms }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 5000000 }

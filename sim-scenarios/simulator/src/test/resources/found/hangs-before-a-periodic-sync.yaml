@@ -69,7 +69,7 @@ timeline:
   - { at: 29.834s, do: cleanup, node: n4, retry: 20s }
   - { at: 30.454s, fault: corrupt-message, rate: 0.14, for: 1m29.546s }
   - { at: 32.458s, fault: crash, node: n1 }
-  - { at: 36.552s, fault: hung-disk, node: n3, after_changes: 5, for: 46.634s }
+  - { at: 36.552s, fault: stuck-disk-crash, node: n3, after_changes: 5, for: 46.634s }
   - { at: 43.476s, do: replace, node: n5, dead: n1, retry: 20s }
   - { at: 53.369s, fault: delay, latency: 7ms, groups: [[n4, n1], [n3, n5, n2]], for: 184ms }
   - { at: 1m2.306s, fault: slow-disk, node: n2, read: 161319B/s, write: 120990B/s, for: 375ms }

@@ -76,7 +76,7 @@ timeline:
   - { at: 19s238ms, fault: loss, rate: 0.0027, groups: [[n5], [n2, n3, n4, n6, n1]], for: 391ms }
   - { at: 23s526ms, fault: stuck-disk, node: n2, for: 4s987ms }
   - { at: 26s572ms, fault: disk-full, node: n3, for: 368ms }
-  - { at: 28s589ms, fault: hung-disk, node: n6, after_changes: 2, for: 375ms }
+  - { at: 28s589ms, fault: stuck-disk-crash, node: n6, after_changes: 2, for: 375ms }
   - { at: 31s991ms, fault: disk-full, node: n2, for: 1s568ms }
   - { at: 42s777ms, fault: stuck-disk, node: n6, for: 1s17ms }
 expect:

@@ -71,7 +71,7 @@ timeline:
   - { at: 15s993ms, fault: slow-disk, node: n2, read: 116508B/s, write: 87381B/s, for: 120ms }
   - { at: 24s764ms, fault: crash, node: n2 }
   - { at: 39s923ms, fault: crash, node: n1, restart_after: 3s946ms }
-  - { at: 40s902ms, fault: hung-disk, node: n1, after_changes: 2, for: 22s675ms }
+  - { at: 40s902ms, fault: stuck-disk-crash, node: n1, after_changes: 2, for: 22s675ms }
   - { at: 52s998ms, do: remove, node: n2, retry: 20s }
   - { at: 54s190ms, fault: crash, node: n4, restart_after: 1s971ms }
   - { at: 55s435ms, do: cleanup, node: n1, retry: 20s }
@@ -79,12 +79,12 @@ timeline:
   - { at: 58s666ms, fault: duplicate, rate: 0.0012, for: 8s1ms }
   - { at: 58s897ms, fault: wrong-clock, node: n1, behind: 2m40s, for: 275ms }
   - { at: 59s267ms, fault: stuck-disk, node: n4, for: 1s558ms }
-  - { at: 1m4s269ms, fault: hung-disk, node: n1, after_changes: 22, for: 7s461ms }
+  - { at: 1m4s269ms, fault: stuck-disk-crash, node: n1, after_changes: 22, for: 7s461ms }
   - { at: 1m5s616ms, fault: crash, node: n4, restart_after: 1s146ms }
   - { at: 1m6s, fault: wrong-clock, node: n5, ahead: 1m20s, for: 1s649ms }
   - { at: 1m16s239ms, fault: pause, node: n2, for: 918ms }
   - { at: 1m35s432ms, fault: slow-disk, node: n5, read: 4415057B/s, write: 3311293B/s, for: 21s948ms }
-  - { at: 1m43s80ms, fault: hung-disk, node: n3, after_changes: 15, for: 11s109ms }
+  - { at: 1m43s80ms, fault: stuck-disk-crash, node: n3, after_changes: 15, for: 11s109ms }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 1h, events: 5000000 }

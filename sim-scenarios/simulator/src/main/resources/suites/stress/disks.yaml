@@ -26,7 +26,7 @@ workload:
   routing: random # so that nodes also forward requests for keys that they do not own
   application_retries: 1 # so that requests with an unknown outcome are repeated
 timeline: []
-faults: { mix: [crash, disk-full, stuck-disk, hung-disk], until: 1m, pace: { every: 2s, shortest: 200ms, longest: 5s } }
+faults: { mix: [crash, disk-full, stuck-disk, stuck-disk-crash], until: 1m, pace: { every: 2s, shortest: 200ms, longest: 5s } }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 2h, events: 5M }

@@ -35,7 +35,7 @@ timeline:
   - { at: 6s, fault: slow-disk, node: n4, factor: 100, for: 2m }
   - { at: 5s, do: bootstrap, node: n4, retry: 10s }
   - { when: "n4 is NORMAL", do: decommission, node: n1, retry: 10s }
-faults: { mix: [crash, disk-full, hung-disk], until: 2m, pace: { every: 5s, shortest: 500ms, longest: 5s } }
+faults: { mix: [crash, disk-full, stuck-disk-crash], until: 2m, pace: { every: 5s, shortest: 500ms, longest: 5s } }
 expect:
   - { settles_within: 10m }
 limits: { virtual: 2h, events: 5M }

@@ -23,7 +23,7 @@ timeline:
   - { after: previous, fault: stuck-disk, node: n2, for: 1s }
   - { after: previous, fault: disk-full, node: n3, for: 1s }
   - { after: previous, fault: wrong-clock, node: n4, ahead: 10ms, for: 1s }
-  - { after: previous, fault: hung-disk, node: n4, for: 1s }
+  - { after: previous, fault: stuck-disk-crash, node: n4, for: 1s }
   - { after: previous, wait: 20s, fault: crash, node: n3, restart_after: 10s }
   - { after: previous, wait: 20s, fault: kill, node: n2 }
   - { after: previous, wait: 1s, do: start, node: n2 }

@@ -1108,7 +1108,7 @@ public final class SimulatedRing implements AutoCloseable {
     }
 
     /**
-     * Clears the active faults, as the step {@code fault: heal} does. Crashed nodes stay down, and stuck or hung disks
+     * Clears the active faults, as the step {@code fault: heal} does. Crashed nodes stay down, and stuck disks
      * recover only when their time is up. A standalone ring clears only its network faults.
      */
     public void heal() {

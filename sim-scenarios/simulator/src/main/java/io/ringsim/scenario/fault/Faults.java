@@ -44,7 +44,7 @@ public final class Faults {
                         CorruptTransfer.KIND,
                         SlowDisk.KIND,
                         StuckDisk.KIND,
-                        HungDisk.KIND,
+                        StuckDiskCrash.KIND,
                         DiskFull.KIND,
                         ClockSkew.KIND)
                 .forEach(kind -> {

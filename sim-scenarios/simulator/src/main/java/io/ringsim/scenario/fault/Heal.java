@@ -9,7 +9,7 @@ import io.ringsim.yaml.MappingSchema;
 import java.util.Optional;
 
 /**
- * Clears all active faults immediately. Crashed nodes stay down, and stuck or hung disks recover only when their
+ * Clears all active faults immediately. Crashed nodes stay down, and stuck disks recover only when their
  * duration ends.
  */
 public record Heal() implements Fault {

@@ -20,6 +20,7 @@ public final class OldSpellings {
         renamed("drop-message", "loss", "message-loss");
         renamed("delay-message", "delay", "message-delay");
         renamed("duplicate-message", "duplicate", "message-duplicate");
+        renamed("hung-disk", StuckDiskCrash.NAME, StuckDiskCrash.NAME);
     }
 
     private final Map<String, Yaml.Entry> keys;
@@ -65,7 +66,16 @@ public final class OldSpellings {
             }
         });
         if (is("fault", "restart")) {
-            rename("fault", "do", "do: start", value -> word(value, Start.NAME));
+            rename(
+                    "fault",
+                    "do",
+                    "do: start for a node that is down, or do: restart for one that runs",
+                    value -> word(value, Start.NAME));
+        }
+        boolean isBuiltIn =
+                keys.containsKey("do") || Faults.shapes().keySet().stream().anyMatch(name -> is("fault", name));
+        if (isBuiltIn || keys.containsKey("repeat")) {
+            rename("pause", "gap", "gap:", value -> value);
         }
         if (is("fault", "partition")) {
             rename(
@@ -75,7 +85,7 @@ public final class OldSpellings {
                     side -> new Yaml.Sequence(side.place(), List.of(side, word(side, "all"))));
         } else if (is("do", "replace")) {
             rename("host", "dead", "dead:", value -> value);
-        } else if (keys.containsKey("do") || Faults.shapes().keySet().stream().anyMatch(name -> is("fault", name))) {
+        } else if (isBuiltIn) {
             rename("host", "node", "node:", value -> value);
             rename("via", "node", "node:", value -> value);
         }

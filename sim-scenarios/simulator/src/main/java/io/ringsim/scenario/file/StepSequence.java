@@ -43,14 +43,14 @@ final class StepSequence {
             .optionalKey(WAIT_FOR_RING, "flag")
             .optionalKey("repeat", "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": " + ENTRIES_MAX + " }")
             .optionalKey("every", "time")
-            .optionalKey("pause", "time");
+            .optionalKey("gap", "time");
 
     /**
      * The actions of one item.
      *
      * @param batches the batches run one after the other, and the actions of a batch start together
      * @param label the name of an item that has several entries and no name
-     * @param gaps the delay before a batch, by its index, where that is not the item's {@code pause}
+     * @param gaps the delay before a batch, by its index, where that is not the item's {@code gap}
      */
     record Actions(
             List<List<Step.Action>> batches,
@@ -87,7 +87,7 @@ final class StepSequence {
             shared.add("wait");
         }
         if (item.has("repeat")) {
-            shared.addAll(List.of("every", "pause"));
+            shared.addAll(List.of("every", "gap"));
         }
         return item.without(shared);
     }
@@ -106,10 +106,10 @@ final class StepSequence {
         if (!hasOptions) {
             rejectIdleKeys(item, actions.get());
         }
-        var timing = hasOptions && !item.has("repeat") ? item.without(List.of("every", "pause")) : item;
+        var timing = hasOptions && !item.has("repeat") ? item.without(List.of("every", "gap")) : item;
         var every = timing.read("every", HostsReader::positive);
-        var next = new Step.After(
-                Step.PREVIOUS, timing.read("pause", Units::time).orElse(Duration.ZERO), Optional.empty());
+        var next =
+                new Step.After(Step.PREVIOUS, timing.read("gap", Units::time).orElse(Duration.ZERO), Optional.empty());
         long count = repeat * batches.stream().mapToLong(List::size).sum();
         if (count > 1 && steps.size() + count > ENTRIES_MAX) {
             item.error(
@@ -172,11 +172,11 @@ final class StepSequence {
                 || TimelineReader.is(item, "do", TimelineReader.ROLLING_RESTART)
                 || item.peek(NodeCount.KEY).isPresent()
                 || (item.has("repeat") && !item.has("every"));
-        if (item.has("pause") && !isSequence) {
+        if (item.has("gap") && !isSequence) {
             item.error(
-                    "pause",
-                    "the step has no consecutive actions to pause between",
-                    "use pause with rolling-restart, or with repeat in place of every");
+                    "gap",
+                    "the step has no consecutive actions to leave a gap between",
+                    "use gap with rolling-restart, or with repeat in place of every");
         }
     }
 

@@ -111,6 +111,8 @@ class HostsReaderTest {
             fault: pause, host: host1        | fault: pause, node: host1
             fault: partition, host: host1    | fault: partition, between: [host1, all]
             fault: delay-message, message: READ, latency: 1s | fault: delay, message: READ, latency: 1s
+            fault: hung-disk, node: host1, for: 1s | fault: stuck-disk-crash, node: host1, for: 1s
+            do: rolling-restart, pause: 5s   | do: rolling-restart, gap: 5s
             do: replace, host: host3         | do: replace, dead: host3
             do: create, table: t, via: host1 | do: create, table: t, node: host1
             """)

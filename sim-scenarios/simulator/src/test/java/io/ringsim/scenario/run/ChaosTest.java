@@ -133,7 +133,6 @@ class ChaosTest {
                         "disk-full",
                         "duplicate",
                         "hold",
-                        "hung-disk",
                         "loss",
                         "message-delay",
                         "message-duplicate",
@@ -143,6 +142,7 @@ class ChaosTest {
                         "reorder",
                         "slow-disk",
                         "stuck-disk",
+                        "stuck-disk-crash",
                         "wrong-clock");
         assertThat(operations).containsExactly("bootstrap", "cleanup", "decommission", "remove", "repair", "replace");
     }

@@ -109,14 +109,14 @@ class FaultKindsTest {
         var steps = """
             timeline:
               - { at: 1s, do: bootstrap, node: n5, retry: 5s }
-              - { at: 5s, fault: hung-disk, node: n5, after_changes: 3, for: 30s }
+              - { at: 5s, fault: stuck-disk-crash, node: n5, after_changes: 3, for: 30s }
             """;
         var rows = run(steps);
         var sizes = run(steps, "keyspaces.shop.tables.orders={ data_per_node: 1MiB }");
 
         assertThat(List.of(rows, sizes)).allSatisfy(run -> {
             assertThat(run.outcome()).as(run.reason()).isEqualTo(Verdict.PASSED);
-            assertThat(run.faults()).extracting(RunResult.FaultRun::fault).containsExactly("hung-disk", "crash");
+            assertThat(run.faults()).extracting(RunResult.FaultRun::fault).containsExactly("stuck-disk-crash", "crash");
             assertThat(run.operations().get(0).ended()).isEqualTo(Duration.ofSeconds(35));
             assertThat(run.nodes()).hasSize(5).allMatch(RunResult.NodeRun::up);
         });

@@ -22,16 +22,16 @@ import java.util.Optional;
  *     disk freezes
  * @param duration the time until the reset
  */
-public record HungDisk(NodeId node, int changes, Duration duration) implements Fault {
-    static final String NAME = "hung-disk";
+public record StuckDiskCrash(NodeId node, int changes, Duration duration) implements Fault {
+    static final String NAME = "stuck-disk-crash";
     static final FaultKind KIND = new FaultKind(
             NAME,
             MappingSchema.EMPTY
                     .requiredKey("node", "nodes")
                     .requiredKey("for", "time")
                     .optionalKey("after_changes", "{ \"$ref\": \"#/$defs/count\", \"maximum\": 1000000 }"),
-            HungDisk::read,
-            HungDisk::generate);
+            StuckDiskCrash::read,
+            StuckDiskCrash::generate);
     private static final int MAX_CHANGES = 1_000_000;
 
     /** Roughly the number of directory changes in a flush and the following compaction. */
@@ -39,12 +39,12 @@ public record HungDisk(NodeId node, int changes, Duration duration) implements F
 
     private static final Duration RESET_TIME = Duration.ofSeconds(1);
 
-    static Optional<HungDisk> read(FaultKeys step) {
+    static Optional<StuckDiskCrash> read(FaultKeys step) {
         var duration = step.keys().require("for", "use for: 20s, after which the machine is reset")
                 ? step.duration()
                 : Optional.<Duration>empty();
-        int changes = step.keys().read("after_changes", HungDisk::changes).orElse(0);
-        return step.node().flatMap(node -> duration.map(time -> new HungDisk(node, changes, time)));
+        int changes = step.keys().read("after_changes", StuckDiskCrash::changes).orElse(0);
+        return step.node().flatMap(node -> duration.map(time -> new StuckDiskCrash(node, changes, time)));
     }
 
     private static int changes(String text) {
@@ -55,9 +55,11 @@ public record HungDisk(NodeId node, int changes, Duration duration) implements F
         return (int) count;
     }
 
-    static Optional<HungDisk> generate(FaultDraw faultDraw) {
+    static Optional<StuckDiskCrash> generate(FaultDraw faultDraw) {
         int changes = (int) faultDraw.between(1, MAX_RANDOM_CHANGES) - 1;
-        return faultDraw.nodesToCrash().stream().findFirst().map(node -> new HungDisk(node, changes, faultDraw.time()));
+        return faultDraw.nodesToCrash().stream()
+                .findFirst()
+                .map(node -> new StuckDiskCrash(node, changes, faultDraw.time()));
     }
 
     @Override
@@ -79,7 +81,8 @@ public record HungDisk(NodeId node, int changes, Duration duration) implements F
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.shorter(Optional.of(duration), time -> new HungDisk(node, changes, time.orElse(duration)));
+        return FaultShrinker.shorter(
+                Optional.of(duration), time -> new StuckDiskCrash(node, changes, time.orElse(duration)));
     }
 
     @Override
